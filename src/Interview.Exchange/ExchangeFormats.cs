@@ -23,7 +23,7 @@ public static class ExchangeFormats
 
     /// <summary>Returns the format for a file's extension, or null if it's unknown or ambiguous.</summary>
     public static string? OfFile(string path) =>
-        All.FirstOrDefault(format => format.Ending is { } ending
+        All.FirstOrDefault(format => format.Extension is { } ending
             && path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))?.Name;
 
     /// <summary>Like <see cref="OfFile"/>, but also recognizes import-only extensions, such as .tsv.</summary>

@@ -25,9 +25,9 @@ public static class Exporting
         string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)
     {
         var target = ExchangeFormats.Find(format);
-        var fitting = new Fitting(target.Holding);
+        var fitting = new Fitting(target.Capabilities);
         var items = questions.Select(BankItem.Of)
-            .Select(item => target.Holding.IsForThisBank ? item : OptionShuffle.Of(item))
+            .Select(item => target.Capabilities.IsForThisBank ? item : OptionShuffle.Of(item))
             .Select(item => item with { Pictures = Pictures(item, picture) })
             .Select(fitting.Fit)
             .OfType<Item>()
@@ -39,7 +39,7 @@ public static class Exporting
     private static ImmutableDictionary<string, byte[]> Pictures(Item item, Func<string, byte[]?> picture)
     {
         var found =
-            from address in PictureLinks.In(item.File ?? "").Distinct(StringComparer.Ordinal)
+            from address in PictureLinks.FindAll(item.File ?? "").Distinct(StringComparer.Ordinal)
             let bytes = picture(address)
             where bytes is not null
             select KeyValuePair.Create(address, bytes!);

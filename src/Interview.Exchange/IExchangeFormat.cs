@@ -15,12 +15,12 @@ internal interface IExchangeFormat
     string Family => Title;
 
     /// <summary>The file extension unique to this format, such as <c>.gift</c>, or null if there is none.</summary>
-    string? Ending { get; }
+    string? Extension { get; }
 
     /// <summary>The features that the format supports.</summary>
-    Holding Holding { get; }
+    FormatCapabilities Capabilities { get; }
 
-    /// <summary>Writes questions that have been reduced to the features in <see cref="Holding"/>.</summary>
+    /// <summary>Writes questions that have been reduced to the features in <see cref="Capabilities"/>.</summary>
     void Write(IReadOnlyList<Item> items, Stream output);
 
     /// <summary>Reads questions and reports any skipped content.</summary>

@@ -31,12 +31,12 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
             var format = ExchangeFormats.Find(Format ?? FormatDetector.Detect(fileName, bytes));
             format.Read(Capped.AsStream(bytes), intake);
             var problem = _files.Count == 0
-                ? intake.FirstLeftOut ?? new Note(1,
+                ? intake.FirstSkipped ?? new Note(1,
                     $"No question in the format {format.Family} was found in this file.")
                 : null;
             return new Import([.. _files], [.. intake.Notes], problem)
             {
-                Pictures = intake.Album.Of(_files.SelectMany(file => PictureLinks.In(file.Text))),
+                Pictures = intake.Album.GetPictures(_files.SelectMany(file => PictureLinks.FindAll(file.Text))),
                 Identified = _identified,
                 Layout = intake.Layout,
             };

@@ -63,7 +63,7 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
         return reasons.IsEmpty ? this : this with
         {
-            Files = [.. Files.Select(file => file with { Text = PictureLinks.Tell(file.Text, IsKept) })],
+            Files = [.. Files.Select(file => file with { Text = PictureLinks.ReplaceWithAltText(file.Text, IsKept) })],
             Notes = Notes.AddRange(reasons.Select(
                 picture => new Note(1, $"The picture \"{picture.Key}\" was skipped. {picture.Value}"))),
             Pictures = Pictures.RemoveRange(reasons.Keys),

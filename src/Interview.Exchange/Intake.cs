@@ -9,9 +9,9 @@ namespace Interview.Exchange;
 /// <param name="add">Receives each question as soon as it's read.</param>
 internal sealed class Intake(IProgress<int>? progress = null, string module = "module", Action<Item>? add = null)
 {
-    private const int MostItems = 250_000;
+    private const int MaxItems = 250_000;
     private const int MaxNotes = 50_000;
-    private const int LongestName = 60;
+    private const int MaxNameLength = 60;
 
     private readonly List<Note> _notes = [];
     private readonly HashSet<Note> _known = [];
@@ -33,21 +33,21 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
     public Album Album { get; } = new(module);
 
     /// <summary>The warning for the first skipped question, or null if none was skipped.</summary>
-    public Note? FirstLeftOut { get; private set; }
+    public Note? FirstSkipped { get; private set; }
 
     /// <summary>Reads and adds a question, or skips it with a warning if it's unsupported.</summary>
     /// <param name="line">The line on which it begins, from 1.</param>
     /// <param name="name">The question's title or first words.</param>
     public void Take(int line, string name, Func<Item> read)
     {
-        if (_attempts++ == MostItems)
+        if (_attempts++ == MaxItems)
         {
-            throw new UnreadableException($"The file has more than {MostItems} questions.", line);
+            throw new UnreadableException($"The file has more than {MaxItems} questions.", line);
         }
 
         Try(line, name, () =>
         {
-            var item = Whole(read());
+            var item = Validate(read());
             add?.Invoke(item);
             Count++;
         });
@@ -63,11 +63,11 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
         }
         catch (UnreadableException e)
         {
-            LeaveOut(e.Line > 0 ? e.Line : line, name, e.Message);
+            Skip(e.Line > 0 ? e.Line : line, name, e.Message);
         }
         catch (OverflowException)
         {
-            LeaveOut(line, name, "A number in it is too large.");
+            Skip(line, name, "A number in it is too large.");
         }
     }
 
@@ -75,22 +75,22 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
     /// <param name="line">The line, from 1.</param>
     /// <param name="name">The question's title or first words.</param>
     /// <param name="why">The reason, as a sentence.</param>
-    public void LeaveOut(int line, string name, string why) => LeaveOut(line, $"{Known(name)} was skipped. {why}");
+    public void Skip(int line, string name, string why) => Skip(line, $"{QuoteName(name)} was skipped. {why}");
 
     /// <summary>Quotes and truncates a question's title or text for use in a warning.</summary>
-    public static string Known(string name)
+    public static string QuoteName(string name)
     {
         var words = string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         return words.Length == 0 ? "A question"
-            : words.Length <= LongestName ? $"\"{words}\""
-            : $"\"{words[..LongestName].TrimEnd()}…\"";
+            : words.Length <= MaxNameLength ? $"\"{words}\""
+            : $"\"{words[..MaxNameLength].TrimEnd()}…\"";
     }
 
     /// <summary>Reports a skipped question with a custom message.</summary>
-    public void LeaveOut(int line, string what)
+    public void Skip(int line, string what)
     {
         Note(line, what);
-        FirstLeftOut ??= new Note(line, what);
+        FirstSkipped ??= new Note(line, what);
     }
 
     /// <summary>Adds a warning about skipped or changed content.</summary>
@@ -105,7 +105,7 @@ internal sealed class Intake(IProgress<int>? progress = null, string module = "m
         }
     }
 
-    private static Item Whole(Item item)
+    private static Item Validate(Item item)
     {
         var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
         var why = item.Prompt.Length == 0 ? "It has no question text."

@@ -10,7 +10,7 @@ namespace Interview.Practice;
 public static class CertaintyMarking
 {
     /// <summary>The maximum score that counts as wrong.</summary>
-    private const double MostWrong = 0.0000005;
+    private const double MaxWrongScore = 0.0000005;
 
     private const double BonusWeight = 0.1;
 
@@ -32,7 +32,7 @@ public static class CertaintyMarking
             Certainty.High => (3, -6),
             _ => throw new ArgumentOutOfRangeException(nameof(level), level, "Must be 1, 2 or 3."),
         };
-        return fraction <= MostWrong ? wrong : right * fraction;
+        return fraction <= MaxWrongScore ? wrong : right * fraction;
     }
 
     /// <summary>Returns the best average mark, at most 3, from using one certainty level throughout.</summary>

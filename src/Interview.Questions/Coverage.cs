@@ -33,7 +33,7 @@ public static class Coverage
 /// <param name="Topics">Its topics in the order of teaching.</param>
 public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage> Topics)
 {
-    private const int KindsFewest = 5;
+    private const int MinKinds = 5;
 
     /// <summary>The questions of all its topics.</summary>
     public ImmutableArray<Question> Questions { get; } = [.. Topics.SelectMany(topic => topic.Questions)];
@@ -47,8 +47,8 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
     /// <summary>Descriptions of missing coverage: first the module's, then its topics'.</summary>
     public ImmutableArray<string> Gaps =>
     [
-        .. Kinds.Length < KindsFewest
-            ? [$"{Module.Title} needs {KindsFewest} kinds of question and has {Kinds.Length}."]
+        .. Kinds.Length < MinKinds
+            ? [$"{Module.Title} needs {MinKinds} kinds of question and has {Kinds.Length}."]
             : ImmutableArray<string>.Empty,
         .. Topics.SelectMany(topic => topic.Gaps),
     ];
@@ -60,7 +60,7 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
 /// <param name="Questions">The questions about it.</param>
 public sealed record TopicCoverage(Topic Topic, bool HasGuide, ImmutableArray<Question> Questions)
 {
-    private const int QuestionsFewest = 2;
+    private const int MinQuestions = 2;
     private const int LevelNeeded = 3;
 
     /// <summary>Descriptions of the topic's missing coverage.</summary>
@@ -73,9 +73,9 @@ public sealed record TopicCoverage(Topic Topic, bool HasGuide, ImmutableArray<Qu
                 yield return $"{Topic.Slug} has no guide.";
             }
 
-            if (Questions.Length < QuestionsFewest)
+            if (Questions.Length < MinQuestions)
             {
-                yield return $"{Topic.Slug} has fewer than {QuestionsFewest} questions.";
+                yield return $"{Topic.Slug} has fewer than {MinQuestions} questions.";
             }
 
             if (Questions.All(question => question.Level < LevelNeeded))

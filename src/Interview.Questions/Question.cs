@@ -103,7 +103,7 @@ public abstract record Question
     public Question? DrawLike(Question other) => (Family, other.Family) switch
     {
         (null, null) => this,
-        ({ } own, { } theirs) => own.Like(theirs, other.Seed),
+        ({ } own, { } theirs) => own.FindMatchingVariant(theirs, other.Seed),
         _ => null,
     };
 

@@ -53,7 +53,7 @@ public sealed class QuestionBank : IQuestionSource
         _faults = new(new BankChecks(content).ListFaults);
         _scripts = new(() => new MockScripts(content.Folders, content.Mocks.All, content.Registers));
         _mockQuestions = new(() =>
-            [.. content.Mocks.All.SelectMany(mock => StageQuestions.Of(mock, content.Registers.Forgiving))]);
+            [.. content.Mocks.All.SelectMany(mock => StageQuestions.Of(mock, content.Registers.Lenient))]);
     }
 
     /// <summary>The questions, by id in ordinal order.</summary>
@@ -139,16 +139,16 @@ public sealed class QuestionBank : IQuestionSource
     internal IEnumerable<string[]> Synonyms => _content.Synonyms.Select(group => group.Split(','));
 
     /// <summary>The stories that their simulated runs contradict.</summary>
-    internal IEnumerable<Fault> RefutedStories => _content.Stories.SelectMany(StoryChecks.Refuted);
+    internal IEnumerable<Fault> RefutedStories => _content.Stories.SelectMany(StoryChecks.Verify);
 
     /// <summary>The figures in mock interviews that their simulated runs contradict.</summary>
-    internal IEnumerable<Fault> RefutedMocks => _content.Mocks.All.SelectMany(MockChecks.Refuted);
+    internal IEnumerable<Fault> RefutedMocks => _content.Mocks.All.SelectMany(MockChecks.Verify);
 
     /// <summary>The interviewer scripts for the mock interviews.</summary>
     internal MockScripts Scripts => _scripts.Value;
 
     /// <summary>The errors for claims whose examples the simulator contradicts.</summary>
-    internal IEnumerable<Fault> RefutedClaims => Claims.SelectMany(ClaimChecks.Refuted);
+    internal IEnumerable<Fault> RefutedClaims => Claims.SelectMany(ClaimChecks.Verify);
 
     /// <summary>Reads a content folder.</summary>
     /// <param name="folder">The path of the folder.</param>
@@ -206,7 +206,7 @@ public sealed class QuestionBank : IQuestionSource
     /// <param name="topic">A slug such as <c>replication/quorum</c>.</param>
     public Question? GuideAsQuestion(string topic) =>
         FindTopic(topic) is { } found && Guides.FirstOrDefault(guide => guide.Topic == topic) is { } guide
-            ? GuideQuestion.Of(guide, found, _content.Registers.Forgiving)
+            ? GuideQuestion.Of(guide, found, _content.Registers.Lenient)
             : null;
 
     /// <summary>Returns the display names of a scenario's settings and values, from its story.</summary>
@@ -227,7 +227,7 @@ public sealed class QuestionBank : IQuestionSource
         }
 
         var file = BankFile.OfText(QuestionIds.GetFilePath(id), source);
-        return QuestionReader.Read(id, file, _content.Registers.Forgiving).Question
+        return QuestionReader.Read(id, file, _content.Registers.Lenient).Question
             ?? throw new UnreadableQuestionException(file.Faults.ToImmutableArray()[0]);
     }
 }

@@ -7,7 +7,7 @@ public static class ScriptText
     private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
     private const string Subscripts = "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₙ";
 
-    private const int Longest = 40;
+    private const int MaxLength = 40;
     private const string Signs = "+-−=/.,()′∞";
     private const string AfterBase = ")]*`";
 
@@ -30,7 +30,7 @@ public static class ScriptText
     /// <param name="after">The character after the closing delimiter.</param>
     public static bool Fits(bool isRaised, char before, string letters, char after) =>
         (char.IsLetterOrDigit(before) || AfterBase.Contains(before) || before == (isRaised ? '~' : '^'))
-        && letters.Length is > 0 and <= Longest
+        && letters.Length is > 0 and <= MaxLength
         && letters.All(IsPart)
         && letters.Any(char.IsLetterOrDigit)
         && !char.IsDigit(after) && after != '(' && !(isRaised && char.IsLetter(after));

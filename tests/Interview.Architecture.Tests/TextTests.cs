@@ -3,7 +3,7 @@ namespace Interview.Architecture.Tests;
 /// <summary>What the formatter leaves alone: Razor, styles, scripts, Markdown, and the shape of the tree.</summary>
 public class TextTests
 {
-    private const int ColumnsMax = 120;
+    private const int MaxColumns = 120;
 
     private static readonly string[] Folders = ["src", "tests", "content", "wwwroot"];
 
@@ -35,7 +35,7 @@ public class TextTests
             from file in Repository.Files(folder, pattern)
             where !Repository.Relative(file).Contains("/Migrations/", StringComparison.Ordinal)
             from line in File.ReadLines(file).Index()
-            where line.Item.Length > ColumnsMax
+            where line.Item.Length > MaxColumns
             select $"{Repository.Relative(file)}:{line.Index + 1}";
 
         Repository.AssertNone(offences);

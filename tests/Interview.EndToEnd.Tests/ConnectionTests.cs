@@ -7,7 +7,7 @@ namespace Interview.EndToEnd.Tests;
 /// <summary>What the real server, and no test's stand-in for it, makes of connections and requests.</summary>
 public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
 {
-    private const int CircuitsOfAnAddressMax = 1000;
+    private const int MaxCircuitsOfAnAddress = 1000;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -26,7 +26,7 @@ public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
     [Fact]
     public async Task An_address_holds_a_limited_number_of_circuits()
     {
-        var sockets = Enumerable.Range(0, CircuitsOfAnAddressMax).Select(_ => new ClientWebSocket()).ToList();
+        var sockets = Enumerable.Range(0, MaxCircuitsOfAnAddress).Select(_ => new ClientWebSocket()).ToList();
         try
         {
             // Side by side: a socket that says nothing is closed after a few seconds.

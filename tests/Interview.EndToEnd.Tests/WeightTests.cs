@@ -8,12 +8,12 @@ namespace Interview.EndToEnd.Tests;
 public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     : BrowserTest(chromium, app), IClassFixture<PublishedAppProcess>
 {
-    private const int RequestsMax = 16;
+    private const int MaxRequests = 16;
 
     [Theory]
     [InlineData("/", 150)]
     [InlineData("/guides/replication", 150)]
-    [InlineData("/guides/replication/quorum", 150, RequestsMax + 1)] // The last request is the widget's sweep.
+    [InlineData("/guides/replication/quorum", 150, MaxRequests + 1)] // The last request is the widget's sweep.
     [InlineData("/questions/replication/quorum-overlap", 150)]
     [InlineData("/docs/operating", 150)]
     [InlineData("/questions", 150)]
@@ -27,7 +27,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     [InlineData("/practice", 150)]
     [InlineData("/plans/one-week", 150)]
     [InlineData("/settings", 270)]
-    public Task A_page_stays_within_its_weight(string address, int kilobytes, int maxRequests = RequestsMax) =>
+    public Task A_page_stays_within_its_weight(string address, int kilobytes, int maxRequests = MaxRequests) =>
         Weigh(address, kilobytes, maxRequests);
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
         await Weigh(Page.Url, 210);
     }
 
-    private async Task Weigh(string address, int kilobytes, int maxRequests = RequestsMax)
+    private async Task Weigh(string address, int kilobytes, int maxRequests = MaxRequests)
     {
         var browser = await Visitor.Context.NewCDPSessionAsync(Page);
         var received = new List<double>();

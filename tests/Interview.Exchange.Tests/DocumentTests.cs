@@ -16,7 +16,7 @@ public sealed class DocumentTests
         foreach (var row in rows.Skip(2).TakeWhile(row => row[0] != "drills"))
         {
             var holds = formats.Select(format =>
-                format.Holding.IsEverything || format.Holding.HasKind(row[0].Trim('`')));
+                format.Capabilities.IsLossless || format.Capabilities.HasKind(row[0].Trim('`')));
             Assert.Equal(row.Skip(1).Select(cell => cell == "yes"), holds);
         }
     }

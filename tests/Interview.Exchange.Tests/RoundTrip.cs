@@ -20,7 +20,7 @@ internal static class RoundTrip
 
     /// <summary>Questions cut to what a format holds.</summary>
     public static IReadOnlyList<Item> Fitting(string format, IEnumerable<Item> items) =>
-        [.. items.Select(new Fitting(ExchangeFormats.Find(format).Holding).Fit).OfType<Item>()];
+        [.. items.Select(new Fitting(ExchangeFormats.Find(format).Capabilities).Fit).OfType<Item>()];
 
     /// <summary>The file that a question becomes, which is what counts.</summary>
     public static string Text(Item item) =>

@@ -13,7 +13,7 @@ public sealed class AnswerListenerTests
     [Trait("Category", "Sampled")]
     public void Every_model_sentence_makes_its_point() => Repository.AssertNone(
         from mock in Sweep.Sample(Bank.Mocks)
-        from point in Bank.Scripts.Of(mock).Points
+        from point in Bank.Scripts.GetScript(mock).Points
         where point is { Model: not null, Curveballs: null }
             && !new AnswerListener(Bank, point.Model).Suggest(mock, point.Stage)[point.Number].IsHeard
         select $"{mock.Slug}: {point.Model}");

@@ -21,7 +21,7 @@ public sealed class CurveballRunTests
 
     private static IEnumerable<ShippedCurveball> Curveballs =>
         from mock in Sweep.Sample(ShippedContent.Bank.Mocks)
-        from script in ShippedContent.Bank.Scripts.Of(mock).Curveballs.Index()
+        from script in ShippedContent.Bank.Scripts.GetScript(mock).Curveballs.Index()
         select new ShippedCurveball(mock, script.Index, script.Item);
 
     [Fact]

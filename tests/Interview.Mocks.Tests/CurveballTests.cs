@@ -119,7 +119,7 @@ public sealed class CurveballTests
         Assert.Contains(problem, fault.Problem, StringComparison.Ordinal);
     }
 
-    private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.Of);
+    private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.GetScript);
 
     private static PlayedRound PlayToTheFixes()
     {

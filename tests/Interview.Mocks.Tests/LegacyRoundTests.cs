@@ -55,7 +55,7 @@ public sealed class LegacyRoundTests : IDisposable
 
         var mocks = PlayedRound.Bank.Mocks.Select(mock => bank.Scripts.FindMock(mock.Slug, legacy.Find(mock.Slug)));
 
-        Assert.Equal(38, mocks.Count(mock => mock is not null && !bank.Scripts.Of(mock).Flags.IsEmpty));
+        Assert.Equal(38, mocks.Count(mock => mock is not null && !bank.Scripts.GetScript(mock).Flags.IsEmpty));
     }
 
     private static void AssertSameResults(QuestionBank bank, string shippedFolder)

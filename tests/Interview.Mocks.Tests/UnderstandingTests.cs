@@ -50,5 +50,5 @@ public sealed class UnderstandingTests
         select $"{mock.Slug}: {point.Text}");
 
     private static MockScript Script(string slug) =>
-        PlayedRound.Bank.Scripts.Of(PlayedRound.Bank.Mocks.Single(mock => mock.Slug == slug));
+        PlayedRound.Bank.Scripts.GetScript(PlayedRound.Bank.Mocks.Single(mock => mock.Slug == slug));
 }

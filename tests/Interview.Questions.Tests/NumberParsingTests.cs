@@ -17,7 +17,7 @@ public sealed class NumberParsingTests
 
     [Theory, MemberData(nameof(SharedCases))]
     public void A_number_is_found_in_a_sentence(string text, double? expected) =>
-        Assert.Equal(expected, StatedNumber.In($"So {text} reads/s.").SingleOrDefault()?.Value);
+        Assert.Equal(expected, StatedNumber.FindAll($"So {text} reads/s.").SingleOrDefault()?.Value);
 
     [Theory, MemberData(nameof(SharedCases))]
     public void A_number_is_parsed_as_a_quiz_answer(string text, double? expected)
@@ -39,7 +39,7 @@ public sealed class NumberParsingTests
     [InlineData("70 k writes", new[] { 70e3 })]
     [InlineData("10 k-means runs", new[] { 10.0 })]
     public void The_most_likely_reading_comes_first(string text, double[] expected) =>
-        Assert.Equal(expected, Assert.Single(StatedNumber.In(text)).Readings.Select(number => number.Value));
+        Assert.Equal(expected, Assert.Single(StatedNumber.FindAll(text)).Readings.Select(number => number.Value));
 
     [Theory]
     [InlineData("In 2024 500 users joined.", 2024, 500)]
@@ -47,8 +47,8 @@ public sealed class NumberParsingTests
     [InlineData("3 100,000", 3, 100_000)]
     [InlineData("4\n500", 4, 500)]
     public void Adjacent_numbers_stay_separate(string text, double first, double second) =>
-        Assert.Equal([first, second], StatedNumber.In(text).Select(number => number.Value));
+        Assert.Equal([first, second], StatedNumber.FindAll(text).Select(number => number.Value));
 
     [Fact]
-    public void A_number_that_is_out_of_range_is_ignored() => Assert.Empty(StatedNumber.In("9e99 or 10^99"));
+    public void A_number_that_is_out_of_range_is_ignored() => Assert.Empty(StatedNumber.FindAll("9e99 or 10^99"));
 }

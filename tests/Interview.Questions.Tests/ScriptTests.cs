@@ -32,7 +32,7 @@ public sealed class ScriptTests : IDisposable
     public void A_script_is_tied_to_its_mock()
     {
         var bank = _folder.Write(File, Script).Load();
-        var script = bank.Scripts.Of(bank.Mocks[0]);
+        var script = bank.Scripts.GetScript(bank.Mocks[0]);
 
         Assert.Empty(AnswerProof.Lint(bank));
         Assert.Equal(("replicas", 0), (Assert.Single(script.Intents).Id, script.Intents[0].Prompt));
@@ -47,7 +47,7 @@ public sealed class ScriptTests : IDisposable
     public void A_bank_without_scripts_answers_what_its_mock_has_and_nothing_else()
     {
         var bank = _folder.Load();
-        var script = bank.Scripts.Of(bank.Mocks[0]);
+        var script = bank.Scripts.GetScript(bank.Mocks[0]);
 
         Assert.Equal("Three of them.", Assert.Single(script.Understand("how many replikas do we have").Answers).Says);
         Assert.Empty(script.Understand("Which color is the logo?").Answers);
@@ -71,7 +71,7 @@ public sealed class ScriptTests : IDisposable
 
         Assert.Equal(File, found.File);
         Assert.Contains(fault, $"{found.Line}: {found.Problem}", StringComparison.Ordinal);
-        Assert.NotEmpty(bank.Scripts.Of(bank.Mocks[0]).Understand("How many replicas are there?").Answers);
+        Assert.NotEmpty(bank.Scripts.GetScript(bank.Mocks[0]).Understand("How many replicas are there?").Answers);
     }
 
     [Theory]
@@ -107,7 +107,7 @@ public sealed class ScriptTests : IDisposable
     [Fact]
     public void Numbers_are_read_as_people_write_them() => Assert.Equal(
         [4200, 4200, 6e6, 6e6, 7, 1e6, 99.9, 500],
-        StatedNumber.In("4,200, 4.2k, 6M, 6 million, seven, a million, 99.9%, 500MB, p99, base62, one more")
+        StatedNumber.FindAll("4,200, 4.2k, 6M, 6 million, seven, a million, 99.9%, 500MB, p99, base62, one more")
             .Select(number => number.Value));
 
     [Fact]

@@ -47,7 +47,7 @@ internal static class AskCommand
 
     private static Result Ask(QuestionBank bank, LabeledQuestion question, string path, TextWriter notes)
     {
-        var script = bank.Scripts.Of(bank.Mocks.FirstOrDefault(mock => mock.Slug == question.Mock)
+        var script = bank.Scripts.GetScript(bank.Mocks.FirstOrDefault(mock => mock.Slug == question.Mock)
             ?? throw new FormatException($"{path}:{question.Line}: There is no mock \"{question.Mock}\"."));
         foreach (var id in question.UnknownTo(script))
         {

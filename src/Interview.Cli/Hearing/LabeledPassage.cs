@@ -18,7 +18,7 @@ internal sealed record LabeledPassage(int Line, MockInterview Mock, RubricPoint 
         var slug = row.Cells["mock"];
         var mock = bank.Mocks.FirstOrDefault(mock => mock.Slug.Equals(slug, StringComparison.OrdinalIgnoreCase))
             ?? throw new FormatException($"{location}: There is no mock \"{slug}\".");
-        var point = FindPoint(bank.Scripts.Of(mock), row.Cells["point"], location);
+        var point = FindPoint(bank.Scripts.GetScript(mock), row.Cells["point"], location);
         var makesPoint = row.Cells["makes"].ToLowerInvariant() switch
         {
             "yes" or "y" or "true" or "1" => true,

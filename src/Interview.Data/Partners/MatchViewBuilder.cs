@@ -47,7 +47,7 @@ internal static class MatchViewBuilder
         both is var (own, other) && seat.Match is { EndedAt: null, Kind: not MatchOrigin.Now } match
         && (match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel)
             ? Fit.Slots(
-                own.Seeker.Free.And(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
+                own.Seeker.Free.Intersect(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
             : [];
 
     /// <summary>

@@ -111,12 +111,12 @@ public sealed class Matchmaker
             user => IsDueForInvitations(user, now) && AskingAround.IsAlone(user.Seeker, waiting, now))
             .Select(user => user.Seeker);
         var questions =
-            AskingAround.Questions(alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
+            AskingAround.CreateInvitations(alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
         return (pairs, questions);
     }
 
     private static bool IsDueForInvitations(PartnerUser person, DateTimeOffset now) =>
-        person.IsWaiting && now >= person.Row.AskedAroundAt + AskingAround.Every;
+        person.IsWaiting && now >= person.Row.AskedAroundAt + AskingAround.RetryInterval;
 
     private static async Task<bool> TryPair(MatchContext work, Offer planned)
     {

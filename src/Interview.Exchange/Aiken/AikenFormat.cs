@@ -16,9 +16,9 @@ internal sealed class AikenFormat : IExchangeFormat
 
     public string Title => "Aiken";
 
-    public string Ending => ".aiken";
+    public string Extension => ".aiken";
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds = [ItemKind.SingleChoice],
         Names = false,

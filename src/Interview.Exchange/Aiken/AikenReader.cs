@@ -36,7 +36,7 @@ internal sealed partial class AikenReader(Intake intake)
 
         if (_prompt.Count > 0)
         {
-            intake.LeaveOut(_first, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".");
+            intake.Skip(_first, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".");
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed partial class AikenReader(Intake intake)
     {
         if (_options.Count > 0)
         {
-            intake.LeaveOut(
+            intake.Skip(
                 number,
                 _prompt[0],
                 $"The options must be followed by \"{AikenFormat.Answer}\" and a letter. Each option must be "

@@ -49,7 +49,7 @@ internal static partial class AikenRemarks
             }
             else if (!remark.Groups["score"].Success)
             {
-                intake.Note(first + place, $"{Intake.Known(line)} follows the answer and was skipped.");
+                intake.Note(first + place, $"{Intake.QuoteName(line)} follows the answer and was skipped.");
             }
         }
 

@@ -11,7 +11,7 @@ internal static partial class AnkiChoice
     private const string Question = "Question";
     private const string Title = "Title";
     private const string Sort = "QType";
-    private const int MostOptions = 26;
+    private const int MaxOptions = 26;
 
     /// <summary>Returns a note type's field names, which text exports omit, or none if unknown.</summary>
     public static ImmutableArray<string> NamesOf(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
@@ -27,7 +27,7 @@ internal static partial class AnkiChoice
         var all = fields.ToList();
         var options = all.FindAll(field => Option().IsMatch(field.Name));
         var (question, key) = (all.Find(field => Is(field, Question)), all.Find(field => Key().IsMatch(field.Name)));
-        if (options.Count is < 2 or > MostOptions || question.Html is null || key.Html is null
+        if (options.Count is < 2 or > MaxOptions || question.Html is null || key.Html is null
             || Right(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
         {
             return null;

@@ -38,7 +38,7 @@ internal static partial class AnkiCloze
             throw new UnreadableException("It has no cloze deletions.");
         }
 
-        if (Hidden().Matches(field).Any(gap => Hides(GetAnswer(gap) + "}}")))
+        if (Hidden().Matches(field).Any(gap => HasDeletions(GetAnswer(gap) + "}}")))
         {
             throw new UnreadableException("It has a gap inside another gap.");
         }
@@ -63,10 +63,10 @@ internal static partial class AnkiCloze
     }
 
     /// <summary>Determines whether a field has a cloze deletion.</summary>
-    public static bool Hides(string field) => Hidden().IsMatch(field);
+    public static bool HasDeletions(string field) => Hidden().IsMatch(field);
 
     /// <summary>Replaces each cloze deletion with an ellipsis.</summary>
-    public static string Shown(string field) => Hidden().Replace(field, "…");
+    public static string MaskDeletions(string field) => Hidden().Replace(field, "…");
 
     private static string GetAnswer(Match gap) => gap.Groups["answer"].Value;
 

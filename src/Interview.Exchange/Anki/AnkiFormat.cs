@@ -12,9 +12,9 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
 
     public string Title => "Anki";
 
-    public string Ending => ".apkg";
+    public string Extension => ".apkg";
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds = [ItemKind.SingleChoice, ItemKind.MultipleChoice, ItemKind.Open],
         Pictures = true,
@@ -41,7 +41,7 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
         }
 
         var package = AnkiPackage.Read(bytes);
-        var keep = intake.Album.Keeping(package.Picture);
+        var keep = intake.Album.CreateImporter(package.Picture);
         foreach (var (place, note) in AnkiCollection.Read(package.Notes).Index())
         {
             if (note.HasSound)

@@ -75,7 +75,7 @@ internal sealed partial record AnkiNote(
 
     /// <summary>The display name: the text of the first nonempty field.</summary>
     public string Name => Fields
-        .Select(text => Markdown.WithoutTags(AnkiCloze.Shown(text)))
+        .Select(text => Markdown.WithoutTags(AnkiCloze.MaskDeletions(text)))
         .FirstOrDefault(words => words.Length > 0, "");
 
     /// <summary>Adds the note as a question, or as one for each card of a cloze note.</summary>

@@ -23,7 +23,7 @@ internal sealed class AnkiPackage
     private readonly Dictionary<string, byte[]> _entries;
     private readonly Dictionary<string, string> _numbers;
     private readonly bool _isPacked;
-    private long _left = Capped.MostBytes;
+    private long _left = Capped.MaxBytes;
 
     private AnkiPackage(Dictionary<string, byte[]> entries)
     {

@@ -8,7 +8,7 @@ namespace Interview.Exchange.Anki;
 internal sealed partial class AnkiSettings
 {
     // Each note gets the tags of the file, so a long line would multiply. It counts as a comment.
-    private const int LongestLine = 2000;
+    private const int MaxLineLength = 2000;
 
     // In the order in which they are guessed: answers often have commas, and hardly ever tabs.
     private const string Usual = "\t;|,";
@@ -48,7 +48,7 @@ internal sealed partial class AnkiSettings
         {
             var end = text.IndexOf('\n', settings.Start) is >= 0 and var found ? found : text.Length;
             var line = text[settings.Start..end];
-            if (line.Length <= LongestLine && Setting().Match(line) is { Success: true } setting)
+            if (line.Length <= MaxLineLength && Setting().Match(line) is { Success: true } setting)
             {
                 var value = setting.Groups["value"].Value;
                 settings._values[setting.Groups["name"].Value] =
@@ -62,7 +62,7 @@ internal sealed partial class AnkiSettings
             (settings.Start, settings.Lines) = (Math.Min(end + 1, text.Length), settings.Lines + 1);
         }
 
-        settings.Separator = settings.Named() ?? Guessed(text.AsSpan(settings.Start));
+        settings.Separator = settings.GetDeclaredSeparator() ?? GuessSeparator(text.AsSpan(settings.Start));
         return settings;
     }
 
@@ -74,7 +74,7 @@ internal sealed partial class AnkiSettings
                 _values.GetValueOrDefault("columns", "").Split(Separator ?? '\t'),
                 label => label.Trim().Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    private char? Named() =>
+    private char? GetDeclaredSeparator() =>
         Separators.TryGetValue(this["separator"], out var named) ? named
         : _values.GetValueOrDefault("separator", "") is [var first, ..] value
             && value.TrimStart(' ').FirstOrDefault(first) is var sign and not '"'
@@ -82,18 +82,18 @@ internal sealed partial class AnkiSettings
         : null;
 
     // Every row has the separator outside of quotation marks. The first may be a title.
-    private static char? Guessed(ReadOnlySpan<char> notes)
+    private static char? GuessSeparator(ReadOnlySpan<char> notes)
     {
-        const int MostLetters = 16 * 1024;
-        const int MostRows = 20;
+        const int MaxChars = 16 * 1024;
+        const int MaxRows = 20;
 
         // A spreadsheet with more is a table of something else, such as options.
-        const int MostCells = 3;
-        var start = notes[..Math.Min(notes.Length, MostLetters)].ToString();
+        const int MaxCells = 3;
+        var start = notes[..Math.Min(notes.Length, MaxChars)].ToString();
         var rows = Quoted().Replace(start, "x").Split('\n')
-            .SkipLast(notes.Length > MostLetters ? 1 : 0)
+            .SkipLast(notes.Length > MaxChars ? 1 : 0)
             .Where(row => row.Any(char.IsLetterOrDigit))
-            .Take(MostRows)
+            .Take(MaxRows)
             .ToList();
         var body = rows.Skip(rows.Count > 2 ? 1 : 0).Select(row => row.Trim()).ToList();
         return start.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal)
@@ -101,7 +101,7 @@ internal sealed partial class AnkiSettings
             : Usual.Where(Fits).Cast<char?>().FirstOrDefault();
 
         bool Fits(char sign) => body.TrueForAll(row => row.IndexOf(sign, StringComparison.Ordinal) > 0)
-            && body.Exists(row => sign == '\t' || row.Split(sign).Length <= MostCells);
+            && body.Exists(row => sign == '\t' || row.Split(sign).Length <= MaxCells);
     }
 
     [GeneratedRegex(

@@ -35,7 +35,7 @@ internal sealed class AnkiText(Intake intake)
         }
         catch (CsvFormatException e)
         {
-            intake.LeaveOut(
+            intake.Skip(
                 settings.Lines + (int)e.LineNumber,
                 "This note cannot be read: a quotation mark is missing or misplaced. "
                 + "The rest of the file was skipped.");
@@ -51,11 +51,11 @@ internal sealed class AnkiText(Intake intake)
 
         if (!note.IsCloze && note.Fields.Skip(1).All(string.IsNullOrWhiteSpace))
         {
-            intake.LeaveOut(line, note.Name, "It has no answer.");
+            intake.Skip(line, note.Name, "It has no answer.");
             return;
         }
 
-        note.AddTo(intake, line, intake.Album.KeepEmbedded);
+        note.AddTo(intake, line, intake.Album.ImportEmbedded);
     }
 
     private static bool NamesColumns(AnkiNote note) =>
@@ -71,13 +71,13 @@ internal sealed class AnkiText(Intake intake)
         var fields = Enumerable.Range(0, table.FieldCount)
             .Except([typeColumn, tags, settings.Column("deck"), settings.Column("guid")])
             .Take(type == "Basic (optional reversed card)" ? 2 : table.FieldCount)
-            .Select(column => settings.IsHtml ? Cell(column) : Markdown.Encoded(Cell(column)))
+            .Select(column => settings.IsHtml ? Cell(column) : Markdown.Encode(Cell(column)))
             .ToList();
         return new AnkiNote(
             [.. fields],
             settings.IsHtml && type == AnkiSchema.ModelName ? AnkiNote.OwnNames : AnkiChoice.NamesOf(type),
             [.. AnkiNote.TagsOf($"{settings["tags"]} {Cell(tags)}").Distinct(StringComparer.Ordinal)],
-            IsCloze: fields.Count > 0 && AnkiCloze.Hides(fields[0]));
+            IsCloze: fields.Count > 0 && AnkiCloze.HasDeletions(fields[0]));
 
         string Cell(int column) => column >= 0 && column < table.FieldCount ? table.GetString(column) : "";
     }

@@ -12,7 +12,7 @@ namespace Interview.Exchange.Csv;
 internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bool HasTitle, bool HasDecimalComma)
 {
     // Enough for a title and a date above the table.
-    private const int MostLines = 30;
+    private const int MaxLines = 30;
 
     // Excel declares its separator with this prefix.
     private const string Hint = "sep=";
@@ -46,7 +46,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     public static IEnumerable<string> Beginning(string text)
     {
         var start = 0;
-        for (var line = 0; line < MostLines && start < text.Length; line++)
+        for (var line = 0; line < MaxLines && start < text.Length; line++)
         {
             var end = text.IndexOf('\n', start) is >= 0 and var found ? found : text.Length;
             yield return text[start..end];

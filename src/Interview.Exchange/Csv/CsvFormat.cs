@@ -14,9 +14,9 @@ internal sealed class CsvFormat : IExchangeFormat
 
     public string Title => "CSV";
 
-    public string Ending => ".csv";
+    public string Extension => ".csv";
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds =
         [
@@ -98,7 +98,7 @@ internal sealed class CsvFormat : IExchangeFormat
             }
             catch (CsvFormatException e)
             {
-                intake.LeaveOut(
+                intake.Skip(
                     dialect.LinesBefore + (int)e.LineNumber,
                     "This row cannot be read: a quotation mark is missing or misplaced. "
                     + "The rest of the table was skipped.");

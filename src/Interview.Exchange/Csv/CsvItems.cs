@@ -8,7 +8,7 @@ namespace Interview.Exchange.Csv;
 /// <summary>Reads the rows of a table into questions.</summary>
 internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma, Intake intake)
 {
-    private static readonly ImmutableArray<string> Kinds = new CsvFormat().Holding.Kinds;
+    private static readonly ImmutableArray<string> Kinds = new CsvFormat().Capabilities.Kinds;
 
     private readonly Dictionary<string, int> _columns = new(StringComparer.Ordinal);
     private bool _hasRow;
@@ -47,14 +47,14 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
         if (IsPart)
         {
-            intake.LeaveOut(Line, "This row isn't part of a question: no row above it has a kind.");
+            intake.Skip(Line, "This row isn't part of a question: no row above it has a kind.");
             SkipParts();
         }
 
         while (_hasRow)
         {
             var (line, title) = (Line, Cell(CsvRow.Title));
-            intake.Take(line, title.Length > 0 ? title : Cell(CsvRow.Text), Whole);
+            intake.Take(line, title.Length > 0 ? title : Cell(CsvRow.Text), ReadItem);
             if (Line == line)
             {
                 Next();
@@ -75,7 +75,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
         }
     }
 
-    private Item Whole()
+    private Item ReadItem()
     {
         var item = Question();
         var parts = ImmutableArray.CreateBuilder<ItemPart>();

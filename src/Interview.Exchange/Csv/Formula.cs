@@ -9,13 +9,13 @@ internal static partial class Formula
 
     /// <summary>Escapes text that a spreadsheet would evaluate. Plain numbers are safe and stay numeric.</summary>
     public static string Guard(string text) =>
-        IsInDanger(text) && !PlainNumber().IsMatch(text) ? $"{Mark}{text}" : text;
+        NeedsEscaping(text) && !PlainNumber().IsMatch(text) ? $"{Mark}{text}" : text;
 
     /// <summary>The text without the guard.</summary>
     public static string Unguard(string text) =>
-        text.StartsWith(Mark) && IsInDanger(text[1..]) ? text[1..] : text;
+        text.StartsWith(Mark) && NeedsEscaping(text[1..]) ? text[1..] : text;
 
-    private static bool IsInDanger(string text) =>
+    private static bool NeedsEscaping(string text) =>
         text.Length > 0 && text[0] is '=' or '+' or '-' or '@' or '\t' or '\r' or Mark;
 
     [GeneratedRegex(

@@ -11,9 +11,9 @@ internal sealed class GiftFormat : IExchangeFormat
 
     public string Title => "GIFT";
 
-    public string Ending => ".gift";
+    public string Extension => ".gift";
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds =
         [

@@ -75,7 +75,7 @@ internal sealed partial class GiftReader(Intake intake)
         var known = name.Length > 0 ? name : GiftText.Restore(asked.Split('{')[0]);
         if (!asked.AsSpan().ContainsAny('{', '}'))
         {
-            intake.LeaveOut(line, known, "It has no answers in braces.");
+            intake.Skip(line, known, "It has no answers in braces.");
             return;
         }
 
@@ -84,7 +84,7 @@ internal sealed partial class GiftReader(Intake intake)
             var (before, answers, after) = Cut(asked);
             var parts = answers.Split("####", 2);
             var texts = new GiftTexts(
-                form ?? "moodle", what => intake.Note(line, what), intake.Album.KeepEmbedded);
+                form ?? "moodle", what => intake.Note(line, what), intake.Album.ImportEmbedded);
             var item = new Item
             {
                 Kind = "",

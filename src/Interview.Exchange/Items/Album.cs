@@ -25,14 +25,14 @@ internal sealed class Album(string module)
     /// Creates a function that imports each image once and returns its URL in the bank, or null if there is no image.
     /// </summary>
     /// <param name="find">Returns the file for a URL, or null. Not called for embedded images.</param>
-    public Func<string, string?> Keeping(Func<string, byte[]?> find)
+    public Func<string, string?> CreateImporter(Func<string, byte[]?> find)
     {
         var known = new Dictionary<string, string?>(StringComparer.Ordinal);
         return address =>
         {
             if (!known.TryGetValue(address, out var kept))
             {
-                kept = Keep(address, find);
+                kept = ImportPicture(address, find);
                 known[address] = kept;
             }
 
@@ -41,21 +41,21 @@ internal sealed class Album(string module)
     }
 
     /// <summary>Imports an image from a data URL and returns its new URL, or null for any other URL.</summary>
-    public string? KeepEmbedded(string address) => Keep(address, _ => null);
+    public string? ImportEmbedded(string address) => ImportPicture(address, _ => null);
 
     /// <summary>Returns the images for the given URLs, keyed by file name.</summary>
-    public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> Of(IEnumerable<string> addresses) => addresses
+    public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> GetPictures(IEnumerable<string> addresses) => addresses
         .Distinct(StringComparer.Ordinal)
         .Where(_pictures.ContainsKey)
         .Select(address => _pictures[address])
         .ToImmutableSortedDictionary(
             picture => picture.Name, picture => (ReadOnlyMemory<byte>)picture.Bytes, StringComparer.Ordinal);
 
-    private string? Keep(string address, Func<string, byte[]?> find)
+    private string? ImportPicture(string address, Func<string, byte[]?> find)
     {
         var isEmbedded = address.StartsWith(Embedded, StringComparison.OrdinalIgnoreCase);
-        var bytes = isEmbedded ? Unpacked(address[Embedded.Length..]) : find(address);
-        if (bytes is null || EndingOf(bytes) is not { } ending)
+        var bytes = isEmbedded ? DecodeDataUrl(address[Embedded.Length..]) : find(address);
+        if (bytes is null || DetectExtension(bytes) is not { } ending)
         {
             return null;
         }
@@ -63,7 +63,7 @@ internal sealed class Album(string module)
         // The hash separates different images with the same name, and merges identical ones.
         var name = isEmbedded
             ? ""
-            : FileNames.Words(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
+            : FileNames.Slugify(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
         var sum = Convert.ToHexStringLower(SHA256.HashData(bytes))[..8];
         var file = name.EndsWith(sum, StringComparison.Ordinal)
             ? name + ending
@@ -74,7 +74,7 @@ internal sealed class Album(string module)
     }
 
     // What follows "data:" is the type, perhaps ";base64", a comma, and the picture.
-    private static byte[]? Unpacked(string data)
+    private static byte[]? DecodeDataUrl(string data)
     {
         var comma = data.IndexOf(',', StringComparison.Ordinal);
         if (comma < 0)
@@ -89,7 +89,7 @@ internal sealed class Album(string module)
     }
 
     // Detect the image type from its signature, not its name.
-    private static string? EndingOf(ReadOnlySpan<byte> bytes) =>
+    private static string? DetectExtension(ReadOnlySpan<byte> bytes) =>
         bytes.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G']) ? ".png"
         : bytes.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]) ? ".jpg"
         : bytes.StartsWith("GIF8"u8) ? ".gif"

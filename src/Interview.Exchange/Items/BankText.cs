@@ -44,15 +44,15 @@ internal static class BankText
     /// <summary>Returns the title or, if it's empty, the start of the prompt without cloze answers.</summary>
     public static string TitleOf(Item item)
     {
-        const int Longest = 70;
+        const int MaxLength = 70;
         if (item.Title.Length > 0)
         {
             return item.Title;
         }
 
         var words = Markdown.ToPlain(Gaps.Hide(item.Prompt));
-        return words.Length <= Longest ? words
-            : words[..(words.LastIndexOf(' ', Longest) is > 0 and var end ? end : Longest)];
+        return words.Length <= MaxLength ? words
+            : words[..(words.LastIndexOf(' ', MaxLength) is > 0 and var end ? end : MaxLength)];
     }
 
     private static string Key(string name, string? value) =>
@@ -82,7 +82,7 @@ internal static class BankText
 
         foreach (var (place, mistake) in item.Parts.Where(part => !part.IsRight).Index())
         {
-            var (name, feedback) = Named(mistake.Feedback);
+            var (name, feedback) = SplitMisconception(mistake.Feedback);
             text.Append(place == 0 ? "mistakes:\n" : "")
                 .Append(CultureInfo.InvariantCulture, $"  - value: {Yaml.Text(mistake.Text + unit)}\n")
                 .Append(CultureInfo.InvariantCulture, $"    {Key("misconception", name)}")
@@ -93,7 +93,7 @@ internal static class BankText
     }
 
     // Numeric front matter has separate keys for the misconception and its feedback.
-    private static (string Name, string Feedback) Named(string feedback)
+    private static (string Name, string Feedback) SplitMisconception(string feedback)
     {
         if (!feedback.StartsWith(Misconception, StringComparison.Ordinal))
         {
@@ -108,8 +108,8 @@ internal static class BankText
     private static string Body(Item item) => item.Kind switch
     {
         ItemKind.SingleChoice or ItemKind.MultipleChoice =>
-            Listed(item, (part, _) => part.IsRight ? "- [x] " : "- [ ] "),
-        ItemKind.Order => Listed(item, (_, place) => $"{place + 1}. "),
+            FormatList(item, (part, _) => part.IsRight ? "- [x] " : "- [ ] "),
+        ItemKind.Order => FormatList(item, (_, place) => $"{place + 1}. "),
         ItemKind.Match => Table(item),
         ItemKind.TrueFalse => item.Parts.FirstOrDefault(part => !part.IsRight)?.Feedback is { Length: > 0 } feedback
             ? $"{MarkdownWriter.Quoted(feedback)}\n\n"
@@ -117,7 +117,7 @@ internal static class BankText
         _ => "",
     };
 
-    private static string Listed(Item item, Func<ItemPart, int, string> mark)
+    private static string FormatList(Item item, Func<ItemPart, int, string> mark)
     {
         const int BelowHyphen = 2;
         var text = new StringBuilder();

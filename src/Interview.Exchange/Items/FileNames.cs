@@ -7,15 +7,15 @@ namespace Interview.Exchange.Items;
 /// <param name="taken">The names that other files have.</param>
 internal sealed partial class FileNames(params IEnumerable<string> taken)
 {
-    private const int Longest = 50;
+    private const int MaxLength = 50;
 
     private readonly HashSet<string> _taken = new(taken, StringComparer.Ordinal);
     private readonly Dictionary<string, int> _last = new(StringComparer.Ordinal);
 
     /// <summary>A name in lower-case words with hyphens that no other file has.</summary>
-    public string Next(Item item) => Free(
+    public string Next(Item item) => Reserve(
         OfId(item) is { Length: > 0 } id ? id
-        : Words(BankText.TitleOf(item)) is { Length: > 0 } title ? title
+        : Slugify(BankText.TitleOf(item)) is { Length: > 0 } title ? title
         : "question");
 
     /// <summary>Determines whether an ID is stable across files, unlike a counter such as <c>q1</c>.</summary>
@@ -23,7 +23,7 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         && (item.File is not null || item.Id.Contains('/', StringComparison.Ordinal) || !item.Id.Any(char.IsDigit));
 
     /// <summary>Reserves a name, appending a number if it's taken.</summary>
-    public string Free(string name)
+    public string Reserve(string name)
     {
         // Thousands of questions may share a title, so resume from the last number used.
         var number = _last.GetValueOrDefault(name, 1);
@@ -42,16 +42,16 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     }
 
     /// <summary>Converts text to a lowercase, hyphenated slug, which is empty if no characters are usable.</summary>
-    public static string Words(string text)
+    public static string Slugify(string text)
     {
         // Strip accents: "café" becomes "cafe".
         var letters = Accents().Replace(text.Normalize(NormalizationForm.FormD), "");
         var words = Others().Replace(letters.ToLowerInvariant(), "-").Trim('-');
-        return words.Length <= Longest ? words
-            : words[..(words.LastIndexOf('-', Longest) is > 0 and var end ? end : Longest)];
+        return words.Length <= MaxLength ? words
+            : words[..(words.LastIndexOf('-', MaxLength) is > 0 and var end ? end : MaxLength)];
     }
 
-    private static string OfId(Item item) => Words(item.Id[(item.Id.LastIndexOf('/') + 1)..]);
+    private static string OfId(Item item) => Slugify(item.Id[(item.Id.LastIndexOf('/') + 1)..]);
 
     [GeneratedRegex(@"\p{Mn}+", RegexOptions.NonBacktracking)]
     private static partial Regex Accents();

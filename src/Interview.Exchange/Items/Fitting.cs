@@ -3,7 +3,7 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Items;
 
 /// <summary>Reduces questions to the features that a format supports, and records the losses.</summary>
-internal sealed class Fitting(Holding holding)
+internal sealed class Fitting(FormatCapabilities holding)
 {
     private readonly List<Loss> _losses = [];
     private string _name = "";
@@ -15,7 +15,7 @@ internal sealed class Fitting(Holding holding)
     public Item? Fit(Item item)
     {
         _name = item.Id.Length > 0 ? item.Id : item.Title;
-        if (holding.IsEverything)
+        if (holding.IsLossless)
         {
             return item;
         }
@@ -25,7 +25,7 @@ internal sealed class Fitting(Holding holding)
             item = item with { Kind = ItemKind.SingleChoice };
         }
 
-        if (WhyNot(item) is { } reason)
+        if (GetSkipReason(item) is { } reason)
         {
             _losses.Add(new Loss(_name, reason, IsLeftOut: true));
             return null;
@@ -34,12 +34,12 @@ internal sealed class Fitting(Holding holding)
         return Partners(Markup(Feedback(Numbers(Words(Names(File(Pictures(item))))))));
     }
 
-    private static string Sort(string kind) => kind == ItemKind.Code
+    private static string DescribeKind(string kind) => kind == ItemKind.Code
         ? "a coding exercise"
         : $"{(ItemKind.IsDrill(kind) ? "a drill of" : "of")} the kind {kind}";
 
-    private string? WhyNot(Item item) =>
-        !holding.HasKind(item.Kind) ? $"is {Sort(item.Kind)}"
+    private string? GetSkipReason(Item item) =>
+        !holding.HasKind(item.Kind) ? $"is {DescribeKind(item.Kind)}"
         : !holding.SeveralOrders && item.Before.Length > 0 ? "has several correct orders"
         : !holding.SeveralGaps && item.Kind == ItemKind.Cloze && Gaps.Count(item.Prompt) > 1 ? "has several gaps"
         : null;
@@ -53,18 +53,18 @@ internal sealed class Fitting(Holding holding)
 
     private Item Pictures(Item item)
     {
-        var told = item with
+        var replaced = item with
         {
-            Prompt = Told(item.Prompt),
-            Explanation = Told(item.Explanation),
+            Prompt = ReplacePictures(item.Prompt),
+            Explanation = ReplacePictures(item.Explanation),
             Parts = [.. item.Parts.Select(part => new ItemPart(
-                Told(part.Text), part.IsRight, Told(part.Feedback), Told(part.Partner)))],
+                ReplacePictures(part.Text), part.IsRight, ReplacePictures(part.Feedback), ReplacePictures(part.Partner)))],
         };
-        var isSame = told.Prompt == item.Prompt && told.Explanation == item.Explanation
-            && told.Parts.SequenceEqual(item.Parts);
-        return Lose("pictures (replaced by their alt text)", !isSame) ? told : item;
+        var isSame = replaced.Prompt == item.Prompt && replaced.Explanation == item.Explanation
+            && replaced.Parts.SequenceEqual(item.Parts);
+        return Lose("pictures (replaced by their alt text)", !isSame) ? replaced : item;
 
-        string Told(string text) => PictureLinks.Tell(text, address =>
+        string ReplacePictures(string text) => PictureLinks.ReplaceWithAltText(text, address =>
             holding.IsForThisBank || (holding.Pictures && item.Pictures.ContainsKey(address)));
     }
 

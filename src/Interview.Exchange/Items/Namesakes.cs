@@ -5,19 +5,19 @@ namespace Interview.Exchange.Items;
 /// <summary>Distinguishes reimported questions from different questions with the same title.</summary>
 internal sealed partial class Namesakes
 {
-    private readonly IReadOnlyDictionary<string, string> _there;
+    private readonly IReadOnlyDictionary<string, string> _existing;
     private readonly IReadOnlySet<string> _identified;
     private readonly FileNames _names;
     private readonly Dictionary<(string Stem, string Prompt), List<(string Name, HashSet<string> Answers)>> _unclaimed;
 
-    /// <param name="there">The text of the existing questions, keyed by file name.</param>
+    /// <param name="existing">The text of the existing questions, keyed by file name.</param>
     /// <param name="coming">The names that the new questions would have in an empty folder.</param>
     /// <param name="identified">The new names that come from stable IDs, and so never change.</param>
     public Namesakes(
-        IReadOnlyDictionary<string, string> there, IEnumerable<string> coming, IReadOnlySet<string> identified)
+        IReadOnlyDictionary<string, string> existing, IEnumerable<string> coming, IReadOnlySet<string> identified)
     {
-        (_there, _identified, _names) = (there, identified, new FileNames(there.Keys.Concat(coming)));
-        _unclaimed = there.Where(file => !identified.Contains(file.Key))
+        (_existing, _identified, _names) = (existing, identified, new FileNames(existing.Keys.Concat(coming)));
+        _unclaimed = existing.Where(file => !identified.Contains(file.Key))
             .OrderBy(file => file.Key.Length).ThenBy(file => file.Key, StringComparer.Ordinal)
             .Select(file => (Name: file.Key, Asked: Asked(file.Value)))
             .GroupBy(file => (Stem(file.Name), file.Asked.Prompt), file => (file.Name, file.Asked.Answers))
@@ -27,7 +27,7 @@ internal sealed partial class Namesakes
     /// <summary>The name of the file with the same prompt and mostly the same answers, else a free one.</summary>
     public string NameOf(ImportedFile file)
     {
-        if (_there.Count == 0 || _identified.Contains(file.Name))
+        if (_existing.Count == 0 || _identified.Contains(file.Name))
         {
             return file.Name;
         }
@@ -37,7 +37,7 @@ internal sealed partial class Namesakes
         var same = similar.FindIndex(other => answers.Count(other.Answers.Contains) * 2 >= answers.Count);
         if (same < 0)
         {
-            return _there.ContainsKey(file.Name) ? _names.Free(file.Name) : file.Name;
+            return _existing.ContainsKey(file.Name) ? _names.Reserve(file.Name) : file.Name;
         }
 
         var name = similar[same].Name;

@@ -6,7 +6,7 @@ namespace Interview.Exchange.Items;
 internal static partial class PictureLinks
 {
     /// <summary>Returns the image URLs in a text, in order.</summary>
-    public static IEnumerable<string> In(string text) => Address().Matches(text).Select(address => address.Value);
+    public static IEnumerable<string> FindAll(string text) => Address().Matches(text).Select(address => address.Value);
 
     /// <summary>Rewrites the image URLs in a text.</summary>
     public static string Replace(string text, Func<string, string> write) =>
@@ -14,11 +14,11 @@ internal static partial class PictureLinks
 
     /// <summary>Replaces excluded images with their alt text.</summary>
     /// <param name="text">The text as Markdown.</param>
-    /// <param name="comes">Determines whether the image at a URL is included.</param>
-    public static string Tell(string text, Predicate<string> comes) => Picture().Replace(text, picture =>
+    /// <param name="isIncluded">Determines whether the image at a URL is included.</param>
+    public static string ReplaceWithAltText(string text, Predicate<string> isIncluded) => Picture().Replace(text, picture =>
     {
         var words = picture.Groups["words"].Value;
-        return comes(picture.Groups["address"].Value) ? picture.Value
+        return isIncluded(picture.Groups["address"].Value) ? picture.Value
             : words.Length > 0 ? $"\\[image: {words}]"
             : "\\[image]";
     });

@@ -7,12 +7,12 @@ namespace Interview.Exchange.Limits;
 internal static class Archive
 {
     // The earliest timestamp that zip supports.
-    private static readonly DateTimeOffset Always = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset FixedTimestamp = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     public static void Add(ZipArchive archive, string name, ReadOnlySpan<byte> bytes)
     {
         var entry = archive.CreateEntry(name);
-        entry.LastWriteTime = Always;
+        entry.LastWriteTime = FixedTimestamp;
         using var stream = entry.Open();
         stream.Write(bytes);
     }

@@ -8,26 +8,26 @@ internal static class Capped
 {
     public const string NotEnoughMemory = "The file is too large for the available memory. Split it.";
 
-    private const int MostEntries = 10_000;
-    private const int MostRatio = 200;
+    private const int MaxEntries = 10_000;
+    private const int MaxRatio = 200;
 
     /// <summary>The size of the heap, in bytes.</summary>
     public static long AvailableMemory { get; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
     /// <summary>The maximum size of a file, packed or not: 64 MB, or a twelfth of a small heap.</summary>
-    public static int MostBytes { get; } = (int)Math.Min(64, (AvailableMemory / 12) >> 20) << 20;
+    public static int MaxBytes { get; } = (int)Math.Min(64, (AvailableMemory / 12) >> 20) << 20;
 
     /// <summary>The bytes of a file.</summary>
     public static byte[] Bytes(Stream input)
     {
         if (input is MemoryStream { Position: 0, Length: > 0 } memory && memory.TryGetBuffer(out var buffer)
-            && buffer.Count == buffer.Array!.Length && buffer.Count <= MostBytes)
+            && buffer.Count == buffer.Array!.Length && buffer.Count <= MaxBytes)
         {
             return buffer.Array;
         }
 
-        var capacity = input.CanSeek ? (int)Math.Min(input.Length, MostBytes) : 0;
-        return All(new CappedStream(input, MostBytes, $"The file is larger than {MostBytes >> 20} MB."), capacity);
+        var capacity = input.CanSeek ? (int)Math.Min(input.Length, MaxBytes) : 0;
+        return All(new CappedStream(input, MaxBytes, $"The file is larger than {MaxBytes >> 20} MB."), capacity);
     }
 
     /// <summary>Wraps a file in a stream that <see cref="Bytes"/> doesn't have to copy.</summary>
@@ -51,9 +51,9 @@ internal static class Capped
         try
         {
             using var archive = new ZipArchive(new MemoryStream(packed), ZipArchiveMode.Read);
-            return archive.Entries.Count > MostEntries
-                ? throw new UnreadableException($"The zip file has more than {MostEntries} entries.")
-                : Unpacked(archive, packed.Length);
+            return archive.Entries.Count > MaxEntries
+                ? throw new UnreadableException($"The zip file has more than {MaxEntries} entries.")
+                : Unpack(archive, packed.Length);
         }
         catch (InvalidDataException)
         {
@@ -63,13 +63,13 @@ internal static class Capped
 
     /// <summary>Decompresses Zstandard data.</summary>
     /// <param name="packed">The packed bytes.</param>
-    /// <param name="most">The maximum decompressed size, in bytes.</param>
-    public static byte[] Zstandard(byte[] packed, long? most = null)
+    /// <param name="maxBytes">The maximum decompressed size, in bytes.</param>
+    public static byte[] Zstandard(byte[] packed, long? maxBytes = null)
     {
         try
         {
             using var stream = new DecompressionStream(new MemoryStream(packed));
-            return All(new CappedStream(stream, most ?? MostBytes,
+            return All(new CappedStream(stream, maxBytes ?? MaxBytes,
                 "Part of this file is too large once it's unpacked."));
         }
         catch (Exception e) when (e is ZstdException or IOException)
@@ -78,12 +78,12 @@ internal static class Capped
         }
     }
 
-    private static List<(string Name, byte[] Bytes)> Unpacked(ZipArchive archive, long packed)
+    private static List<(string Name, byte[] Bytes)> Unpack(ZipArchive archive, long packed)
     {
         // A header can lie about the length, so what comes out is counted, over all entries.
-        var left = Math.Min(MostBytes, packed * MostRatio);
-        var tooLarge = left == MostBytes
-            ? $"The zip file unpacks to more than {MostBytes >> 20} MB."
+        var left = Math.Min(MaxBytes, packed * MaxRatio);
+        var tooLarge = left == MaxBytes
+            ? $"The zip file unpacks to more than {MaxBytes >> 20} MB."
             : "The zip file's compression ratio is too high.";
         var entries = new List<(string, byte[])>();
         foreach (var entry in archive.Entries.Where(entry => !entry.FullName.EndsWith('/')))

@@ -8,7 +8,7 @@ namespace Interview.Exchange.Limits;
 /// <summary>Reads untrusted XML. DTDs are ignored, so custom entities aren't expanded.</summary>
 internal static partial class SafeXml
 {
-    private const int DeepestLevel = 100;
+    private const int MaxDepth = 100;
     private const int BytesPerNode = 256;
 
     /// <summary>Parses a document with line information.</summary>
@@ -29,7 +29,7 @@ internal static partial class SafeXml
         {
             DtdProcessing = DtdProcessing.Ignore,
             XmlResolver = null,
-            MaxCharactersInDocument = Capped.MostBytes,
+            MaxCharactersInDocument = Capped.MaxBytes,
         };
         try
         {
@@ -58,8 +58,8 @@ internal static partial class SafeXml
     // Returns null for any Unicode encoding, because programs mislabel UTF-8 files as "utf-16".
     private static Encoding? CodePage(byte[] bytes)
     {
-        const int Longest = 200;
-        var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, Longest));
+        const int MaxLength = 200;
+        var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, MaxLength));
         var name = Declared().Match(start).Groups["name"].Value;
 
         // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
@@ -80,7 +80,7 @@ internal static partial class SafeXml
                 throw new UnreadableException(Capped.NotEnoughMemory);
             }
 
-            if (reader.Depth > DeepestLevel)
+            if (reader.Depth > MaxDepth)
             {
                 throw new UnreadableException(
                     "Elements are nested too deeply.", ((IXmlLineInfo)reader).LineNumber);

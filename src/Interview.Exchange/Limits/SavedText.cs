@@ -22,15 +22,15 @@ internal static class SavedText
     /// <remarks>The text is normalized to NFC, so that accented words compare equal.</remarks>
     public static string Read(byte[] bytes, Action<int, string> guess, Encoding? declared = null)
     {
-        var certain = Marked(bytes) ?? Unmarked(bytes) ?? (declared is { IsSingleByte: false } ? declared : null);
-        return (certain?.GetString(bytes) ?? Guessed(bytes, guess, declared))
+        var certain = DetectBom(bytes) ?? DetectUtf16(bytes) ?? (declared is { IsSingleByte: false } ? declared : null);
+        return (certain?.GetString(bytes) ?? DecodeWithFallback(bytes, guess, declared))
             .TrimStart('\uFEFF')
             .Replace('\uFFFE', '\uFFFD')
             .Normalize();
     }
 
     // Editors save a file as UTF-8 and leave its old declaration. Text of a code page is hardly ever UTF-8 by chance.
-    private static string Guessed(byte[] bytes, Action<int, string> guess, Encoding? declared)
+    private static string DecodeWithFallback(byte[] bytes, Action<int, string> guess, Encoding? declared)
     {
         try
         {
@@ -55,7 +55,7 @@ internal static class SavedText
         }
     }
 
-    private static Encoding? Marked(ReadOnlySpan<byte> bytes) => bytes switch
+    private static Encoding? DetectBom(ReadOnlySpan<byte> bytes) => bytes switch
     {
         [0xFF, 0xFE, 0, 0, ..] => Encoding.UTF32,
         [0xFF, 0xFE, ..] => Encoding.Unicode,
@@ -64,12 +64,12 @@ internal static class SavedText
     };
 
     // In UTF-16, ASCII characters have a zero byte, consistently either first or second.
-    private static Encoding? Unmarked(ReadOnlySpan<byte> bytes)
+    private static Encoding? DetectUtf16(ReadOnlySpan<byte> bytes)
     {
-        const int Looked = 1024;
+        const int SampleBytes = 1024;
         const int Rarest = 20;
         var (first, second) = (0, 0);
-        var length = Math.Min(bytes.Length, Looked);
+        var length = Math.Min(bytes.Length, SampleBytes);
         for (var place = 0; place < length; place++)
         {
             first += bytes[place] == 0 && place % 2 == 0 ? 1 : 0;
@@ -85,12 +85,12 @@ internal static class SavedText
     // means that the file is corrupt.
     private static bool IsWestern(byte[] bytes, string text)
     {
-        const int Most = 2;
+        const int MaxRunLength = 2;
         var (row, before) = (0, ' ');
         foreach (var letter in text)
         {
             row = char.IsLetter(letter) && !char.IsAscii(letter) ? row + 1 : 0;
-            if (row > Most
+            if (row > MaxRunLength
                 || !(char.IsAscii(letter) || char.IsLetter(letter) || Signs.Contains(letter))
                 || IsJapanese(before, letter))
             {
@@ -121,7 +121,7 @@ internal static class SavedText
             end++;
         }
 
-        const int Longest = 40;
-        return text[Math.Max(start, place - Longest)..Math.Min(end, place + Longest)];
+        const int MaxLength = 40;
+        return text[Math.Max(start, place - MaxLength)..Math.Min(end, place + MaxLength)];
     }
 }

@@ -41,7 +41,7 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
             && _lines.Take(first.Index).Count(line => !line.IsCode && line.Text.Length > 0) > MaxPromptLines;
         if (isProse)
         {
-            intake.Note(lineNumber, $"The lettered list in {Intake.Known(prompt)} was read as part of its answer.");
+            intake.Note(lineNumber, $"The lettered list in {Intake.QuoteName(prompt)} was read as part of its answer.");
             return ReadOpen(prompt, 0);
         }
 
@@ -150,7 +150,7 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
         var key = _lines[index].Text.Replace("**", "", StringComparison.Ordinal).Trim();
         var correct = AnswerKey.Parse(key, options, KeyStyle.Letter)
             ?? AnswerKey.Parse(key, options, KeyStyle.Text)
-            ?? throw new UnreadableException($"The answer {Intake.Known(key)} doesn't match an option.");
+            ?? throw new UnreadableException($"The answer {Intake.QuoteName(key)} doesn't match an option.");
 
         // A line that's longer than the key also explains it.
         if (key.Length <= correct.Sum(option => options[option].Length + "(A) ".Length))

@@ -49,14 +49,14 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
                 Finish(index);
                 if (marker.Style == style || marker.Text.EndsWith('?'))
                 {
-                    intake.LeaveOut(index + 1, marker.Text, "It isn't formatted like the other questions.");
+                    intake.Skip(index + 1, marker.Text, "It isn't formatted like the other questions.");
                 }
             }
             else if (marker?.Style == style && CouldBeQuestion(marker, line, current!.Value.Marker))
             {
                 intake.Note(
                     index + 1,
-                    $"{Intake.Known(marker.Text)} was read as part of the answer above it. "
+                    $"{Intake.QuoteName(marker.Text)} was read as part of the answer above it. "
                     + "If it's a question, end it with a question mark.");
             }
 

@@ -57,8 +57,8 @@ internal static partial class ForeignMarkdown
         .Replace("\t", "    ", StringComparison.Ordinal)
         .Replace(' ', InlineWriter.HardBlank);
 
-    private static MarkdownDocument Parse(string text) => text.Length > 2 * Markdown.MostWords
-        ? throw new UnreadableException(Markdown.TooMuch)
+    private static MarkdownDocument Parse(string text) => text.Length > 2 * Markdown.MaxLength
+        ? throw new UnreadableException(Markdown.TooLargeMessage)
         : GuardDepth(() => Markdig.Markdown.Parse(text, Pipeline));
 
     private static T GuardDepth<T>(Func<T> convert)
@@ -69,7 +69,7 @@ internal static partial class ForeignMarkdown
         }
         catch (ArgumentException)
         {
-            throw new UnreadableException(Markdown.TooMuch);
+            throw new UnreadableException(Markdown.TooLargeMessage);
         }
     }
 

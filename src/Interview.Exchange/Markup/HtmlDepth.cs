@@ -10,7 +10,7 @@ namespace Interview.Exchange.Markup;
 internal sealed class HtmlDepth
 {
     /// <summary>The maximum nesting depth.</summary>
-    public const int Most = 100;
+    public const int MaxDepth = 100;
 
     // Void elements, and elements that a sibling closes implicitly.
     private static readonly HashSet<string> Closed = new(StringComparer.OrdinalIgnoreCase)
@@ -45,9 +45,9 @@ internal sealed class HtmlDepth
         var change = tag.Type == HtmlTokenType.StartTag ? 1 : count > 0 ? -1 : 0;
         _open[tag.Name] = count + change;
         _depth += change;
-        if (_depth > Most)
+        if (_depth > MaxDepth)
         {
-            throw new UnreadableException(Markdown.TooMuch);
+            throw new UnreadableException(Markdown.TooLargeMessage);
         }
     }
 }

@@ -14,13 +14,13 @@ namespace Interview.Exchange.Markup;
 internal static partial class Markdown
 {
     /// <summary>The error message for text that exceeds the limits.</summary>
-    public const string TooMuch = "Some text here is too long or nested too deeply.";
+    public const string TooLargeMessage = "Some text here is too long or nested too deeply.";
 
     /// <summary>The maximum text length, in characters.</summary>
-    public const int MostWords = 64 * 1024;
+    public const int MaxLength = 64 * 1024;
 
-    private const int MostRounds = 5;
-    private const int LongestSimple = 1000;
+    private const int MaxRounds = 5;
+    private const int MaxSimpleLength = 1000;
 
     // After a line's first letter, these characters aren't syntax in Markdown or HTML.
     private const string Signs = " ,.?!:;'\"()-/%+=#@";
@@ -44,9 +44,9 @@ internal static partial class Markdown
         }
 
         var body = Parse(html);
-        if (body.TextContent.Length > MostWords)
+        if (body.TextContent.Length > MaxLength)
         {
-            throw new UnreadableException(TooMuch);
+            throw new UnreadableException(TooLargeMessage);
         }
 
         // Without a warning callback, the text is the bank's own, which has no formulas.
@@ -56,12 +56,12 @@ internal static partial class Markdown
         }
 
         new ForeignHtml(lose ?? (_ => { }), keep).Adapt(body);
-        var text = Settled(body, Marks.All) ?? (ScriptElement.Release(body) ? Settled(body, Marks.All) : null);
+        var text = Stabilize(body, Marks.All) ?? (ScriptElement.Release(body) ? Stabilize(body, Marks.All) : null);
         if (text is null)
         {
             lose?.Invoke("Bold and italics were removed from some text.");
-            text = Settled(body, Marks.CodeAndLinks) ?? Settled(body, Marks.None)
-                ?? throw new UnreadableException(TooMuch);
+            text = Stabilize(body, Marks.CodeAndLinks) ?? Stabilize(body, Marks.None)
+                ?? throw new UnreadableException(TooLargeMessage);
         }
 
         // The bank renders no link into a folder or a script of another program.
@@ -80,10 +80,10 @@ internal static partial class Markdown
     /// <summary>Converts plain text to Markdown, preserving line breaks and paragraphs.</summary>
     public static string OfPlain(string words) => IsSimple(words) ? words : OfHtml(string.Concat(
         words.ReplaceLineEndings("\n").Split("\n\n").Select(part =>
-            $"<p>{Encoded(part.Trim('\n'))}</p>")));
+            $"<p>{Encode(part.Trim('\n'))}</p>")));
 
     /// <summary>Encodes plain text as HTML, preserving line breaks and indentation.</summary>
-    public static string Encoded(string words) => string.Join("<br>", words.Split('\n').Select(line =>
+    public static string Encode(string words) => string.Join("<br>", words.Split('\n').Select(line =>
     {
         const int Tab = 4;
         var text = line.TrimStart(' ', '\t');
@@ -95,27 +95,27 @@ internal static partial class Markdown
     public static string WithoutTags(string html) => WebUtility.HtmlDecode(Tag().Replace(html, " ")).Trim();
 
     /// <summary>Safe HTML; a single paragraph has no <c>p</c>.</summary>
-    public static string ToHtml(string markdown) => Rendered(markdown).Html;
+    public static string ToHtml(string markdown) => Render(markdown).Html;
 
     /// <summary>Converts Markdown to one line of plain text.</summary>
     public static string ToPlain(string markdown) =>
         IsSimple(markdown) ? markdown
-        : string.Join(' ', Rendered(markdown).Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        : string.Join(' ', Render(markdown).Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private static RichText Rendered(string markdown) => RichText.OfMarkdown(markdown)
-        ?? throw new UnreadableException(TooMuch);
+    private static RichText Render(string markdown) => RichText.OfMarkdown(markdown)
+        ?? throw new UnreadableException(TooLargeMessage);
 
     // Fast path for large tables: most text is a few words that need no conversion.
-    public static bool IsSimple(string text) => (text.Length <= LongestSimple && text.All(char.IsAsciiDigit))
-        || (text.Length <= LongestSimple && char.IsLetter(text[0]) && text[^1] != ' '
+    public static bool IsSimple(string text) => (text.Length <= MaxSimpleLength && text.All(char.IsAsciiDigit))
+        || (text.Length <= MaxSimpleLength && char.IsLetter(text[0]) && text[^1] != ' '
             && !text.Contains("  ", StringComparison.Ordinal)
             && text.All(letter => char.IsLetterOrDigit(letter) || Signs.Contains(letter)));
 
     // Renders and reparses until the text is stable. Returns null if markup swallowed any words.
-    private static string? Settled(IElement body, Marks marks)
+    private static string? Stabilize(IElement body, Marks marks)
     {
         var (words, markdown) = (Words(body), MarkdownWriter.Write(body, marks));
-        for (var round = 0; round < MostRounds; round++)
+        for (var round = 0; round < MaxRounds; round++)
         {
             if (RichText.OfMarkdown(markdown) is not { } rendered)
             {

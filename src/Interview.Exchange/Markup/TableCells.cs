@@ -6,7 +6,7 @@ namespace Interview.Exchange.Markup;
 internal static class TableCells
 {
     // More do not fit into a line that the bank reads.
-    private const int MostTexts = 4096;
+    private const int MaxTextNodes = 4096;
 
     /// <summary>Changes a cell, or moves a caption before its table.</summary>
     public static void Adapt(IElement cell)
@@ -33,9 +33,9 @@ internal static class TableCells
     {
         var (last, block) = ((IText?)null, (INode)cell);
         var texts = cell.Descendants<IText>().Where(text => !string.IsNullOrWhiteSpace(text.Data)).ToList();
-        if (texts.Count > MostTexts)
+        if (texts.Count > MaxTextNodes)
         {
-            throw new UnreadableException(Markdown.TooMuch);
+            throw new UnreadableException(Markdown.TooLargeMessage);
         }
 
         foreach (var text in texts)

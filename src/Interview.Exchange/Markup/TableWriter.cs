@@ -8,7 +8,7 @@ namespace Interview.Exchange.Markup;
 internal static class TableWriter
 {
     // A larger one is more than the bank reads as one paragraph.
-    private const int MostCells = 4096;
+    private const int MaxCells = 4096;
 
     /// <summary>A table of HTML; empty if it has no cell.</summary>
     /// <param name="write">Gives the text of a cell.</param>
@@ -45,7 +45,7 @@ internal static class TableWriter
     public static string Write(IReadOnlyList<IReadOnlyList<string>> rows)
     {
         var columns = rows.Max(row => row.Count);
-        if ((long)columns * rows.Count > MostCells)
+        if ((long)columns * rows.Count > MaxCells)
         {
             throw new UnreadableException("A table here has too many cells.");
         }

@@ -8,7 +8,7 @@ namespace Interview.Exchange.Markup;
 internal sealed class TexFormula
 {
     // Each character can add a level of recursion.
-    private const int Longest = 400;
+    private const int MaxLength = 400;
 
     private static readonly FrozenDictionary<string, string> Signs = (
         "times=× cdot=· div=÷ pm=± le=≤ leq=≤ ge=≥ geq=≥ ne=≠ neq=≠ lt=< gt=> approx=≈ equiv=≡ sim=∼ infty=∞ to=→ "
@@ -38,7 +38,7 @@ internal sealed class TexFormula
     /// <summary>Converts a formula to text, or returns null if it has unsupported syntax or a cloze gap.</summary>
     public static string? Read(string tex)
     {
-        if (tex.Length > Longest || tex.Contains("{{", StringComparison.Ordinal))
+        if (tex.Length > MaxLength || tex.Contains("{{", StringComparison.Ordinal))
         {
             return null;
         }

@@ -40,10 +40,10 @@ internal sealed class MoodleFiles(Album album)
 
     /// <summary>Creates a function that imports a text's attached images and returns their new URLs.</summary>
     /// <param name="text">The element of the text; null has no files.</param>
-    public Func<string, string?> Within(XElement? text)
+    public Func<string, string?> CreateImporter(XElement? text)
     {
         var files = (text?.Elements("file") ?? []).ToLookup(PathOf, StringComparer.Ordinal);
-        return album.Keeping(address =>
+        return album.CreateImporter(address =>
         {
             var path = address.StartsWith(Folder, StringComparison.Ordinal) ? address[Folder.Length..] : "";
             var file = files[Uri.UnescapeDataString(path.Split('?')[0])].FirstOrDefault();

@@ -14,9 +14,9 @@ internal sealed class MoodleFormat : IExchangeFormat
 
     public string Title => "Moodle XML";
 
-    public string Ending => ".xml";
+    public string Extension => ".xml";
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds =
         [

@@ -23,22 +23,22 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         }
         else if (KindOf(type) is { } kind)
         {
-            intake.Take(_line, title, () => Whole(kind, title));
+            intake.Take(_line, title, () => ReadItem(kind, title));
         }
         else
         {
-            intake.LeaveOut(_line, title, $"The bank doesn't support the type \"{type}\".");
+            intake.Skip(_line, title, $"The bank doesn't support the type \"{type}\".");
         }
     }
 
-    private Item Whole(string kind, string title)
+    private Item ReadItem(string kind, string title)
     {
         foreach (var hint in question.Elements("hint").Where(hint => hint.Value.Trim().Length > 0))
         {
             intake.Note(SafeXml.LineOf(hint), "A hint was skipped.");
         }
 
-        var item = Answered(new Item
+        var item = WithAnswers(new Item
         {
             Kind = kind,
             Line = _line,
@@ -70,29 +70,29 @@ internal sealed class MoodleReader(XElement question, Intake intake)
     private Item Word(Item item)
     {
         var answers = Answers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
-        var right = WrittenAnswers.Right(answers, Lose).Select(Escaping.Words);
+        var right = WrittenAnswers.Right(answers, Warn).Select(Escaping.Words);
         return item with { Prompt = $"{Text(question.Element("questiontext"))}\n\n{Gaps.Of(right)}" };
     }
 
-    private Item Gapped(Item item)
+    private Item ReadCloze(Item item)
     {
         var text = question.Element("questiontext");
         var source = text?.Element("text")?.Value ?? "";
         var (html, words) = question.Attribute("type")!.Value is "gapselect" or "ddwtos"
-            ? MissingWords.Read(source, question, Lose)
-            : ClozeCode.Read(source, Lose);
-        return item with { Prompt = Markdown.OfHtml(html, Lose, _files.Within(text)), Words = words };
+            ? MissingWords.Read(source, question, Warn)
+            : ClozeCode.Read(source, Warn);
+        return item with { Prompt = Markdown.OfHtml(html, Warn, _files.CreateImporter(text)), Words = words };
     }
 
-    private Item Answered(Item item) => item.Kind switch
+    private Item WithAnswers(Item item) => item.Kind switch
     {
         ItemKind.TrueFalse => item with { Parts = [Judgement("True", 0), Judgement("False", 1)] },
         ItemKind.Numeric => Number(item),
-        ItemKind.Cloze => question.Attribute("type")!.Value == "shortanswer" ? Word(item) : Gapped(item),
+        ItemKind.Cloze => question.Attribute("type")!.Value == "shortanswer" ? Word(item) : ReadCloze(item),
         ItemKind.Match => item with
         {
             Parts = [.. question.Elements("subquestion").Select(pair => new ItemPart(
-                Text(pair), Partner: Markdown.OfHtml(pair.Element("answer")?.Element("text")?.Value ?? "", Lose)))],
+                Text(pair), Partner: Markdown.OfHtml(pair.Element("answer")?.Element("text")?.Value ?? "", Warn)))],
         },
         ItemKind.Order => item with { Parts = [.. Answers().Select(answer => new ItemPart(Text(answer.Element)))] },
         ItemKind.Open => item with
@@ -110,7 +110,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         if (answer is null && answers.ElementAtOrDefault(place) is { } local
             && local.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
         {
-            Lose($"The answer \"{local.Words}\" was read as \"{word}\", as Moodle does. Check it.");
+            Warn($"The answer \"{local.Words}\" was read as \"{word}\", as Moodle does. Check it.");
             answer = local;
         }
 
@@ -181,10 +181,10 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         MoodleText.Read(
             element?.Element("text")?.Value ?? "",
             element?.Attribute("format")?.Value,
-            Lose,
-            _files.Within(element));
+            Warn,
+            _files.CreateImporter(element));
 
-    private void Lose(string what) => intake.Note(_line, what);
+    private void Warn(string what) => intake.Note(_line, what);
 
     private static decimal DecimalOrZero(string? text, XElement element) =>
         string.IsNullOrWhiteSpace(text) ? 0 : Decimal(text, element);

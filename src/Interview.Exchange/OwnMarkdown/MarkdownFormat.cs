@@ -17,9 +17,9 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
 
     public string Title => "Markdown";
 
-    public string Ending => FileEnding;
+    public string Extension => FileEnding;
 
-    public Holding Holding => Holding.Everything;
+    public FormatCapabilities Capabilities => FormatCapabilities.Everything;
 
     public void Write(IReadOnlyList<Item> items, Stream output)
     {
@@ -45,7 +45,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         var pictures = entries.Where(entry => PictureFile.MediaTypeOf(entry.Name) is not null)
             .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
             .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal);
-        var keep = intake.Album.Keeping(address => pictures.GetValueOrDefault(address.TrimStart('/')));
+        var keep = intake.Album.CreateImporter(address => pictures.GetValueOrDefault(address.TrimStart('/')));
         foreach (var (name, entry) in entries)
         {
             if (name.EndsWith(FileEnding, StringComparison.Ordinal))

@@ -24,12 +24,12 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     /// <exception cref="UnreadableException">That makes the text too long.</exception>
     public static string Fill(string html, Func<string, string?> fill)
     {
-        var left = Markdown.MostWords;
+        var left = Markdown.MaxLength;
         return Name().Replace(html, name =>
         {
             var words = fill(WebUtility.HtmlDecode(name.Groups["name"].Value));
             left -= words?.Length ?? 0;
-            return left < 0 ? throw new UnreadableException(Markdown.TooMuch) : words ?? name.Value;
+            return left < 0 ? throw new UnreadableException(Markdown.TooLargeMessage) : words ?? name.Value;
         });
     }
 

@@ -65,7 +65,7 @@ internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
             select element;
         foreach (var draw in draws)
         {
-            intake.LeaveOut(
+            intake.Skip(
                 SafeXml.LineOf(draw),
                 "The quiz draws from a question bank that isn't in this file. Export the whole course to get it.");
         }

@@ -15,8 +15,8 @@ namespace Interview.Exchange.Qti;
 internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intake intake, Func<string, string?> keep)
 {
     // Rules and answers are compared with each other, and options can share their feedback.
-    private const int MostElements = 10_000;
-    private const int MostFeedback = 1 << 20;
+    private const int MaxElements = 10_000;
+    private const int MaxFeedbackLength = 1 << 20;
 
     private readonly int _line = SafeXml.LineOf(root);
     private readonly string _type = Field(root, "question_type");
@@ -24,8 +24,8 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     private readonly ILookup<string, XElement> _feedback =
         root.Elements("itemfeedback").ToLookup(NameOf, StringComparer.Ordinal);
 
-    private readonly HashSet<string> _said = new(StringComparer.Ordinal);
-    private int _saidLength;
+    private readonly HashSet<string> _usedFeedback = new(StringComparer.Ordinal);
+    private int _feedbackLength;
     private string? _name;
 
     // Canvas calls each question "Question" until its author renames it.
@@ -39,19 +39,19 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     public void Read() => intake.Take(_line, Name, () =>
     {
         var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
-        var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = Said(why) };
-        var question = Answered(item, [.. root.Elements("presentation").Descendants().Where(Qti1Text.IsResponse)]);
-        if (_feedback.Any(said => !_said.Contains(said.Key) && !string.IsNullOrWhiteSpace(said.First().Value)))
+        var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = JoinFeedback(why) };
+        var question = WithAnswers(item, [.. root.Elements("presentation").Descendants().Where(Qti1Text.IsResponse)]);
+        if (_feedback.Any(feedback => !_usedFeedback.Contains(feedback.Key) && !string.IsNullOrWhiteSpace(feedback.First().Value)))
         {
-            Lose("Feedback that isn't tied to an option was skipped.");
+            Warn("Feedback that isn't tied to an option was skipped.");
         }
 
         return question;
     });
 
-    private Item Answered(Item item, List<XElement> responses) => (_type, responses) switch
+    private Item WithAnswers(Item item, List<XElement> responses) => (_type, responses) switch
     {
-        _ when root.Descendants().Skip(MostElements).Any() => throw new UnreadableException("It has too many parts."),
+        _ when root.Descendants().Skip(MaxElements).Any() => throw new UnreadableException("It has too many parts."),
         ("file_upload_question", _) => throw new UnreadableException("It asks for a file to upload."),
         _ when _type == "hot_spot_question" || root.Descendants("render_hotspot").Any() =>
             throw new UnreadableException("It asks for a spot in a picture."),
@@ -62,7 +62,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         _ when responses.TrueForAll(each => IsPicked(each) && each.Elements("material").Any()) =>
             Match(item, responses),
         (_, [var only]) when Qti1Numbers.IsNumber(only) =>
-            Qti1Numbers.OfRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Lose),
+            Qti1Numbers.OfRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Warn),
         (_, [var only]) when IsWritten(only) && IsEssay(only) => Open(item),
         _ when responses.TrueForAll(IsWritten) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(Gap)) },
         (_, [var only]) => throw new UnreadableException($"The bank doesn't support {only.Name}."),
@@ -82,7 +82,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     {
         Kind = ItemKind.Open,
         Prompt = Text(Html()),
-        Explanation = Said("solution") is { Length: > 0 } solution
+        Explanation = JoinFeedback("solution") is { Length: > 0 } solution
             ? Sections.Join((Sections.ModelAnswer, solution), (Sections.Why, item.Explanation))
             : Sections.Join((Sections.ModelAnswer, item.Explanation)),
     };
@@ -90,13 +90,13 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     private Item Formula(Item item, XElement formula)
     {
         var question = Qti1Numbers.OfFormula(item, formula, Html(), Text);
-        Lose("Its numbers varied. Now they stay the same.");
+        Warn("Its numbers varied. Now they stay the same.");
         return question;
     }
 
     private Item Blanks(Item item, List<XElement> responses)
     {
-        var (html, words) = new Qti1Blanks(_rules, Lose).Read(Html(), responses, _type);
+        var (html, words) = new Qti1Blanks(_rules, Warn).Read(Html(), responses, _type);
         return item with { Kind = ItemKind.Cloze, Prompt = Text(html), Words = [.. words] };
     }
 
@@ -104,7 +104,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     {
         if (_rules.Scoring.Any(rule => rule.Tests("vargte", "vargt", "varlte", "varlt", "varsubstring").Any()))
         {
-            Lose("A gap also accepted similar answers. That isn't supported: words and numbers must match exactly.");
+            Warn("A gap also accepted similar answers. That isn't supported: words and numbers must match exactly.");
         }
 
         return Gaps.Of(Best(response));
@@ -137,10 +137,10 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         var parts =
             from option in options
             where option.Value.Text.Length > 0 || right.Contains(option.Key)
-            let own = Said(feedback[option.Key].Append($"{option.Key}_fb"))
+            let own = JoinFeedback(feedback[option.Key].Append($"{option.Key}_fb"))
             let isRight = right.Contains(option.Key)
             select new ItemPart(
-                option.Value.Text, isRight, isRight || own.Length > 0 ? own : Said("general_incorrect_fb"));
+                option.Value.Text, isRight, isRight || own.Length > 0 ? own : JoinFeedback("general_incorrect_fb"));
         return right.Any(options.ContainsKey)
             ? item with { Parts = [.. parts] }
             : throw new UnreadableException("It doesn't specify a correct answer.");
@@ -156,14 +156,14 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     {
         var rows = responses.DistinctBy(NameOf, StringComparer.Ordinal).ToDictionary(
             NameOf,
-            row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: Said($"{NameOf(row).Split('_')[^1]}_fb")),
+            row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: JoinFeedback($"{NameOf(row).Split('_')[^1]}_fb")),
             StringComparer.Ordinal);
         var right = responses.SelectMany(row => _rules.Earning(row).Select(partner => (NameOf(row), partner)));
         return item with
         {
             Kind = ItemKind.Match,
             Prompt = Text(Html()),
-            Parts = [.. Pairs.Of(rows, Options(responses), right, Lose)
+            Parts = [.. Pairs.Of(rows, Options(responses), right, Warn)
                 .Where(row => row.Text.Length + row.Partner.Length > 0)],
         };
     }
@@ -178,32 +178,32 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         var best = _rules.Best(response);
         if (_rules.Earning(response).Length > best.Length)
         {
-            Lose("An answer with partial credit counts as wrong here.");
+            Warn("An answer with partial credit counts as wrong here.");
         }
 
         return best.IsEmpty ? throw new UnreadableException("It doesn't specify a correct answer.") : best;
     }
 
-    private string Said(params IEnumerable<string> names) => string.Join(
+    private string JoinFeedback(params IEnumerable<string> names) => string.Join(
         "\n\n",
         names.Distinct(StringComparer.Ordinal).Select(Feedback).Where(text => text.Length > 0));
 
     private string Feedback(string name)
     {
         var html = Qti1Text.Html(_feedback[name].FirstOrDefault());
-        _said.Add(name);
-        _saidLength += html.Length;
-        return _saidLength > MostFeedback ? throw new UnreadableException(Markdown.TooMuch) : Text(html);
+        _usedFeedback.Add(name);
+        _feedbackLength += html.Length;
+        return _feedbackLength > MaxFeedbackLength ? throw new UnreadableException(Markdown.TooLargeMessage) : Text(html);
     }
 
     private string Html(Func<XElement, string>? gap = null) =>
         (passage is null ? "" : $"<div>{Qti1Text.Html(passage.Element("presentation"))}</div>")
         + Qti1Text.Html(root.Element("presentation"), gap);
 
-    private string Text(string html) => Markdown.OfHtml(html.Trim(), Lose, keep);
+    private string Text(string html) => Markdown.OfHtml(html.Trim(), Warn, keep);
 
     // Line numbers restart in each file of a package, so the warning names the question.
-    private void Lose(string what) => intake.Note(_line, $"{Intake.Known(Name)}: {what}");
+    private void Warn(string what) => intake.Note(_line, $"{Intake.QuoteName(Name)}: {what}");
 
     [GeneratedRegex(
         @"^((Unnamed )?Question( [0-9]+)?)?$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

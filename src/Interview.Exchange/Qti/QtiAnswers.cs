@@ -32,7 +32,7 @@ internal sealed class QtiAnswers(XElement root)
 
     /// <summary>Returns the declared answers, or else those that earn credit (the most, if single).</summary>
     /// <exception cref="UnreadableException">No correct answer is declared or mapped.</exception>
-    public ImmutableArray<string> Needed(XElement interaction)
+    public ImmutableArray<string> RequireAnswers(XElement interaction)
     {
         var right = Correct(interaction).ToImmutableArray();
         var answers = !right.IsEmpty ? right
@@ -47,7 +47,7 @@ internal sealed class QtiAnswers(XElement root)
             .Except(Correct(interaction).Concat(Best(interaction)), StringComparer.Ordinal).Any();
 
     /// <summary>Returns a gap's accepted answers, including numbers without trailing zeros.</summary>
-    public IEnumerable<string> Written(XElement gap)
+    public IEnumerable<string> GetGapAnswers(XElement gap)
     {
         var answers = Correct(gap).Concat(Best(gap));
         return (IsNumber(gap)

@@ -19,7 +19,7 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intak
                 ?? package.Locate(manifest, resource.File);
             if (path is null)
             {
-                intake.LeaveOut(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
+                intake.Skip(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
             }
             else if (package.Use(path))
             {

@@ -16,9 +16,9 @@ internal sealed class QtiFormat : IExchangeFormat
 
     public string Family => "QTI";
 
-    public string? Ending => null;
+    public string? Extension => null;
 
-    public Holding Holding { get; } = new()
+    public FormatCapabilities Capabilities { get; } = new()
     {
         Kinds =
         [

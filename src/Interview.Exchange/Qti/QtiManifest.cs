@@ -49,10 +49,10 @@ internal static class QtiManifest
     private static string FileOf(XElement resource)
     {
         const int Levels = 3;
-        const int Longest = 100;
+        const int MaxLength = 100;
         var files = resource.Elements().Where(element => element.Name.LocalName == "file").Prepend(resource);
         var folders = resource.AncestorsAndSelf().Take(Levels).Reverse().Attributes(XNamespace.Xml + "base")
-            .Where(folder => folder.Value.Length is > 0 and <= Longest)
+            .Where(folder => folder.Value.Length is > 0 and <= MaxLength)
             .Select(folder => $"{folder.Value.TrimEnd('/')}/");
         return string.Concat(folders) + files.Attributes("href").FirstOrDefault(href => href.Value.Length > 0)?.Value;
     }

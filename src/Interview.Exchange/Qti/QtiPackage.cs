@@ -59,7 +59,7 @@ internal sealed class QtiPackage(Album album)
     /// <param name="manifest">The path of the manifest that lists it.</param>
     public Func<string, string?> Pictures(string item, string manifest) => address =>
     {
-        if (album.KeepEmbedded(address) is { } embedded)
+        if (album.ImportEmbedded(address) is { } embedded)
         {
             return embedded;
         }
@@ -72,7 +72,7 @@ internal sealed class QtiPackage(Album album)
         }
 
         Use(path);
-        return (_keep ??= album.Keeping(_files.GetValueOrDefault))(path);
+        return (_keep ??= album.CreateImporter(_files.GetValueOrDefault))(path);
     };
 
     private static string Joined(string from, string address)

@@ -44,14 +44,14 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
                 Id = root.Attribute("identifier")?.Value.Replace('.', '/') ?? "",
                 Title = _title,
                 Tags = tags,
-                Explanation = Said(Explanation),
+                Explanation = GetFeedback(Explanation),
                 Prompt = Prompt(body),
             };
-            var question = Answered(item, interactions) ?? throw new UnreadableException(Reason(interactions));
+            var question = WithAnswers(item, interactions) ?? throw new UnreadableException(Reason(interactions));
             NoteLosses(body, question);
             if (interactions.Exists(_answers.HasPartialCredit))
             {
-                Lose("An answer with partial credit counts as wrong here.");
+                Warn("An answer with partial credit counts as wrong here.");
             }
 
             return question;
@@ -69,25 +69,25 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
     private string Prompt(XElement body) => string.Join(
         "\n\n", new[] { Text(body), Text(Find(body, "prompt")) }.Where(text => text.Length > 0));
 
-    private string Text(XElement? element) => QtiHtml.MarkdownOf(element, Lose, keep);
+    private string Text(XElement? element) => QtiHtml.MarkdownOf(element, Warn, keep);
 
     // Line numbers restart in each file of a package, so the warning names the question.
-    private void Lose(string what) => intake.Note(_line, $"\"{_title}\": {what}");
+    private void Warn(string what) => intake.Note(_line, $"\"{_title}\": {what}");
 
     // Only per-option feedback can be imported. Other feedback depends on rules.
     private void NoteLosses(XElement body, Item item)
     {
         var choices = All(body, "simple-choice").Select(NameOf).Append(Explanation).ToHashSet(StringComparer.Ordinal);
-        if (_feedback.Any(said => !choices.Contains(said.Key))
+        if (_feedback.Any(feedback => !choices.Contains(feedback.Key))
             || body.Descendants().Any(part => QtiHtml.IsFeedback(part)
                 && !part.Ancestors(QtiNames.Item + "qti-simple-choice").Any()))
         {
-            Lose("Feedback that isn't tied to an option was skipped.");
+            Warn("Feedback that isn't tied to an option was skipped.");
         }
 
         if (item.Kind != ItemKind.Open && body.Descendants().Any(QtiHtml.IsForScorers))
         {
-            Lose("The information for graders was skipped.");
+            Warn("The information for graders was skipped.");
         }
     }
 
@@ -97,7 +97,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return item with { Kind = ItemKind.Open, Explanation = Sections.WithRubric(item.Explanation, points) };
     }
 
-    private Item? Answered(Item item, List<XElement> interactions)
+    private Item? WithAnswers(Item item, List<XElement> interactions)
     {
         var isNumber = interactions is [var only]
             && _answers.IsNumber(only);
@@ -109,20 +109,20 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             [{ Name.LocalName: "qti-extended-text-interaction" }] => Open(item),
             [{ Name.LocalName: "qti-text-entry-interaction" } entry] when isNumber => Number(item, entry),
             [_, ..] when interactions.All(each =>
-                each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") => Gapped(item),
+                each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") => ReadCloze(item),
             _ => null,
         };
     }
 
     private Item Choice(Item item, XElement choice)
     {
-        var right = _answers.Needed(choice).ToHashSet(StringComparer.Ordinal);
+        var right = _answers.RequireAnswers(choice).ToHashSet(StringComparer.Ordinal);
         var parts = All(choice, "simple-choice").Select(option => new ItemPart(
             Text(option),
             right.Contains(NameOf(option)),
             string.Join(
                 "\n\n",
-                option.Descendants().Where(QtiHtml.IsFeedback).Select(Text).Append(Said(NameOf(option)))
+                option.Descendants().Where(QtiHtml.IsFeedback).Select(Text).Append(GetFeedback(NameOf(option)))
                     .Where(text => text.Length > 0))));
         return item with
         {
@@ -137,7 +137,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return item with
         {
             Kind = ItemKind.Order,
-            Parts = [.. _answers.Needed(order).Where(texts.ContainsKey).Select(name => new ItemPart(texts[name]))],
+            Parts = [.. _answers.RequireAnswers(order).Where(texts.ContainsKey).Select(name => new ItemPart(texts[name]))],
         };
     }
 
@@ -151,11 +151,11 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
 
         var (rows, partners) = (Choices(sets[0]), Choices(sets[1]));
         var right =
-            from pair in _answers.Needed(match)
+            from pair in _answers.RequireAnswers(match)
             let names = pair.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
             where names.Length == 2
             select rows.ContainsKey(names[0]) ? (names[0], names[1]) : (names[1], names[0]);
-        return item with { Kind = ItemKind.Match, Parts = Pairs.Of(rows, partners, right, Lose) };
+        return item with { Kind = ItemKind.Match, Parts = Pairs.Of(rows, partners, right, Warn) };
 
         Dictionary<string, ItemPart> Choices(XElement set) =>
             Named(All(set, "simple-associable-choice"), choice => new ItemPart(Text(choice)));
@@ -163,14 +163,14 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
 
     private Item Number(Item item, XElement entry)
     {
-        var (right, below, above) = _answers.Tolerance(entry, _answers.Needed(entry)[0]);
+        var (right, below, above) = _answers.Tolerance(entry, _answers.RequireAnswers(entry)[0]);
         if (below != above)
         {
-            Lose("Its tolerance was smaller on one side. Now the larger one applies to both.");
+            Warn("Its tolerance was smaller on one side. Now the larger one applies to both.");
         }
 
         // Within a sentence, the place of the number stays visible.
-        var shown = QtiHtml.MarkdownOf(Find(root, "item-body"), Lose, keep, _ => "…");
+        var shown = QtiHtml.MarkdownOf(Find(root, "item-body"), Warn, keep, _ => "…");
         return item with
         {
             Kind = ItemKind.Numeric,
@@ -180,19 +180,19 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         };
     }
 
-    private Item Gapped(Item item)
+    private Item ReadCloze(Item item)
     {
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
-        var prompt = QtiHtml.MarkdownOf(Find(root, "item-body"), Lose, keep, gap =>
+        var prompt = QtiHtml.MarkdownOf(Find(root, "item-body"), Warn, keep, gap =>
         {
-            if (_answers.IsNumber(gap) && _answers.Tolerance(gap, _answers.Needed(gap)[0]) is not (_, 0, 0))
+            if (_answers.IsNumber(gap) && _answers.Tolerance(gap, _answers.RequireAnswers(gap)[0]) is not (_, 0, 0))
             {
-                Lose("The tolerance of a number in a gap was skipped: numbers must match exactly.");
+                Warn("The tolerance of a number in a gap was skipped: numbers must match exactly.");
             }
 
             var choices = Named(All(gap, "inline-choice"), choice => choice.Value.Trim());
             words.UnionWith(choices.Values);
-            return Gaps.Of(_answers.Written(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
+            return Gaps.Of(_answers.GetGapAnswers(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
         });
         return item with { Kind = ItemKind.Cloze, Prompt = prompt, Words = [.. words] };
     }
@@ -211,5 +211,5 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return texts;
     }
 
-    private string Said(string identifier) => Text(_feedback[identifier].FirstOrDefault());
+    private string GetFeedback(string identifier) => Text(_feedback[identifier].FirstOrDefault());
 }

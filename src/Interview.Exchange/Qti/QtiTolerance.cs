@@ -9,7 +9,7 @@ namespace Interview.Exchange.Qti;
 /// <param name="Above">The tolerance above the correct number.</param>
 internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
 {
-    private const int MostDecimals = 27;
+    private const int MaxDecimals = 27;
 
     /// <summary>Reads how an answer is compared with a number.</summary>
     /// <param name="rules">The comparisons that name the answer.</param>
@@ -47,7 +47,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
         var digits = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0
             ? 0
             : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
-        var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MostDecimals));
+        var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MaxDecimals));
         return new QtiTolerance(Math.Round(right / step, MidpointRounding.AwayFromZero) * step, step / 2, step / 2);
     }
 }

@@ -24,7 +24,7 @@ internal static partial class QtiWriter
             Outcome(Score, "single", "float"),
             Outcome(Feedback, "multiple", "identifier"),
             Element("item-body", interaction.Body),
-            Element("response-processing", interaction.Scoring, Say(interaction)),
+            Element("response-processing", interaction.Scoring, SetFeedback(interaction)),
             item.Parts.Select((part, place) => Modal(QtiInteraction.Choice(place), part.Feedback)),
             Modal(Explanation, item.Explanation));
         ShowPictures(root, item);
@@ -54,7 +54,7 @@ internal static partial class QtiWriter
         "outcome-declaration", name, new XAttribute("cardinality", cardinality), new XAttribute("base-type", type));
 
     // Show the chosen options' feedback, and always the explanation.
-    private static XElement Say(QtiInteraction interaction) => Named(
+    private static XElement SetFeedback(QtiInteraction interaction) => Named(
         "set-outcome-value",
         Feedback,
         Element(

@@ -82,7 +82,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         }
 
         var correct = FindCorrect(style) ?? throw new UnreadableException(
-            $"Its answer, {Intake.Known(Answer)}, matches no option. Answers are read as {AnswerKey.Describe(style)}.");
+            $"Its answer, {Intake.QuoteName(Answer)}, matches no option. Answers are read as {AnswerKey.Describe(style)}.");
         return AnswerKey.RemoveLetters(Options)
             .Select((text, index) => new ItemPart(Convert(text), correct.Contains(index)))
             .Concat(wrong);
@@ -103,7 +103,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         };
         if (level is null && text.Length > 0)
         {
-            lose($"The level {Intake.Known(text)} was ignored. Use 1 to 5, or easy, medium, or hard.");
+            lose($"The level {Intake.QuoteName(text)} was ignored. Use 1 to 5, or easy, medium, or hard.");
         }
 
         return level is null ? [] : [Label.Level + level];

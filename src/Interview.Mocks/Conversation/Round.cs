@@ -20,7 +20,7 @@ internal sealed class Round
         _bank = bank;
         _papers = papers;
         Mock = mock;
-        Script = bank.Scripts.Of(mock);
+        Script = bank.Scripts.GetScript(mock);
         Session = session;
         var transcript = new Transcript(mock, Script, session);
         (Lines, Open, Dive) = (transcript.Lines, transcript.Open, transcript.Dive);

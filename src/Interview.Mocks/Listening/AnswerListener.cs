@@ -50,7 +50,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     /// <summary>One suggestion for each point of a stage's rubric.</summary>
     public ImmutableArray<PointSuggestion> Suggest(MockInterview mock, int stage)
     {
-        var script = bank.Scripts.Of(mock);
+        var script = bank.Scripts.GetScript(mock);
         var listener = Listener.ForMock(bank, mock);
         var questions = new Lazy<ILookup<string, string>>(() => GroupQuestionsByIntent(script));
         return [.. script.Points.Where(point => point.Stage == stage).Select(SuggestPoint)];

@@ -33,7 +33,7 @@ internal sealed class Listener
     }
 
     public static Listener ForMock(QuestionBank bank, MockInterview mock) =>
-        ByScript.GetValue(bank.Scripts.Of(mock), script => new Listener(bank.Scripts.Lexicon, script.Points));
+        ByScript.GetValue(bank.Scripts.GetScript(mock), script => new Listener(bank.Scripts.Lexicon, script.Points));
 
     /// <summary>Whether a message or a line of notes seems to make a point.</summary>
     public bool Detects(RubricPoint point, Utterance text) =>
@@ -57,11 +57,11 @@ internal sealed class Listener
     /// <remarks>Word vectors find the topic but can't tell right from wrong, so they only count here.</remarks>
     public IEnumerable<T> Rank<T>(RubricPoint point, IEnumerable<T> passages, Func<T, Utterance> getText)
     {
-        var meaning = _vectors.Of($"{point.Text} {point.Model}".ToLowerInvariant());
+        var meaning = _vectors.Embed($"{point.Text} {point.Model}".ToLowerInvariant());
         return from passage in passages
                let text = getText(passage)
                let score = Score(point, text)
-               let similarity = Algebra.Dot(meaning, _vectors.Of(text.Text.ToLowerInvariant()))
+               let similarity = Algebra.Dot(meaning, _vectors.Embed(text.Text.ToLowerInvariant()))
                orderby score >= PointMatcher.Threshold descending,
                    score + ScoreSharedWords(point, text) + similarity descending
                select passage;

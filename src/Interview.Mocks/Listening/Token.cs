@@ -10,7 +10,7 @@ internal readonly record struct Token(string Stem, Stance Stance)
     public const string Not = "not";
 
     /// <summary>Some words that are filler in a question carry meaning in a design.</summary>
-    private static readonly FrozenSet<string> FillerWords = Stems.Empty
+    private static readonly FrozenSet<string> FillerWords = Stems.StopWords
         .Except(Stems.Of("constraint number total target big long"), StringComparer.Ordinal)
         .ToFrozenSet(StringComparer.Ordinal);
 

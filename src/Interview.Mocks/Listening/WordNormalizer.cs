@@ -40,7 +40,7 @@ internal sealed partial class WordNormalizer
             return known;
         }
 
-        return Stems.Stem(_spelling.Corrected(BritishIse.Replace(BritishOur.Replace(word, "or"), "iz")));
+        return Stems.Stem(_spelling.CorrectTypos(BritishIse.Replace(BritishOur.Replace(word, "or"), "iz")));
     }
 
     [GeneratedRegex(

@@ -46,7 +46,7 @@ internal static partial class TurnValidator
             _ when ClaimDetector.HasRunClaim(ownWords) => "claims a test result",
             _ when scripted is not null => null,
             _ when decision.Text.Length > MaxLength || Markup.IsMatch(decision.Text) => "isn't short, plain text",
-            { Do: TurnDecision.Say } when !StatedNumber.In(decision.Text).IsEmpty
+            { Do: TurnDecision.Say } when !StatedNumber.FindAll(decision.Text).IsEmpty
                 || !(IsQuestion(text) || text is { Sentences.Length: 1, Length: <= ShortSentence }) =>
                     "makes up a fact",
             { Do: TurnDecision.Ask } when !IsQuestion(text) => "isn't one short question",
@@ -83,9 +83,9 @@ internal static partial class TurnValidator
     private static bool InventsNumber(Utterance text, Round round)
     {
         var known = round.Lines.Select(line => line.Words).Concat(round.Written.Select(paper => paper.Text))
-            .SelectMany(words => StatedNumber.In(words))
+            .SelectMany(words => StatedNumber.FindAll(words))
             .Concat(round.Script.StatedNumbers);
-        return StatedNumber.In(text.Text).Any(number => !known.Any(number.IsSame));
+        return StatedNumber.FindAll(text.Text).Any(number => !known.Any(number.IsSame));
     }
 
     /// <summary>Whether the text has a phrase that earns a point and that the candidate hasn't used.</summary>

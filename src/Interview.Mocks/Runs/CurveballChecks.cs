@@ -10,7 +10,7 @@ internal static class CurveballChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks
-        from claim in bank.Scripts.Of(mock).Curveballs.SelectMany(curveball => curveball.Claims)
+        from claim in bank.Scripts.GetScript(mock).Curveballs.SelectMany(curveball => curveball.Claims)
         from problem in CheckFacts(claim).Append(CheckOutcome(bank, claim))
         where problem is not null
         select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");

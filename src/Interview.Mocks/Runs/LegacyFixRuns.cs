@@ -14,7 +14,7 @@ internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
     public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue) =>
         cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
         && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
-        && bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
+        && bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
             .ElementAtOrDefault(index)?.Run is { } run
             ? (cue.Number, run)
             : null;

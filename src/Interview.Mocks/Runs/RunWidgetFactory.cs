@@ -21,7 +21,7 @@ internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs
             return Create(address, new Curveball(), isFix: false);
         }
 
-        var script = bank.Scripts.Of(mock).Curveballs.ElementAtOrDefault(index) ?? new Curveball();
+        var script = bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(index) ?? new Curveball();
         return Create(address, script, isFix: address != mock.Stages[^1].Prompts.ElementAtOrDefault(index)?.Run);
     }
 

@@ -11,7 +11,7 @@ internal static class SlotChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks
-        from pair in mock.Stages[^1].Prompts.Zip(bank.Scripts.Of(mock).Curveballs)
+        from pair in mock.Stages[^1].Prompts.Zip(bank.Scripts.GetScript(mock).Curveballs)
         from fault in FindFaults(MockSource.ScriptPath(mock.Slug), pair.First, pair.Second)
         select fault;
 

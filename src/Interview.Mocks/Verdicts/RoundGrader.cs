@@ -126,7 +126,7 @@ internal sealed class RoundGrader
     /// <summary>Numbers that the app couldn't interpret, but the candidate confirmed, are only self-assessed.</summary>
     private bool IsUnreadableEstimate(RubricPoint point, GradedPoint graded) =>
         graded is { IsTested: false, Proof.Quote: var quote }
-        && !StatedNumber.In(quote).IsEmpty
+        && !StatedNumber.FindAll(quote).IsEmpty
         && point.Numbers.All(number => EstimateChecker.FindIncorrect(_round, number) is null);
 
     private IEnumerable<TestedAnswer> ListEstimateTests(ImmutableArray<GradedPoint> points) =>

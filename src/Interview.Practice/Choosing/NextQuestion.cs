@@ -19,10 +19,10 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     private const double Weak = 0.7;
 
     /// <summary>The number of other questions to ask before repeating a missed one.</summary>
-    private const int Between = 3;
+    private const int RetrySpacing = 3;
 
     /// <summary>The time before an answered question is repeated, unless its review is due.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromHours(20);
+    private static readonly TimeSpan Cooldown = TimeSpan.FromHours(20);
 
     /// <summary>Chooses a question; null if there is none that fits.</summary>
     /// <param name="pool">The eligible questions, in teaching order.</param>
@@ -36,7 +36,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         var next = ChooseUnasked(open, wish, asked, id => record.Skills[id].IsDue(now));
         return wish == Wish.Cram
             ? next ?? LongAgo(open)
-            : Again(open, asked, Between) ?? next ?? Again(open, asked, between: 0);
+            : ChooseRetry(open, asked, RetrySpacing) ?? next ?? ChooseRetry(open, asked, between: 0);
     }
 
     /// <summary>Chooses a question that the session hasn't asked yet. The caller decides what's due.</summary>
@@ -48,13 +48,13 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         {
             Wish.OnlyDue => Due(unasked, isDue),
             Wish.Cram => New(pool, unasked) ?? LongAgo(unasked),
-            Wish.Best => Due(unasked, isDue) ?? Rested(pool, asked),
+            Wish.Best => Due(unasked, isDue) ?? ChooseAfterCooldown(pool, asked),
             _ => throw new ArgumentOutOfRangeException(nameof(wish), wish, "Must be from 0 to 2."),
         };
     }
 
     /// <summary>A question that was missed in this session comes back once.</summary>
-    private Choice? Again(List<Candidate> open, IReadOnlyList<string> asked, int between) => (
+    private Choice? ChooseRetry(List<Candidate> open, IReadOnlyList<string> asked, int between) => (
         from question in asked.SkipLast(between)
         where asked.Count(other => other == question) == 1
         let skill = record.Skills.GetValueOrDefault(question)
@@ -62,10 +62,10 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         orderby skill.LastAt
         select new Choice(question, new Reason.Missed(skill.LastAt))).FirstOrDefault();
 
-    private Choice? Rested(List<Candidate> open, IReadOnlyList<string> asked)
+    private Choice? ChooseAfterCooldown(List<Candidate> open, IReadOnlyList<string> asked)
     {
         var rested = open.Where(candidate => !asked.Contains(candidate.Question, StringComparer.Ordinal)
-            && (Skill(candidate) is not { } skill || now - skill.LastAt >= Rest)).ToList();
+            && (Skill(candidate) is not { } skill || now - skill.LastAt >= Cooldown)).ToList();
         return FromWeakTopic(open, rested, asked) ?? New(open, rested) ?? LongAgo(rested);
     }
 
@@ -76,7 +76,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         .OrderBy(due => due.Known)
         .ThenBy(due => due.Skill.Memory?.DueAt)
         .ThenBy(due => due.Question, StringComparer.Ordinal)
-        .Select(due => new Choice(due.Question, !due.Skill.WasRemembered && now - due.Skill.LastAt < Rest
+        .Select(due => new Choice(due.Question, !due.Skill.WasRemembered && now - due.Skill.LastAt < Cooldown
             ? new Reason.Missed(due.Skill.LastAt)
             : new Reason.Due(due.Skill.LastAt, due.Known)))
         .FirstOrDefault();

@@ -7,7 +7,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="answers">The answers of that day, oldest first.</param>
 internal sealed class CheckMarks(DateOnly day, Standing standing, IReadOnlyList<DayAnswer> answers)
 {
-    public DayItem On(DayItem item) => item.Activity switch
+    public DayItem Mark(DayItem item) => item.Activity switch
     {
         Activity.Reviews => MarkQuestions(item, item.Subjects),
         Activity.NewTopics => MarkQuestions(item, [.. item.Lessons.Select(lesson => lesson.Questions[0])]),

@@ -15,21 +15,21 @@ internal static class Coach
 
         // After travel west, the latest work can be dated later than today.
         var todaysAnswers = history.Answers.Where(answer => answer.Day >= today).ToList();
-        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(standing.Take);
+        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(standing.Apply);
         todaysAnswers.RemoveAll(answer => answer.IsBeforePlan);
         var list = MorningList.Of(today, standing, countdown);
         list = history.LessTime is { } less ? ShorterDay.Of(list, less) : list;
 
 
-        standing.Take(history with { Answers = todaysAnswers }, day => day >= today);
+        standing.Apply(history with { Answers = todaysAnswers }, day => day >= today);
         var marks = new CheckMarks(today, standing, todaysAnswers);
-        list = list with { Items = [.. list.Items.Select(marks.On)] };
+        list = list with { Items = [.. list.Items.Select(marks.Mark)] };
         return new CoachedDay(list, countdown, standing)
         {
-            Number = countdown.Interview is null ? studied + 1 : countdown.Days.Length - countdown.Left(today) + 1,
+            Number = countdown.Interview is null ? studied + 1 : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
             IsEnded = standing.DidOn(DeedKind.Ended) == today,
             IsBack = studied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
-            Gaps = [.. MorningList.InOrder(standing)],
+            Gaps = [.. MorningList.ListGaps(standing)],
             MetTopics = [.. syllabus.Topics.Select(topic => topic.Slug).Where(standing.HasMet)],
         };
     }

@@ -10,7 +10,7 @@ internal static class CodingDays
 
     /// <summary>Returns the coding exercise, if any, for a day without a design or exam.</summary>
     /// <param name="minutes">The minutes left in the day.</param>
-    public static IEnumerable<DayItem> On(DateOnly day, double minutes, Standing standing)
+    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, Standing standing)
     {
         var goal = standing.Goal;
         var daysBetween = goal.Minutes < Goal.UsualDay ? 3 : 2;

@@ -29,7 +29,7 @@ internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableA
     }
 
     /// <summary>Returns the study days left, including the given day: 1 on the last one.</summary>
-    public int Left(DateOnly day)
+    public int GetDaysLeft(DateOnly day)
     {
         var place = Days.BinarySearch(day);
         return Interview is null ? NoDate : Days.Length - (place >= 0 ? place : ~place);

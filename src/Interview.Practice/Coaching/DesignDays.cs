@@ -11,9 +11,9 @@ internal static class DesignDays
     private const int MakeUpExamDay = 4;
 
     /// <summary>A day's design or exam, if it fits in the given minutes.</summary>
-    public static IEnumerable<DayItem> On(DateOnly day, double minutes, Standing standing, Countdown countdown)
+    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, Standing standing, Countdown countdown)
     {
-        var left = countdown.Left(day);
+        var left = countdown.GetDaysLeft(day);
         var isFirst = !standing.StudiedOn.Any(studied => studied >= countdown.Start);
         var wanted = left switch
         {

@@ -34,7 +34,7 @@ internal sealed class ExpectedLearner(Standing standing)
                     .ForEach(lesson => Learn(day, lesson));
                 break;
             case Activity.Reading:
-                item.ToRead.ToList().ForEach(topic => standing.Take(new Deed(day, DeedKind.Read, topic)));
+                item.ToRead.ToList().ForEach(topic => standing.Apply(new Deed(day, DeedKind.Read, topic)));
                 break;
             case Activity.Exam:
                 TakeExam(day);
@@ -42,8 +42,8 @@ internal sealed class ExpectedLearner(Standing standing)
             case Activity.CatchUp or Activity.StillOpen when item.Gap is null or { IsRead: true }:
                 foreach (var topic in item.Subjects)
                 {
-                    standing.Take(new Deed(day, DeedKind.Read, topic));
-                    standing.Take(new Deed(day, DeedKind.Closed, topic));
+                    standing.Apply(new Deed(day, DeedKind.Read, topic));
+                    standing.Apply(new Deed(day, DeedKind.Closed, topic));
                 }
 
                 break;
@@ -56,11 +56,11 @@ internal sealed class ExpectedLearner(Standing standing)
     private void Complete(DateOnly day, DayItem item)
     {
         var subject = item.Subjects.FirstOrDefault() ?? "";
-        standing.Take(new Deed(day, CheckMarks.DeedOf(item.Activity), subject));
+        standing.Apply(new Deed(day, CheckMarks.DeedOf(item.Activity), subject));
         if (item.Activity == Activity.TimedDesign)
         {
-            standing.Take(new Gap(day, GapKind.Stage, $"{subject}/weakest"));
-            standing.Take(new Gap(day, GapKind.Stage, $"{subject}/next-weakest"));
+            standing.Apply(new Gap(day, GapKind.Stage, $"{subject}/weakest"));
+            standing.Apply(new Gap(day, GapKind.Stage, $"{subject}/next-weakest"));
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed class ExpectedLearner(Standing standing)
         Answer(day, lesson.Questions[0], isRight);
         if (!isRight)
         {
-            standing.Take(new Deed(day, DeedKind.Read, lesson.Topic.Slug));
+            standing.Apply(new Deed(day, DeedKind.Read, lesson.Topic.Slug));
             lesson.Questions.Skip(1).ToList().ForEach(question => Answer(day, question, isRight: true));
         }
     }
@@ -83,16 +83,16 @@ internal sealed class ExpectedLearner(Standing standing)
         foreach (var topic in NewTopics.Unmet(standing).Where(topic => !topic.IsCore).TakeLast(ExamLength).ToList())
         {
             var question = NewTopics.LessonOn(topic, standing).Questions[0];
-            standing.Take(new DayAnswer(day, question, IsRight(++_topics, _topicsMissed)) { IsInExam = true });
+            standing.Apply(new DayAnswer(day, question, IsRight(++_topics, _topicsMissed)) { IsInExam = true });
         }
     }
 
     private void Answer(DateOnly day, string question, bool isRight)
     {
-        standing.Take(new DayAnswer(day, question, isRight));
+        standing.Apply(new DayAnswer(day, question, isRight));
         if (!isRight)
         {
-            standing.Take(new DayAnswer(day, question, IsRight: true));
+            standing.Apply(new DayAnswer(day, question, IsRight: true));
         }
     }
 }

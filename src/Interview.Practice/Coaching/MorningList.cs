@@ -18,7 +18,7 @@ internal sealed class MorningList
 
     private MorningList(DateOnly day, Standing standing, Countdown countdown)
     {
-        (_day, _standing, _countdown, _left) = (day, standing, countdown, countdown.Left(day));
+        (_day, _standing, _countdown, _left) = (day, standing, countdown, countdown.GetDaysLeft(day));
         _minutes = _left == 1 ? Math.Min(EveningBefore, standing.Goal.Minutes) : standing.Goal.Minutes;
     }
 
@@ -35,7 +35,7 @@ internal sealed class MorningList
     }
 
     /// <summary>Returns the open gaps by kind and rank, then confident misses, then most asked.</summary>
-    public static IEnumerable<Gap> InOrder(Standing standing)
+    public static IEnumerable<Gap> ListGaps(Standing standing)
     {
         var asked = standing.Syllabus.Topics.Index()
             .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
@@ -60,7 +60,7 @@ internal sealed class MorningList
         {
             var reviewMinutes = _standing.UncoveredCore.Any() ? GetMinutesToReserve() : 0;
             _core = CoreWork.Choose(_standing, _left, Free, reviewMinutes);
-            _items.AddRange(_core.IsComplete ? DesignDays.On(_day, Free - reviewMinutes, _standing, _countdown) : []);
+            _items.AddRange(_core.IsComplete ? DesignDays.Plan(_day, Free - reviewMinutes, _standing, _countdown) : []);
         }
 
         var large = _items.Find(item => item.Activity is not (Activity.ReadDesign or Activity.DayPage));
@@ -68,7 +68,7 @@ internal sealed class MorningList
         AddReviews();
         if (!isOver)
         {
-            _items.AddRange(large is null && _left > 1 && _core.IsComplete ? CodingDays.On(_day, Free, _standing) : []);
+            _items.AddRange(large is null && _left > 1 && _core.IsComplete ? CodingDays.Plan(_day, Free, _standing) : []);
             AddTopics(large);
         }
 
@@ -78,7 +78,7 @@ internal sealed class MorningList
     /// <summary>The time that the core leaves for reviews and advice. Exam misses get none of it.</summary>
     private double GetMinutesToReserve()
     {
-        var reviews = DueReviews.On(_day, _standing, _countdown).Count(id => !_standing.Cards[id].IsFromExam);
+        var reviews = DueReviews.ListForDay(_day, _standing, _countdown).Count(id => !_standing.Cards[id].IsFromExam);
         var advice = _standing.Gaps.Count(gap => gap.Kind != GapKind.Topic);
         return Math.Min(_minutes / 3, (reviews * _standing.Pace.ReviewMinutes) + (advice * Gap.Minutes));
     }
@@ -92,7 +92,7 @@ internal sealed class MorningList
         var minutes = takesOthers ? Free - (speaks ? SmallItem : 0) : 0;
         var design = large?.Subjects.FirstOrDefault();
         var needed = _standing.Syllabus.Designs.FirstOrDefault(other => other.Slug == design)?.Topics ?? [];
-        _items.AddRange(NewTopics.For(minutes, _left, _standing, needed, _core));
+        _items.AddRange(NewTopics.Plan(minutes, _left, _standing, needed, _core));
         if (speaks && TopicToSay() is { } topic)
         {
             _items.Add(new DayItem(Activity.Speaking, [topic], SmallItem));
@@ -102,7 +102,7 @@ internal sealed class MorningList
     private void AddGaps()
     {
         var minutes = Math.Min(Free, _left <= 2 ? _minutes : _minutes / 3);
-        var gaps = InOrder(_standing).Except(_core.Missed)
+        var gaps = ListGaps(_standing).Except(_core.Missed)
             .Where(gap => _core.IsComplete || gap.Kind != GapKind.Topic)
             .Take((int)(minutes / Gap.Minutes))
             .ToList();
@@ -126,7 +126,7 @@ internal sealed class MorningList
     {
         var minutes = Math.Min(Free, _minutes / _left switch { 1 => 1, <= DueReviews.LastDays => 2, _ => 3 });
         var each = _standing.Pace.ReviewMinutes;
-        if (DueReviews.On(_day, _standing, _countdown).Take((int)(minutes / each)).ToList() is { Count: > 0 } due)
+        if (DueReviews.ListForDay(_day, _standing, _countdown).Take((int)(minutes / each)).ToList() is { Count: > 0 } due)
         {
             _items.Add(new DayItem(Activity.Reviews, [.. due], due.Count * each));
         }

@@ -18,7 +18,7 @@ internal static class NewTopics
     /// <param name="left">How many days are left.</param>
     /// <param name="needed">The topics of the day's design, which go first.</param>
     /// <param name="core">The day's core topics, which have their minutes already, and go before all others.</param>
-    public static IEnumerable<DayItem> For(
+    public static IEnumerable<DayItem> Plan(
         double minutes, int left, Standing standing, ImmutableArray<string> needed, CoreWork core)
     {
         var topics = ChooseAfterCore(minutes - MinutesToRun);

@@ -4,9 +4,9 @@ namespace Interview.Practice.Coaching;
 internal sealed class Pace
 {
     /// <summary>The minimum number of timed answers for using the learner's own median.</summary>
-    private const int Fewest = 20;
+    private const int MinSamples = 20;
 
-    private const int Latest = 100;
+    private const int MaxSamples = 100;
     private const double MinutesToRead = 3;
 
     private Queue<double> _questionMinutes = [];
@@ -53,7 +53,7 @@ internal sealed class Pace
             minutes.Enqueue(took.TotalMinutes);
         }
 
-        if (minutes.Count > Latest)
+        if (minutes.Count > MaxSamples)
         {
             minutes.Dequeue();
         }
@@ -62,7 +62,7 @@ internal sealed class Pace
     /// <summary>Returns the median, clamped because explanations aren't timed and tabs can be left open.</summary>
     private static double? Median(Queue<double> minutes)
     {
-        if (minutes.Count < Fewest)
+        if (minutes.Count < MinSamples)
         {
             return null;
         }

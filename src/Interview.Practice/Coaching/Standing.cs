@@ -42,7 +42,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
     public static Standing Of(Syllabus syllabus, Goal goal, StudyHistory history, Predicate<DateOnly> days)
     {
         var standing = history.Checkpoint?.Copy(syllabus, goal) ?? new Standing(syllabus, goal);
-        standing.Take(history, days);
+        standing.Apply(history, days);
         return standing;
     }
 
@@ -63,18 +63,18 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
         LastExamOn = LastExamOn,
     };
 
-    public void Take(StudyHistory history, Predicate<DateOnly> days)
+    public void Apply(StudyHistory history, Predicate<DateOnly> days)
     {
         foreach (var answer in history.Answers.Where(answer => days(answer.Day)))
         {
-            Take(answer);
+            Apply(answer);
         }
 
-        history.Deeds.Where(deed => days(deed.Day)).ToList().ForEach(Take);
-        history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day).ToList().ForEach(Take);
+        history.Deeds.Where(deed => days(deed.Day)).ToList().ForEach(Apply);
+        history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day).ToList().ForEach(Apply);
     }
 
-    public void Take(DayAnswer answer)
+    public void Apply(DayAnswer answer)
     {
         if (syllabus.TopicOf(answer.Question) is not { } topic)
         {
@@ -105,7 +105,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
         }
     }
 
-    public void Take(Deed deed)
+    public void Apply(Deed deed)
     {
         if (!(DidOn(deed.Kind, deed.Subject) > deed.Day))
         {
@@ -118,7 +118,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
         }
     }
 
-    public void Take(Gap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
+    public void Apply(Gap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 
     /// <summary>Returns the last day on which an action was done, or null if it never was.</summary>
     public DateOnly? DidOn(DeedKind kind, string subject = "") =>
@@ -180,7 +180,7 @@ internal sealed class Standing(Syllabus syllabus, Goal goal)
         if (!answer.IsRight && (isFirstTry || answer.IsInExam))
         {
             _awaitingRetry.Add(answer.Question);
-            Take(new Gap(answer.Day, GapKind.Topic, topic) { Missed = answer });
+            Apply(new Gap(answer.Day, GapKind.Topic, topic) { Missed = answer });
         }
     }
 }

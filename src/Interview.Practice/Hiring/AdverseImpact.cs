@@ -7,7 +7,7 @@ namespace Interview.Practice.Hiring;
 internal sealed record AdverseImpact
 {
     /// <summary>The minimum responses to show a group. Fewer would be unreliable and identify people.</summary>
-    public const int AnswersLeast = 10;
+    public const int MinAnswers = 10;
 
     private const double FourFifths = 0.8;
     private const double Significance = 0.05;
@@ -47,7 +47,7 @@ internal sealed record AdverseImpact
         var advanced = Weight(everyone.Advanced, answers.Values.Sum(count => count.Advanced));
         var declined = Weight(everyone.Declined, answers.Values.Sum(count => count.Declined));
         var groups = answers
-            .Where(group => group.Value.All >= AnswersLeast)
+            .Where(group => group.Value.All >= MinAnswers)
             .Select(group => (Name: group.Key, Count: group.Value, Rate: RateOf(group.Value)))
             .OrderByDescending(group => group.Rate).ThenBy(group => group.Name, StringComparer.Ordinal)
             .ToList();

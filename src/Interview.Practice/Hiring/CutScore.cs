@@ -11,7 +11,7 @@ namespace Interview.Practice.Hiring;
 internal sealed record CutScore(double Points, double Error, ImmutableArray<double> Lines)
 {
     /// <summary>The minimum number of colleagues needed to set a passing score.</summary>
-    public const int JudgesLeast = 3;
+    public const int MinJudges = 3;
 
     /// <summary>The scale of an estimate: the number of correct answers out of this many people.</summary>
     public const int OutOf = 10;
@@ -27,7 +27,7 @@ internal sealed record CutScore(double Points, double Error, ImmutableArray<doub
         double[] lines =
             [.. judges.Select(judge => highest.Zip(judge, (points, estimate) => points * estimate / OutOf).Sum())];
         var sample = new Sample(lines);
-        return lines.Length < JudgesLeast
+        return lines.Length < MinJudges
             ? null
             : new CutScore(sample.Mean!.Value, sample.StandardDeviation!.Value / Math.Sqrt(lines.Length), [.. lines]);
     }

@@ -4,10 +4,10 @@ namespace Interview.Practice.Hiring;
 internal static class DoubleMarking
 {
     /// <summary>The minimum agreement on rubric points for a single reviewer to suffice.</summary>
-    public const double AgreementLeast = 0.8;
+    public const double MinAgreement = 0.8;
 
     /// <summary>The minimum number of double-graded answers for measuring agreement.</summary>
-    public const int AnswersLeast = 20;
+    public const int MinAnswers = 20;
 
     /// <summary>Returns the fraction of rubric points awarded, averaged over the reviewers.</summary>
     public static double Mean(IEnumerable<IReadOnlyCollection<int>> marks, int points) =>
@@ -31,5 +31,5 @@ internal static class DoubleMarking
     /// <param name="agreed">The number of rubric points on which both reviewers agree.</param>
     /// <param name="points">The total number of rubric points in those answers.</param>
     public static bool IsOneEnough(int answers, int agreed, int points) =>
-        answers >= AnswersLeast && (double)agreed / points >= AgreementLeast;
+        answers >= MinAnswers && (double)agreed / points >= MinAgreement;
 }

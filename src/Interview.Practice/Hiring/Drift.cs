@@ -11,25 +11,25 @@ namespace Interview.Practice.Hiring;
 internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Period Later)
 {
     /// <summary>The minimum number of answers for drift detection.</summary>
-    public const int AnswersLeast = 40;
+    public const int MinAnswers = 40;
 
     /// <summary>The number of candidates at which a question should be replaced, even without drift.</summary>
-    public const int ExposureMost = 100;
+    public const int MaxExposure = 100;
 
     private const int Latest = 20;
     private const int Every = 5;
-    private const int CorrectLeast = 5;
+    private const int MinCorrect = 5;
 
     /// <summary>The first drift that a check after every fifth answer would have found, or null.</summary>
     /// <param name="answers">The answers, the oldest first.</param>
     public static Drift? Find(Answer[] answers)
     {
-        for (var count = AnswersLeast; count <= answers.Length; count += Every)
+        for (var count = MinAnswers; count <= answers.Length; count += Every)
         {
             var (earlier, later) = (answers[..(count - Latest)], answers[(count - Latest)..count]);
             if (ZOf(earlier, later) is >= 1 and var z
-                && Period.Of(earlier) is { Correct: >= CorrectLeast } before
-                && Period.Of(later) is { Correct: >= CorrectLeast } after
+                && Period.Of(earlier) is { Correct: >= MinCorrect } before
+                && Period.Of(later) is { Correct: >= MinCorrect } after
                 && after.MedianSeconds < before.MedianSeconds / 2)
             {
                 return new Drift(earlier.Length, z, before, after);

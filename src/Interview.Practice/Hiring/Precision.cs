@@ -8,10 +8,10 @@ namespace Interview.Practice.Hiring;
 internal sealed record Precision(double StandardError, CutScore? Line)
 {
     /// <summary>The minimum number of candidates for computing the standard error from their scores.</summary>
-    public const int LeastForError = 6;
+    public const int MinCountForError = 6;
 
     /// <summary>The minimum number of candidates for reporting reliability.</summary>
-    public const int LeastForReliability = 10;
+    public const int MinCountForReliability = 10;
 
     /// <summary>The 90th percentile of the normal distribution: one in ten is farther off on each side.</summary>
     private const double Z = 1.2816;
@@ -23,14 +23,14 @@ internal sealed record Precision(double StandardError, CutScore? Line)
     public double Margin => Z * double.Hypot(StandardError, Line?.Error ?? 0);
 
     /// <summary>The smallest meaningful difference between two candidates' totals.</summary>
-    public double LeastDifference => Z * Math.Sqrt(2) * StandardError;
+    public double MinDifference => Z * Math.Sqrt(2) * StandardError;
 
     /// <summary>The precision of a test.</summary>
     /// <param name="highest">What each question is worth.</param>
     /// <param name="test">The statistics of the scores so far.</param>
     /// <param name="line">The passing score, or null if there is none.</param>
     public static Precision Of(IEnumerable<double> highest, TestStatistics test, CutScore? line) => new(
-        test is { Count: >= LeastForError, StandardError: { } error }
+        test is { Count: >= MinCountForError, StandardError: { } error }
             ? error
             : Math.Sqrt(highest.Sum(points => points * points) / UsualDivisor),
         line);

@@ -4,8 +4,8 @@ namespace Interview.Practice.Hiring;
 internal static class TrialRule
 {
     /// <summary>The minimum number of colleagues for showing results without identifying anyone.</summary>
-    public const int Least = 5;
+    public const int MinColleagues = 5;
 
     /// <summary>Determines whether so few colleagues pass that the cutoff or the questions may be wrong.</summary>
-    public static bool Doubts(int reaching, int colleagues) => 3 * reaching < 2 * colleagues;
+    public static bool IsPassRateLow(int reaching, int colleagues) => 3 * reaching < 2 * colleagues;
 }

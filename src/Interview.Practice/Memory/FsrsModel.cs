@@ -8,14 +8,14 @@ namespace Interview.Practice.Memory;
 /// </remarks>
 internal sealed class FsrsModel(FsrsParameters parameters)
 {
-    private const double LeastStability = 0.001;
-    private const double MostStability = 36500;
+    private const double MinStability = 0.001;
+    private const double MaxStability = 36500;
 
     private readonly double[] _w = [.. parameters.Weights];
     private readonly double _decay = -parameters.Weights[20];
     private readonly double _factor = Math.Pow(0.9, -1 / parameters.Weights[20]) - 1;
     private readonly double _growth = Math.Exp(parameters.Weights[8]);
-    private readonly double _leastLoss = Math.Exp(parameters.Weights[17] * parameters.Weights[18]);
+    private readonly double _minLoss = Math.Exp(parameters.Weights[17] * parameters.Weights[18]);
     private readonly double _easiest = FirstDifficulty(parameters.Weights[4], parameters.Weights[5], Recall.Easy);
 
     /// <summary>Returns the recall probability, from 0 to 1.</summary>
@@ -39,7 +39,7 @@ internal sealed class FsrsModel(FsrsParameters parameters)
         var next = days == 0 ? AfterSameDay(stability, recall)
             : recall == Recall.Again ? AfterForgetting(stability, difficulty, Retrievability(days, stability))
             : AfterRecall(stability, difficulty, Retrievability(days, stability), recall);
-        return Math.Clamp(next, LeastStability, MostStability);
+        return Math.Clamp(next, MinStability, MaxStability);
     }
 
     private static double FirstDifficulty(double w4, double w5, Recall recall) =>
@@ -54,7 +54,7 @@ internal sealed class FsrsModel(FsrsParameters parameters)
     private double AfterForgetting(double stability, double difficulty, double retrievability) => Math.Min(
         _w[11] * Math.Pow(difficulty, -_w[12]) * (Math.Pow(stability + 1, _w[13]) - 1)
             * Math.Exp(_w[14] * (1 - retrievability)),
-        stability / _leastLoss);
+        stability / _minLoss);
 
     private double AfterRecall(double stability, double difficulty, double retrievability, Recall recall)
     {

@@ -4,7 +4,7 @@ namespace Interview.Practice.Memory;
 public static class ReviewLoad
 {
     private const int Days = 365;
-    private const int Things = 1000;
+    private const int SampleSize = 1000;
 
     /// <summary>
     /// Returns the daily reviews after a year of learning one new item a day, which equals one item's reviews in its
@@ -19,7 +19,7 @@ public static class ReviewLoad
     public static double ADay(double desiredRetention)
     {
         var schedule = new SpacedRepetition(FsrsParameters.Default, desiredRetention);
-        return Enumerable.Range(0, Things).Average(thing => FirstYear(schedule, (ulong)thing));
+        return Enumerable.Range(0, SampleSize).Average(thing => FirstYear(schedule, (ulong)thing));
     }
 
     private static int FirstYear(SpacedRepetition schedule, ulong seed)

@@ -13,7 +13,7 @@ public sealed class SpacedRepetition
     /// <summary>The maximum desired retention. Closer to 1, the review load becomes unmanageable.</summary>
     public const double MostRetention = 0.97;
 
-    private const int LongestDays = 36500;
+    private const int MaxIntervalDays = 36500;
 
     private readonly FsrsModel _model;
     private readonly double _daysPerStability;
@@ -101,7 +101,7 @@ public sealed class SpacedRepetition
     private static int WholeDays(MemoryState state, DateTimeOffset at) => Math.Max(0, (at - state.LastReviewAt).Days);
 
     private static int Round(double days) =>
-        (int)Math.Clamp(Math.Round(days, MidpointRounding.AwayFromZero), 1, LongestDays);
+        (int)Math.Clamp(Math.Round(days, MidpointRounding.AwayFromZero), 1, MaxIntervalDays);
 
     /// <summary>Moves an interval by up to a day, 15 % of days 2.5 to 7, 10 % up to day 20 and 5 % beyond.</summary>
     private static int Fuzz(int days, ulong seed, ulong number)

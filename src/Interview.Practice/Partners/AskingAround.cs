@@ -9,10 +9,10 @@ internal static class AskingAround
     private const int AfterWork = 17;
 
     /// <summary>The interval between attempts for one unmatched user.</summary>
-    public static TimeSpan Every { get; } = TimeSpan.FromHours(6);
+    public static TimeSpan RetryInterval { get; } = TimeSpan.FromHours(6);
 
     /// <summary>The minimum interval between invitations to one user.</summary>
-    public static TimeSpan Rest { get; } = TimeSpan.FromDays(1);
+    public static TimeSpan Cooldown { get; } = TimeSpan.FromDays(1);
 
     /// <summary>Determines whether no waiting user is compatible. Other levels count: they pair later.</summary>
     public static bool IsAlone(Seeker seeker, IEnumerable<Seeker> waiting, DateTimeOffset now) =>
@@ -21,7 +21,7 @@ internal static class AskingAround
     /// <summary>Creates invitations, longest-waiting user first, with at most one per recipient.</summary>
     /// <param name="seekers">The unmatched users.</param>
     /// <param name="others">The users who may be invited now.</param>
-    public static IReadOnlyList<Offer> Questions(
+    public static IReadOnlyList<Offer> CreateInvitations(
         IEnumerable<Seeker> seekers, IEnumerable<Seeker> others, DateTimeOffset now)
     {
         var (left, questions) = (others.ToList(), new List<Offer>());
@@ -32,7 +32,7 @@ internal static class AskingAround
                 .Where(other => Fit.Rounds(seeker, other) > 0 && other.Id != asker)
                 .OrderBy(other => Math.Abs(other.Level - seeker.Level))
                 .ThenBy(other => other.Taken.Length)
-                .Select(other => Question(seeker, other, now))
+                .Select(other => CreateInvitation(seeker, other, now))
                 .OfType<Offer>()
                 .Take(People)
                 .ToList();
@@ -44,7 +44,7 @@ internal static class AskingAround
     }
 
     /// <summary>Offers one of the seeker's slots in the other user's daytime, preferably outside work.</summary>
-    private static Offer? Question(Seeker seeker, Seeker other, DateTimeOffset now) =>
+    private static Offer? CreateInvitation(Seeker seeker, Seeker other, DateTimeOffset now) =>
         (from slot in Fit.Slots(seeker.Free, Fit.Rounds(seeker, other), now + Fit.Notice(seeker, other))
          let start = TimeZoneInfo.ConvertTime(slot.Start, other.Zone)
          where start.Hour >= FirstHour && start.TimeOfDay + slot.Period.Length <= TimeSpan.FromHours(LastHour)

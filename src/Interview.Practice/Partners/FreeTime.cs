@@ -38,7 +38,7 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
     }
 
     /// <summary>Returns the intersection with another user's free time.</summary>
-    public FreeTime And(FreeTime other)
+    public FreeTime Intersect(FreeTime other)
     {
         ImmutableArray<Period> common = [];
         for (var (mine, theirs) = (0, 0); mine < Periods.Length && theirs < other.Periods.Length;)
@@ -58,7 +58,7 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
 
     /// <summary>Returns the free time minus the booked periods.</summary>
     public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, one) =>
-        free.And(new([new(DateTimeOffset.MinValue, one.Start), new(one.End, DateTimeOffset.MaxValue)])));
+        free.Intersect(new([new(DateTimeOffset.MinValue, one.Start), new(one.End, DateTimeOffset.MaxValue)])));
 
     public bool Contains(Period period) => Periods.Any(free => free.Contains(period));
 }

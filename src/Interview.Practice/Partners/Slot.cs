@@ -16,7 +16,7 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     public const int Break = 5;
 
     private const int Step = 5;
-    private const int Shortest = 10;
+    private const int MinMinutes = 10;
 
     /// <summary>The grace period before a user counts as late.</summary>
     public static TimeSpan Grace { get; } = TimeSpan.FromMinutes(5);
@@ -37,6 +37,6 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     public int? MinutesFrom(DateTimeOffset begin)
     {
         var each = ((int)Math.Ceiling((End - begin).TotalMinutes) / Rounds) - Break;
-        return begin < Start + Grace ? Minutes : each < Shortest ? null : each / Step * Step;
+        return begin < Start + Grace ? Minutes : each < MinMinutes ? null : each / Step * Step;
     }
 }

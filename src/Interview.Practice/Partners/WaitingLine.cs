@@ -4,10 +4,10 @@ namespace Interview.Practice.Partners;
 internal static class WaitingLine
 {
     /// <summary>The maximum wait before the app acts as the interviewer.</summary>
-    public static TimeSpan Patience { get; } = TimeSpan.FromMinutes(3);
+    public static TimeSpan MaxWait { get; } = TimeSpan.FromMinutes(3);
 
     /// <summary>The time that both users have to accept a match.</summary>
-    public static TimeSpan ToAnswer { get; } = TimeSpan.FromMinutes(1);
+    public static TimeSpan AcceptTimeout { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Returns the allowed level difference, which grows by one per minute of waiting.</summary>
     public static int Reach(DateTimeOffset since, DateTimeOffset now) => Math.Max(0, (int)(now - since).TotalMinutes);

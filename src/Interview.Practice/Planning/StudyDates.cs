@@ -11,7 +11,7 @@ namespace Interview.Practice.Planning;
 public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until = null)
 {
     /// <summary>The maximum number of plan days per date.</summary>
-    private const int MostADate = 2;
+    private const int MaxDaysPerDate = 2;
 
     /// <summary>The weekdays to study on.</summary>
     public Weekdays Week { get; } = (Week & Weekdays.All) != Weekdays.None
@@ -31,9 +31,9 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     /// </returns>
     public ImmutableArray<DateOnly> Dates(IReadOnlyList<DateOnly?> finished, DateOnly today)
     {
-        var moved = Moved(finished, today);
+        var moved = Reschedule(finished, today);
         return Until is { } until && moved.Any(date => date > until && date >= today)
-            ? Within(finished, today, until) ?? moved
+            ? Compress(finished, today, until) ?? moved
             : moved;
     }
 
@@ -42,9 +42,9 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     /// <param name="today">The date where the learner is.</param>
     /// <param name="until">The last date.</param>
     public bool Fits(IReadOnlyList<DateOnly?> finished, DateOnly today, DateOnly until) =>
-        Within(finished, today, until) is not null;
+        Compress(finished, today, until) is not null;
 
-    private ImmutableArray<DateOnly> Moved(IReadOnlyList<DateOnly?> finished, DateOnly today)
+    private ImmutableArray<DateOnly> Reschedule(IReadOnlyList<DateOnly?> finished, DateOnly today)
     {
         var planned = Planned(finished.Count);
         var next = today;
@@ -66,11 +66,11 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
         return dates.MoveToImmutable();
     }
 
-    private ImmutableArray<DateOnly>? Within(IReadOnlyList<DateOnly?> finished, DateOnly today, DateOnly until)
+    private ImmutableArray<DateOnly>? Compress(IReadOnlyList<DateOnly?> finished, DateOnly today, DateOnly until)
     {
         var dates = StudyDays(FirstFree(finished, today)).TakeWhile(date => date <= until).ToList();
         var left = finished.Count(done => done is null);
-        if (left > dates.Count * MostADate)
+        if (left > dates.Count * MaxDaysPerDate)
         {
             return null;
         }

@@ -74,7 +74,7 @@ public static class Glicko2
     private static double Chance(double lead) => 1 / (1 + Math.Exp(-lead));
 
     private static double Grown(double deviation, double volatility, double days) => Math.Min(
-        Rating.MostDeviation / Scale, Math.Sqrt((deviation * deviation) + (days * volatility * volatility)));
+        Rating.MaxDeviation / Scale, Math.Sqrt((deviation * deviation) + (days * volatility * volatility)));
 
     private static void Check(Rating rating, string name)
     {

@@ -9,14 +9,14 @@ public static class QuestionRating
 
     /// <summary>The maximum change to a question's rating per answer: a quarter of a level.</summary>
     /// <remarks>One learner who guessed, or misread, must not make an easy question a hard one.</remarks>
-    private static readonly double MostChange = LevelStep / 4;
+    private static readonly double MaxChange = LevelStep / 4;
 
     /// <summary>A learner's deviation stays above this, so that the rating keeps up with the learning.</summary>
     /// <remarks>
     /// Glickman advises such a limit in "The Glicko system", 1999. With 45 points, 60 answers to well-known questions
     /// outweigh all that came before: each counts for phi² / 4, where phi is 45 / 173.7.
     /// </remarks>
-    private const double LeastDeviation = 45;
+    private const double MinDeviation = 45;
 
     /// <summary>Returns the initial rating for a question of a given level.</summary>
     /// <param name="level">How hard its author takes it to be, from 1 to 5.</param>
@@ -43,7 +43,7 @@ public static class QuestionRating
         Rating learner, Rating question, double score, double daysAway)
     {
         var hard = Glicko2.After(question, [new Game(learner, 1 - score)]);
-        var change = Math.Clamp(hard.Value - question.Value, -MostChange, MostChange);
+        var change = Math.Clamp(hard.Value - question.Value, -MaxChange, MaxChange);
         return (
             LearnerAfterAnswer(learner, question, score, daysAway), hard with { Value = question.Value + change });
     }
@@ -52,6 +52,6 @@ public static class QuestionRating
     internal static Rating LearnerAfterAnswer(Rating learner, Rating question, double score, double daysAway)
     {
         var after = Glicko2.After(learner, [new Game(question, score)], daysAway);
-        return after with { Deviation = Math.Max(LeastDeviation, after.Deviation) };
+        return after with { Deviation = Math.Max(MinDeviation, after.Deviation) };
     }
 }

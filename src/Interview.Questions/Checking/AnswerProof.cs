@@ -45,21 +45,21 @@ public static class AnswerProof
         .Concat(question is CodeQuestion exercise ? exercise.Prove() : []);
 
     private static IEnumerable<ProvedClaim> Claims(Question question) =>
-        question.Family is { } family ? OfAll(family) : Of(question);
+        question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
 
-    private static IEnumerable<ProvedClaim> Of(Question question) => question is DrillQuestion drill
-        ? Checked(question).Append(Drilled(drill))
-        : Checked(question);
+    private static IEnumerable<ProvedClaim> ProveQuestion(Question question) => question is DrillQuestion drill
+        ? ProveCheck(question).Append(ProveDrill(drill))
+        : ProveCheck(question);
 
     /// <summary>Returns the claims refuted in any variant or, if none are, the first variant's claims.</summary>
-    private static IEnumerable<ProvedClaim> OfAll(Family family)
+    private static IEnumerable<ProvedClaim> ProveFamily(Family family)
     {
-        var variants = family.Variants.Select(variant => Of(variant).ToList()).ToList();
+        var variants = family.Variants.Select(variant => ProveQuestion(variant).ToList()).ToList();
         var refuted = variants.SelectMany(claims => claims).Where(claim => !claim.Holds).ToList();
         return refuted.Count > 0 ? refuted : variants.Take(1).SelectMany(claims => claims);
     }
 
-    private static ProvedClaim Drilled(DrillQuestion drill)
+    private static ProvedClaim ProveDrill(DrillQuestion drill)
     {
         var proof = drill.Prove();
         return new ProvedClaim(
@@ -69,7 +69,7 @@ public static class AnswerProof
         };
     }
 
-    private static IEnumerable<ProvedClaim> Checked(Question question)
+    private static IEnumerable<ProvedClaim> ProveCheck(Question question)
     {
         if (question.Check is not { } check)
         {

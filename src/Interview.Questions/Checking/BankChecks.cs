@@ -35,15 +35,15 @@ internal sealed class BankChecks(BankContent content)
         return Fault.InOrder(
         [
             .. content.RegisterFaults,
-            .. Check(content.Questions, OfQuestion, targets),
-            .. Check(content.Quizzes, OfQuiz, targets),
-            .. Check(content.Docs, OfDocument, targets),
-            .. Check(content.Scenarios, OfScenario, targets),
-            .. Check(content.Guides, OfGuide, targets),
-            .. Check(content.Plans, OfPlan, targets),
-            .. Check(content.StoryFiles, OfStory, targets),
-            .. Check(content.Mocks, OfMock, targets),
-            .. Check(content.Lookups, OfLookup, targets),
+            .. Check(content.Questions, CheckQuestion, targets),
+            .. Check(content.Quizzes, CheckQuiz, targets),
+            .. Check(content.Docs, CheckDocument, targets),
+            .. Check(content.Scenarios, CheckScenarioFile, targets),
+            .. Check(content.Guides, CheckGuide, targets),
+            .. Check(content.Plans, CheckPlan, targets),
+            .. Check(content.StoryFiles, CheckStory, targets),
+            .. Check(content.Mocks, CheckMock, targets),
+            .. Check(content.Lookups, CheckLookup, targets),
             .. MissingTexts(),
             .. RepeatedIds(),
             .. RepeatedNames(),
@@ -51,18 +51,18 @@ internal sealed class BankChecks(BankContent content)
         ]);
     }
 
-    public IEnumerable<Fault> ListReservedFaults() => Check(content.Reserved, OfQuestion, CreateLinkTargets());
+    public IEnumerable<Fault> ListReservedFaults() => Check(content.Reserved, CheckQuestion, CreateLinkTargets());
 
     private static IEnumerable<Fault> Check<T>(
         ContentFiles<T> files, Func<T, LinkTargets, ImmutableArray<Fault>> check, LinkTargets targets)
         where T : class => files.Faults.Concat(files.All.SelectMany(file => check(file, targets)));
 
-    private static ImmutableArray<Fault> OfGuide(ReadGuide read, LinkTargets targets) =>
-        OfLinks(read.File.Path, read.Links, targets).ToImmutableArray();
+    private static ImmutableArray<Fault> CheckGuide(ReadGuide read, LinkTargets targets) =>
+        CheckLinks(read.File.Path, read.Links, targets).ToImmutableArray();
 
-    private static ImmutableArray<Fault> OfQuestion(ReadQuestion read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckQuestion(ReadQuestion read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         if (read.Question is { } question)
         {
             QuestionChecks.Check(question, read.ScenarioLine, faults);
@@ -71,9 +71,9 @@ internal sealed class BankChecks(BankContent content)
         return faults.ToImmutableArray();
     }
 
-    private static ImmutableArray<Fault> OfQuiz(ReadQuiz read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckQuiz(ReadQuiz read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         faults.Add(read.LeftOut);
         if (read.Quiz is { } quiz)
         {
@@ -83,23 +83,23 @@ internal sealed class BankChecks(BankContent content)
         return faults.ToImmutableArray();
     }
 
-    private static ImmutableArray<Fault> OfDocument(ReadDocument read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckDocument(ReadDocument read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckName(read.Slug, faults);
         return faults.ToImmutableArray();
     }
 
-    private static ImmutableArray<Fault> OfMock(ReadMock read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckMock(ReadMock read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckName(read.Slug, faults);
         return faults.ToImmutableArray();
     }
 
-    private static ImmutableArray<Fault> OfLookup(ReadLookup read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckLookup(ReadLookup read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckName(read.Slug, faults);
         Known(read.Questions, "question", targets.Questions.Contains);
         Known(read.Scenarios, "scenario", slug => ScenarioCatalog.Find(slug) is not null);
@@ -123,9 +123,9 @@ internal sealed class BankChecks(BankContent content)
         }
     }
 
-    private static ImmutableArray<Fault> OfScenario(ReadScenario read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckScenarioFile(ReadScenario read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckScenario(read.Slug, read.Story, faults);
         return faults.ToImmutableArray();
     }
@@ -142,29 +142,29 @@ internal sealed class BankChecks(BankContent content)
         }
     }
 
-    private static ImmutableArray<Fault> OfPlan(ReadPlan read, LinkTargets targets)
+    private static ImmutableArray<Fault> CheckPlan(ReadPlan read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         PlanChecks.Check(read, targets, faults);
         return faults.ToImmutableArray();
     }
 
-    private ImmutableArray<Fault> OfStory(ReadStory read, LinkTargets targets)
+    private ImmutableArray<Fault> CheckStory(ReadStory read, LinkTargets targets)
     {
-        var faults = OfLinks(read.File.Path, read.Links, targets);
+        var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckScenario(read.Slug, read, faults);
-        if (content.Scenarios.Find(read.Slug) is { Story: not null } told)
+        if (content.Scenarios.Find(read.Slug) is { Story: not null } scenarioFile)
         {
             faults.Add(
                 1,
-                $"{told.File.Path} has a story, too, so this one isn't used.",
+                $"{scenarioFile.File.Path} has a story, too, so this one isn't used.",
                 "Move what you want to keep there, and delete this file.");
         }
 
         return faults.ToImmutableArray();
     }
 
-    private static FaultList OfLinks(string file, ImmutableArray<LinkUse> links, LinkTargets targets)
+    private static FaultList CheckLinks(string file, ImmutableArray<LinkUse> links, LinkTargets targets)
     {
         var faults = new FaultList(file);
         foreach (var link in links)

@@ -3,17 +3,17 @@ namespace Interview.Questions.Checking;
 /// <summary>Finds out whether a family has enough variants, which takes reading them all.</summary>
 internal static class FamilyChecks
 {
-    private const int FewestVariants = 8;
+    private const int MinVariants = 8;
 
     /// <summary>Reports a family with too few variants.</summary>
     public static IEnumerable<Fault> Faults(Question question)
     {
-        if (question.Family is { } family && family.Variants.Count() is var count and < FewestVariants)
+        if (question.Family is { } family && family.Variants.Count() is var count and < MinVariants)
         {
             yield return new Fault(
                 QuestionIds.GetFilePath(question.Id),
                 family.Line,
-                $"Only {count} combinations of the values make a question; {FewestVariants} are needed.",
+                $"Only {count} combinations of the values make a question; {MinVariants} are needed.",
                 "Add values. A combination is skipped if two options are identical or a mistake counts as correct.");
         }
     }

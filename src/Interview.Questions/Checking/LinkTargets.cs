@@ -37,7 +37,7 @@ internal sealed record LinkTargets(
     /// <summary>Reports a broken link or an image without alt text.</summary>
     public void Check(LinkUse link, FaultList faults)
     {
-        if (link.IsUntold)
+        if (link.LacksAltText)
         {
             faults.Add(
                 link.Line,
@@ -47,7 +47,7 @@ internal sealed record LinkTargets(
 
         switch (Address.KindOf(link.Address))
         {
-            case AddressKind.Site when Below(link.Address, "/guides/") is { } guide:
+            case AddressKind.Site when StripPrefix(link.Address, "/guides/") is { } guide:
                 CheckGuide(link, guide, faults);
                 break;
             case AddressKind.Relative or AddressKind.Site when link.Address.Contains('#', StringComparison.Ordinal):
@@ -86,7 +86,7 @@ internal sealed record LinkTargets(
     private void CheckPath(LinkUse link, FaultList faults)
     {
         var path = link.Address;
-        if (Below(path, ScenarioLink.Folder) is { } scenario)
+        if (StripPrefix(path, ScenarioLink.Folder) is { } scenario)
         {
             foreach (var problem in ScenarioLink.Problems(scenario))
             {
@@ -101,17 +101,17 @@ internal sealed record LinkTargets(
 
     private bool Exists(string path) =>
         Pages.Contains(path) ? true
-        : Below(path, "/questions/") is { } question ? Questions.Contains(question)
-        : Below(path, "/code/") is { } exercise
+        : StripPrefix(path, "/questions/") is { } question ? Questions.Contains(question)
+        : StripPrefix(path, "/code/") is { } exercise
             ? Questions.Any(id => id.EndsWith($"/{exercise}", StringComparison.Ordinal))
-        : Below(path, "/quiz/") is { } quiz ? Quizzes.Contains(quiz)
-        : Below(path, "/docs/") is { } document ? Docs.Contains(document) || MovedDocs.Find(document) is not null
-        : Below(path, "/plans/") is { } plan ? Plans.Contains(plan)
-        : Below(path, "/designs/") is { } mock ? Mocks.Contains(mock)
-        : Below(path, "/lookup/") is { } lookup ? Lookups.Contains(lookup)
+        : StripPrefix(path, "/quiz/") is { } quiz ? Quizzes.Contains(quiz)
+        : StripPrefix(path, "/docs/") is { } document ? Docs.Contains(document) || MovedDocs.Find(document) is not null
+        : StripPrefix(path, "/plans/") is { } plan ? Plans.Contains(plan)
+        : StripPrefix(path, "/designs/") is { } mock ? Mocks.Contains(mock)
+        : StripPrefix(path, "/lookup/") is { } lookup ? Lookups.Contains(lookup)
         : PictureFile.IsBesideQuestions(path) ? PictureFile.PathOf("", path) is { } file && Content.Has(file)
         : Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));
 
-    private static string? Below(string path, string folder) =>
+    private static string? StripPrefix(string path, string folder) =>
         path.Length > folder.Length && path.StartsWith(folder, StringComparison.Ordinal) ? path[folder.Length..] : null;
 }

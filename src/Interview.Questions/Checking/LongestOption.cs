@@ -7,14 +7,14 @@ namespace Interview.Questions.Checking;
 /// <remarks>Authors explain the right option and not the others; learners notice.</remarks>
 internal static class LongestOption
 {
-    private const int FewestQuestions = 12;
+    private const int MinQuestions = 12;
 
     /// <summary>Reports a quiz in which more than a third of the right options are longer than all others.</summary>
     public static void Check(Quiz quiz, int line, FaultList faults)
     {
         var choices = quiz.Questions.OfType<SingleChoiceQuestion>().ToList();
         var longest = choices.Count(RightIsLongest);
-        if (choices.Count >= FewestQuestions && longest * 3 > choices.Count)
+        if (choices.Count >= MinQuestions && longest * 3 > choices.Count)
         {
             faults.Add(
                 line,

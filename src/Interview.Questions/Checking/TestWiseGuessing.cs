@@ -12,7 +12,7 @@ namespace Interview.Questions.Checking;
 /// </remarks>
 public static class TestWiseGuessing
 {
-    private const int ShortestWord = 4;
+    private const int MinWordLength = 4;
     private const string Harm = "lose|loses|lost|fail|fails|failed|crash|crashes|corrupt|corrupted|wrong|twice|stale"
         + "|overloaded|deadlock|gone|missing";
 
@@ -117,8 +117,8 @@ public static class TestWiseGuessing
     private static double Shared(string text, string prompt)
     {
         var asked = Words(prompt).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var said = Words(text).ToArray();
-        return said.Length == 0 ? 0 : (double)said.Count(asked.Contains) / said.Length;
+        var optionWords = Words(text).ToArray();
+        return optionWords.Length == 0 ? 0 : (double)optionWords.Count(asked.Contains) / optionWords.Length;
     }
 
     private static Func<string, string, double> Counts(string words)
@@ -130,7 +130,7 @@ public static class TestWiseGuessing
     }
 
     private static IEnumerable<string> Words(string text) =>
-        text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => word.Length >= ShortestWord);
+        text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => word.Length >= MinWordLength);
 
     /// <summary>A guessing strategy based on one cue.</summary>
     /// <param name="Name">What it looks for.</param>

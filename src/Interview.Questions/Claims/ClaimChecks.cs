@@ -4,7 +4,7 @@ namespace Interview.Questions.Claims;
 internal static class ClaimChecks
 {
     /// <summary>Runs both examples, and returns an error for each unexpected outcome.</summary>
-    public static IEnumerable<Fault> Refuted(Claim claim)
+    public static IEnumerable<Fault> Verify(Claim claim)
     {
         if (ClaimSearch.Break(claim, claim.Holds, Claim.MostRuns, CancellationToken.None).Counterexample is { } found)
         {

@@ -31,7 +31,7 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
             }
 
             tried++;
-            if (Broken(claim, settings) is { } verdict)
+            if (FindViolation(claim, settings) is { } verdict)
             {
                 var address = $"{claim.Scenario.Id}?{settings.Query}";
                 return new ClaimSearch(new Counterexample(address, settings, verdict), tried, IsWhole: false);
@@ -41,7 +41,7 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
         return new ClaimSearch(Counterexample: null, tried, IsWhole: true);
     }
 
-    private static InvariantVerdict? Broken(Claim claim, Settings settings) =>
+    private static InvariantVerdict? FindViolation(Claim claim, Settings settings) =>
         claim.Scenario.Run(settings, Seed).Verdicts.FirstOrDefault(
             verdict => !verdict.Holds && (claim.Invariant is null || verdict.Invariant == claim.Invariant));
 

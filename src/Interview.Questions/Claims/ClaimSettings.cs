@@ -9,7 +9,7 @@ namespace Interview.Questions.Claims;
 internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList faults)
 {
     /// <summary>Reads the settings that the candidate specifies.</summary>
-    public ImmutableArray<Parameter> Claimed()
+    public ImmutableArray<Parameter> ReadClaimed()
     {
         var names = fields.Texts("claimed");
         if (names.IsEmpty)
@@ -29,7 +29,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     }
 
     /// <summary>Reads the settings that the search varies, which exclude the claimed ones.</summary>
-    public ImmutableArray<VariedSetting> Varied(ImmutableArray<Parameter> claimed)
+    public ImmutableArray<VariedSetting> ReadVaried(ImmutableArray<Parameter> claimed)
     {
         if (fields.Map("varied") is not { } map)
         {
@@ -73,7 +73,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     {
         if (!fields.Has(key))
         {
-            fields.Missing(key);
+            fields.ReportMissing(key);
         }
 
         var example = new Fields(

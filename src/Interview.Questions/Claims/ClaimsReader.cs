@@ -56,9 +56,9 @@ internal static class ClaimsReader
         if (ScenarioCatalog.Find(scenario) is { } found)
         {
             var settings = new ClaimSettings(found, fields, faults);
-            var claimed = settings.Claimed();
+            var claimed = settings.ReadClaimed();
             return new Claim(
-                entry.Key, title, says, found, claimed, settings.Varied(claimed), settings.Invariant(),
+                entry.Key, title, says, found, claimed, settings.ReadVaried(claimed), settings.Invariant(),
                 fields.OptionalText("asks"), settings.Example("holds", claimed), settings.Example("breaks", claimed))
             {
                 Line = entry.Line,

@@ -41,7 +41,7 @@ public sealed class Family
             : throw new InvalidOperationException("No combination of the values makes a question.");
 
     /// <summary>The question with the values that a seed draws from another family, or null.</summary>
-    internal Question? Like(Family other, ulong seed)
+    internal Question? FindMatchingVariant(Family other, ulong seed)
     {
         var values = other._texts[other.IndexOf(seed)].Varied;
         var same = Enumerable.Range(0, _texts.Length).Where(index => _texts[index].Varied.SequenceEqual(values));

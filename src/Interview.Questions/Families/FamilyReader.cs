@@ -13,7 +13,7 @@ internal static class FamilyReader
     /// <summary>The condition that the values have to meet.</summary>
     public const string Where = "where";
 
-    private const int MostCombinations = 500;
+    private const int MaxCombinations = 500;
 
     /// <summary>Returns all combinations that meet the condition, or reports an error and returns none.</summary>
     /// <param name="template">The text of the file.</param>
@@ -31,23 +31,23 @@ internal static class FamilyReader
             combinations = combinations.SelectMany(before => values.Select(value => before.SetItem(entry.Key, value)));
         }
 
-        if (count is 0 or > MostCombinations)
+        if (count is 0 or > MaxCombinations)
         {
             faults.Add(
                 fields.LineOf(Vary),
                 $"The values make {count} combinations.",
-                $"Vary them so that there are 1 to {MostCombinations}.");
+                $"Vary them so that there are 1 to {MaxCombinations}.");
             return [];
         }
 
         var scenario = fields.OptionalText("scenario");
         var texts = combinations.Select(varied => new VariantText(template, scenario, varied));
         return fields.OptionalText(Where) is { } condition
-            ? Meeting(condition, texts, fields.LineOf(Where), faults)
+            ? Filter(condition, texts, fields.LineOf(Where), faults)
             : [.. texts];
     }
 
-    private static ImmutableArray<VariantText> Meeting(
+    private static ImmutableArray<VariantText> Filter(
         string condition, IEnumerable<VariantText> texts, int line, FaultList faults)
     {
         var meeting = ImmutableArray.CreateBuilder<VariantText>();
@@ -99,7 +99,7 @@ internal static class FamilyReader
         if (ends.Length == 2
             && int.TryParse(ends[0], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var first)
             && int.TryParse(ends[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var last)
-            && last >= first && (long)last - first < MostCombinations)
+            && last >= first && (long)last - first < MaxCombinations)
         {
             var numbers = Enumerable.Range(first, last - first + 1);
             return [.. numbers.Select(number => number.ToString(CultureInfo.InvariantCulture))];

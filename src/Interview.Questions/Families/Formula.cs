@@ -15,7 +15,7 @@ internal static class Formula
     private const double MaxExact = 1L << 53;
 
     /// <summary>The time limit. Parsing takes microseconds, but a deeply nested typo can stall it.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns a formula's syntax error, or null if it parses.</summary>
     public static string? Problem(string formula)
@@ -25,9 +25,9 @@ internal static class Formula
             return $"it has more than {MaxLength} characters";
         }
 
-        using var patience = new CancellationTokenSource(Patience);
-        var expression = Prepared(formula);
-        return expression.HasErrors(patience.Token) && expression.Error is { } error ? Reason(error) : null;
+        using var timeout = new CancellationTokenSource(TimeLimit);
+        var expression = CreateExpression(formula);
+        return expression.HasErrors(timeout.Token) && expression.Error is { } error ? Reason(error) : null;
     }
 
     /// <summary>Evaluates a formula, and returns its value as text or an error.</summary>
@@ -39,7 +39,7 @@ internal static class Formula
             return new FormulaResult(null, $"it has more than {MaxLength} characters");
         }
 
-        var expression = Prepared(formula);
+        var expression = CreateExpression(formula);
         expression.EvaluateParameter += (name, arguments) =>
         {
             if (value(name) is { } known)
@@ -47,10 +47,10 @@ internal static class Formula
                 arguments.Result = known;
             }
         };
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(TimeLimit);
         try
         {
-            return Text(expression.Evaluate(patience.Token)) is { } text
+            return Text(expression.Evaluate(timeout.Token)) is { } text
                 ? new FormulaResult(text, null)
                 : new FormulaResult(null, "its value isn't a number");
         }
@@ -62,7 +62,7 @@ internal static class Formula
     }
 
     /// <summary>The formula, with powers in floating point: exact ones can have millions of digits.</summary>
-    private static Expression Prepared(string formula)
+    private static Expression CreateExpression(string formula)
     {
         var expression = new Expression(formula, Options, cultureInfo: CultureInfo.InvariantCulture);
         expression.EvaluateBinary += arguments =>

@@ -11,7 +11,7 @@ internal static partial class RunningText
     /// <summary>Determines whether a position is in prose rather than code, a URL, or a parsed value.</summary>
     /// <param name="file">The text of the file.</param>
     /// <param name="place">The place in it, from 0.</param>
-    public static bool Holds(string file, int place)
+    public static bool IsProse(string file, int place)
     {
         var before = file.AsSpan(0, place);
         var body = before.IndexOf("\n---", StringComparison.Ordinal);
@@ -27,7 +27,7 @@ internal static partial class RunningText
     }
 
     /// <summary>Adds thousands separators to a number. Other text is unchanged.</summary>
-    public static string Grouped(string text) =>
+    public static string GroupThousands(string text) =>
         decimal.TryParse(
             text,
             NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,

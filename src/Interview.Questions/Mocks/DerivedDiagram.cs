@@ -25,7 +25,7 @@ internal static class DerivedDiagram
             {
                 var title = path.Words is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : stage.Name;
                 diagram.Begin(index, 0, title);
-                diagram.Say(string.Join(" to ", path.Boxes));
+                diagram.AddSentence(string.Join(" to ", path.Boxes));
                 Join(diagram, path.Boxes);
             }
 
@@ -50,7 +50,7 @@ internal static class DerivedDiagram
 
         foreach (var sentence in sequence.Sentences)
         {
-            diagram.Say(sentence);
+            diagram.AddSentence(sentence);
         }
     }
 

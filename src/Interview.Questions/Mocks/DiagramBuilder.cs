@@ -17,7 +17,7 @@ internal sealed class DiagramBuilder
     public void Begin(int stage, int item, string title) => _steps.Add(new DiagramStep(stage, item, title, []));
 
     /// <summary>Adds a sentence to the step's words.</summary>
-    public void Say(string sentence) =>
+    public void AddSentence(string sentence) =>
         _steps[^1] = _steps[^1] with { Sentences = [.. _steps[^1].Sentences, sentence] };
 
     /// <summary>Returns a part's index by case-insensitive name, or -1 if there is none.</summary>

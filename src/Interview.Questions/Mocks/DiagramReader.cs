@@ -11,10 +11,10 @@ namespace Interview.Questions.Mocks;
 internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Items)> stages, FaultList faults)
 {
     // What stays readable on a phone, in three columns.
-    private const int MostParts = 15;
-    private const int LongestWord = 13;
-    private const int LongestName = 24;
-    private const int LongestNote = 16;
+    private const int MaxParts = 15;
+    private const int MaxWordLength = 13;
+    private const int MaxNameLength = 24;
+    private const int MaxNoteLength = 16;
 
     private readonly DiagramBuilder _diagram = new();
     private readonly List<int> _partLines = [];
@@ -101,9 +101,9 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             return;
         }
 
-        if (words.Length > LongestNote)
+        if (words.Length > MaxNoteLength)
         {
-            Fault($"\"{words}\" is too long for a phone.", $"Use {LongestNote} characters at most.");
+            Fault($"\"{words}\" is too long for a phone.", $"Use {MaxNoteLength} characters at most.");
         }
 
         var parts = boxes is [var only] ? [Part(only, words, isBroken)] : boxes.Select(box => Part(box)).ToArray();
@@ -119,20 +119,20 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
                 new(parts[i - 1], parts[i], sign == "~>", sign == "<->", []), isLast ? words : "", isLast && isBroken);
         }
 
-        _diagram.Say(Sentence(parts, pieces, words, isBroken));
+        _diagram.AddSentence(Sentence(parts, pieces, words, isBroken));
     }
 
     private int Part(Match box, string note = "", bool isBroken = false)
     {
-        var (name, said) = (box.Groups["name"].Value.Trim(), box.Groups["shape"]);
-        var shape = Enum.GetValues<PartShape>().FirstOrDefault(known => Word(known) == said.Value);
+        var (name, declaredShape) = (box.Groups["name"].Value.Trim(), box.Groups["shape"]);
+        var shape = Enum.GetValues<PartShape>().FirstOrDefault(known => Word(known) == declaredShape.Value);
         var index = _diagram.Find(name);
-        if (said.Success && Word(shape) != said.Value)
+        if (declaredShape.Success && Word(shape) != declaredShape.Value)
         {
             var shapes = string.Join(", ", Enum.GetValues<PartShape>().Select(Word));
-            Fault($"There is no shape \"{said.Value}\".", $"Write one of: {shapes}.");
+            Fault($"There is no shape \"{declaredShape.Value}\".", $"Write one of: {shapes}.");
         }
-        else if (said.Success && index >= 0 && _diagram.Parts[index].Shape != shape)
+        else if (declaredShape.Success && index >= 0 && _diagram.Parts[index].Shape != shape)
         {
             Fault($"\"{name}\" has a different shape above.", "Give the shape where the part first appears.");
         }
@@ -160,19 +160,19 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
     private void CheckWhole(MockDiagram diagram, int line)
     {
-        if (diagram.Parts.Length is 0 or > MostParts)
+        if (diagram.Parts.Length is 0 or > MaxParts)
         {
-            faults.Add(line, $"The diagram has {diagram.Parts.Length} parts.", $"Draw 2 to {MostParts}.");
+            faults.Add(line, $"The diagram has {diagram.Parts.Length} parts.", $"Draw 2 to {MaxParts}.");
         }
 
         foreach (var (index, part) in diagram.Parts.Index())
         {
             _line = _partLines[index];
-            if (part.Name.Length > LongestName || part.Name.Split(' ').Any(word => word.Length > LongestWord))
+            if (part.Name.Length > MaxNameLength || part.Name.Split(' ').Any(word => word.Length > MaxWordLength))
             {
                 Fault(
                     $"\"{part.Name}\" is too long for a phone.",
-                    $"Use {LongestName} characters at most, and {LongestWord} for a word.");
+                    $"Use {MaxNameLength} characters at most, and {MaxWordLength} for a word.");
             }
             else if (!diagram.Arrows.Any(arrow => arrow.From == index || arrow.To == index))
             {

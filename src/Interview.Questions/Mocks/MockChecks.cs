@@ -7,7 +7,7 @@ namespace Interview.Questions.Mocks;
 internal static class MockChecks
 {
     /// <summary>Runs the interview's scenarios, and returns an error for each number that differs.</summary>
-    public static IEnumerable<Fault> Refuted(ReadMock read) =>
+    public static IEnumerable<Fault> Verify(ReadMock read) =>
         from link in read.Links
         where read.Mock is not null && link.Proof is not null
             && link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
@@ -21,13 +21,13 @@ internal static class MockChecks
     {
         var (scenario, settings) = ScenarioLink.Read(link);
         var run = scenario.Run(settings, seed: 1);
-        foreach (var claim in proof.Split(LinkUse.And))
+        foreach (var claim in proof.Split(LinkUse.FactSeparator))
         {
-            var (name, said) = claim.Split('=', 2) is [var left, var right] ? (left, right) : (claim, "");
+            var (name, expected) = claim.Split('=', 2) is [var left, var right] ? (left, right) : (claim, "");
             var value = run.Find(name)?.Value;
-            if (value?.IsSaidBy(said) != true)
+            if (value?.IsSaidBy(expected) != true)
             {
-                yield return $"{link}: {name} is {value?.Text ?? "unknown"}, not {said}.";
+                yield return $"{link}: {name} is {value?.Text ?? "unknown"}, not {expected}.";
             }
         }
     }

@@ -10,7 +10,7 @@ namespace Interview.Questions.Mocks;
 /// <summary>Reads a mock interview.</summary>
 internal sealed class MockReader
 {
-    private const int MostRanked = 99;
+    private const int MaxRank = 99;
     private const int StageHeading = MarkdownBody.WholePage;
     private const int PromptHeading = StageHeading + 1;
 
@@ -51,13 +51,13 @@ internal sealed class MockReader
             _fields.Text("title"),
             _fields.Text("summary"),
             [.. _fields.Texts("also").Select(name => name.Value)],
-            _fields.Has("rank") ? _fields.Whole("rank", 1, MostRanked) : null,
+            _fields.Has("rank") ? _fields.Integer("rank", 1, MaxRank) : null,
             _plan == MockPlan.Design,
             registers.TopicsOf(_fields, _file.Faults),
             _body.Render(opening),
             [.. _plan.Stages.Select(stage => Stage(stage.Name, stage.Minutes, sections))],
-            _body.Render(Named(sections, MockPlan.RedFlags).Blocks),
-            _body.Render(Named(sections, MockPlan.Sources).Blocks));
+            _body.Render(FindSection(sections, MockPlan.RedFlags).Blocks),
+            _body.Render(FindSection(sections, MockPlan.Sources).Blocks));
         mock = mock with
         {
             Diagram = Diagram(sections) ?? mock.Diagram,
@@ -72,7 +72,7 @@ internal sealed class MockReader
         var written = sections.Where(section => section.Name == MockPlan.Diagram).ToArray();
         if (written is [{ Blocks: [FencedCodeBlock { Info: "diagram" } code] }])
         {
-            var stages = _plan.Stages.Select(stage => (stage.Name, ItemsIn(Named(sections, stage.Name))));
+            var stages = _plan.Stages.Select(stage => (stage.Name, ItemsIn(FindSection(sections, stage.Name))));
             return new DiagramReader([.. stages], _file.Faults).Read(_body.LineOf(code) + 1, code.Lines.ToString());
         }
 
@@ -122,7 +122,7 @@ internal sealed class MockReader
 
     private static bool IsHeading(Block block, int level) => block is HeadingBlock heading && heading.Level == level;
 
-    private static Section Named(ImmutableArray<Section> sections, string name) =>
+    private static Section FindSection(ImmutableArray<Section> sections, string name) =>
         sections.FirstOrDefault(section => section.Name == name) ?? new Section(name, 1, []);
 
     /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
@@ -148,7 +148,7 @@ internal sealed class MockReader
 
     private MockStage Stage(string name, int minutes, ImmutableArray<Section> sections)
     {
-        var section = Named(sections, name);
+        var section = FindSection(sections, name);
         var isWorkedOut =
             name is not (MockPlan.Clarify or MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf);
         var prompts = isWorkedOut ? [] : Prompts(section).ToImmutableArray();
@@ -171,12 +171,12 @@ internal sealed class MockReader
             minutes,
             text,
             prompts,
-            Points(Named(sections, MockPlan.Rubric), name));
+            Points(FindSection(sections, MockPlan.Rubric), name));
     }
 
     private IEnumerable<MockPrompt> Prompts(Section section) => section.Name switch
     {
-        MockPlan.Clarify => Items(section).Select(Asked),
+        MockPlan.Clarify => Items(section).Select(ReadClarification),
         MockPlan.WhatIf => Sections(section.Blocks, PromptHeading).Select(Curveball),
         _ => Sections(section.Blocks, PromptHeading).Select(Question),
     };
@@ -185,7 +185,7 @@ internal sealed class MockReader
         section.Blocks.OfType<ListBlock>().SelectMany(list => list.OfType<ListItemBlock>());
 
     /// <summary>Reads what a candidate asks: a question, and the answer as a block quote below it.</summary>
-    private MockPrompt Asked(ListItemBlock item)
+    private MockPrompt ReadClarification(ListItemBlock item)
     {
         if (item is [ParagraphBlock { Inline: { } question }, QuoteBlock answer])
         {
@@ -255,7 +255,7 @@ internal sealed class MockReader
         }
 
         _body.Links.Add(new LinkUse(
-            _body.LineOf(section.Blocks[0]), run, Proof: string.Join(LinkUse.And, facts)));
+            _body.LineOf(section.Blocks[0]), run, Proof: string.Join(LinkUse.FactSeparator, facts)));
         return new MockPrompt(
             section.Name,
             _body.Render([section.Blocks[1]]),

@@ -23,16 +23,16 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         try
         {
             using var stream = File.OpenRead(System.IO.Path.Combine(folder, path));
-            var most = IsRegister(path) ? TextLimits.MaxRegister : TextLimits.MaxLength;
-            if (stream.Length > most)
+            var maxLength = IsRegister(path) ? TextLimits.MaxRegister : TextLimits.MaxLength;
+            if (stream.Length > maxLength)
             {
-                faults.Add(1, $"The file is larger than {most / 1024} KB.", "Split it.");
+                faults.Add(1, $"The file is larger than {maxLength / 1024} KB.", "Split it.");
                 return new BankFile(path, "", faults);
             }
 
             var bytes = new byte[stream.Length];
             stream.ReadExactly(bytes);
-            return new BankFile(path, Decoded(bytes, faults), faults);
+            return new BankFile(path, Decode(bytes, faults), faults);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -43,11 +43,11 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
 
     /// <summary>Creates a file from text in memory, without the bank's completeness requirements.</summary>
     public static BankFile OfText(string path, string text) =>
-        new(path, Normalized(text), new FaultList(path, isForBank: false));
+        new(path, Normalize(text), new FaultList(path, isForBank: false));
 
     private static bool IsRegister(string path) => System.IO.Path.GetExtension(path) is ".yaml" or ".tsv";
 
-    private static string Normalized(string text)
+    private static string Normalize(string text)
     {
         var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
         return lines.Contains('\u00A0', StringComparison.Ordinal)
@@ -60,7 +60,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         @"^[ \t]*[-#*+>][-#*+>\[\]xX \t\u00A0]*", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex LineStart();
 
-    private static string Decoded(byte[] bytes, FaultList faults)
+    private static string Decode(byte[] bytes, FaultList faults)
     {
         // UTF-16 without a BOM contains zero bytes, which the UTF-8 decoder would accept.
         var bad = bytes.AsSpan().IndexOf((byte)0);
@@ -68,7 +68,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         {
             try
             {
-                return Normalized(Strict.GetString(bytes));
+                return Normalize(Strict.GetString(bytes));
             }
             catch (DecoderFallbackException e)
             {

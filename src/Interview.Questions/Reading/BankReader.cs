@@ -27,8 +27,8 @@ internal sealed class BankReader
         var basics = ReadRegisters();
         var scenarios = Open("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, basics));
         var stories = Open("stories", StoryReader.ReadFile);
-        var told = Told(scenarios.All, stories.All);
-        var registers = basics.With([.. told.Select(story => story.Story).OfType<ScenarioStory>()]);
+        var mergedStories = MergeStories(scenarios.All, stories.All);
+        var registers = basics.With([.. mergedStories.Select(story => story.Story).OfType<ScenarioStory>()]);
         var glossary = Register(
             Optional("glossary.yaml"), file => GlossaryReader.Read(file, registers), term => term.Name);
         var terms = new Lazy<TermMarks>(() => new TermMarks(glossary.Entries));
@@ -49,7 +49,7 @@ internal sealed class BankReader
             Glossary = glossary.Entries,
             Plans = Open("plans", PlanReader.Read),
             StoryFiles = stories,
-            Stories = told,
+            Stories = mergedStories,
             Mocks = Open("mocks", (slug, file) => MockReader.Read(slug, file, registers)),
             Claims = Register(Optional(ClaimsReader.FileName), ClaimsReader.Read, claim => claim.Id).Entries,
             RegisterFaults = [.. _faults],
@@ -79,7 +79,7 @@ internal sealed class BankReader
     }
 
     /// <summary>One story for each scenario, by slug: that of its own file, else the one in <c>stories/</c>.</summary>
-    private static ImmutableArray<ReadStory> Told(
+    private static ImmutableArray<ReadStory> MergeStories(
         ImmutableArray<ReadScenario> scenarios, ImmutableArray<ReadStory> stories) =>
     [
         .. scenarios.Select(scenario => scenario.Story).OfType<ReadStory>().Concat(stories)
@@ -101,7 +101,7 @@ internal sealed class BankReader
 
     /// <summary>Reads a file from every folder that has it, and records an error if none does.</summary>
     private List<BankFile> Required(string path) =>
-        [.. _folders.Having(path).DefaultIfEmpty(_folders.First).Select(folder => BankFile.Read(folder, path))];
+        [.. _folders.FindFolders(path).DefaultIfEmpty(_folders.First).Select(folder => BankFile.Read(folder, path))];
 
     /// <summary>Reads an optional file from every folder that has it.</summary>
     private List<BankFile> Optional(string path) => _folders.Has(path) ? Required(path) : [];

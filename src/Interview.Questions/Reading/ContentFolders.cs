@@ -18,10 +18,10 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
 
     /// <summary>The folders that have a file, in order.</summary>
     /// <param name="path">Its path within a content folder.</param>
-    public IEnumerable<string> Having(string path) => _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
+    public IEnumerable<string> FindFolders(string path) => _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
 
     /// <summary>Whether one of the folders has a file.</summary>
-    public bool Has(string path) => Having(path).Any();
+    public bool Has(string path) => FindFolders(path).Any();
 
     /// <summary>Returns a file's full path in the last folder that has it, or else in the first folder.</summary>
     public string PathOf(string path) => Path.Combine(FolderOf(path), path);
@@ -40,5 +40,5 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
             .Order(StringComparer.Ordinal),
     ];
 
-    private string FolderOf(string path) => _folders.Length == 1 ? First : Having(path).LastOrDefault(First);
+    private string FolderOf(string path) => _folders.Length == 1 ? First : FindFolders(path).LastOrDefault(First);
 }

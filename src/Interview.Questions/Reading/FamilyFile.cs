@@ -14,7 +14,7 @@ internal static class FamilyFile
         // Unknown keys are reported when a variant is parsed.
         var fields = new Fields(keys, file.Faults, keys.Entries.Select(entry => entry.Key));
         var texts = FamilyReader.Read(file.Text, fields, file.Faults);
-        var unreadable = file.Faults.Anew();
+        var unreadable = file.Faults.CreateEmpty();
         VariantText.CheckFormulas(file.Text, unreadable);
         file.Faults.Add(unreadable);
         if (texts.IsEmpty || !unreadable.IsEmpty)
@@ -38,7 +38,7 @@ internal static class FamilyFile
 
         ReadQuestion Filled(VariantText text)
         {
-            var faults = file.Faults.Anew();
+            var faults = file.Faults.CreateEmpty();
             var filled = read(new BankFile(file.Path, text.Fill(faults), faults));
             return filled with
             {

@@ -16,7 +16,7 @@ internal sealed class FaultList(string file, bool isForBank = true)
     public bool IsEmpty => _faults.Count == 0;
 
     /// <summary>Creates an empty list for parsing the same file again.</summary>
-    public FaultList Anew() => new(file, isForBank);
+    public FaultList CreateEmpty() => new(file, isForBank);
 
     public void Add(int line, string problem, string advice) => _faults.Add(new Fault(file, line, problem, advice));
 

@@ -39,7 +39,7 @@ internal sealed class Fields
         var text = OptionalText(key);
         if (text is null)
         {
-            Missing(key);
+            ReportMissing(key);
         }
 
         return text ?? "";
@@ -76,7 +76,7 @@ internal sealed class Fields
     }
 
     /// <summary>Returns a required integer within a range, or reports an error and returns the minimum.</summary>
-    public int Whole(string key, int min, int max)
+    public int Integer(string key, int min, int max)
     {
         var text = Text(key);
         if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -143,7 +143,7 @@ internal sealed class Fields
     }
 
     /// <summary>Reports a missing required key.</summary>
-    public void Missing(string key) =>
+    public void ReportMissing(string key) =>
         _faults.Add(_map.Line, $"The key \"{key}\" is missing.", $"Add {key}: and its value.");
 
     private YamlEntry? Entry(string key) => _map.Entries.FirstOrDefault(entry => entry.Key == key);

@@ -16,26 +16,26 @@ internal static class GuideHeadings
     /// <summary>The original wording of the last heading, which is still accepted.</summary>
     private const string AvoidInFull = "Do not say";
 
-    private static readonly ImmutableArray<string> OfShort = ["Why it matters", TradeOff, Say, "Don't say"];
-    private static readonly ImmutableArray<string> OnlyOfLong = [Incident, PushBack, Numbers];
-    private static readonly ImmutableArray<string> OfLong = [.. OfShort[..2], .. OnlyOfLong, .. OfShort[2..]];
+    private static readonly ImmutableArray<string> ShortHeadings = ["Why it matters", TradeOff, Say, "Don't say"];
+    private static readonly ImmutableArray<string> LongOnlyHeadings = [Incident, PushBack, Numbers];
+    private static readonly ImmutableArray<string> LongHeadings = [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
 
     private static readonly string Advice =
-        $"The headings of a guide are {Listed(OfShort)}, in this order. The last may also be \"## {AvoidInFull}\". "
-        + $"A long guide also has {Listed(OnlyOfLong)} before \"## {Say}\".";
+        $"The headings of a guide are {Listed(ShortHeadings)}, in this order. The last may also be \"## {AvoidInFull}\". "
+        + $"A long guide also has {Listed(LongOnlyHeadings)} before \"## {Say}\".";
 
     /// <summary>Whether a guide has a section that only long ones have.</summary>
     public static bool IsLong(MarkdownBody body) =>
         body.Blocks.OfType<HeadingBlock>()
-            .Any(heading => OnlyOfLong.Contains(PlainText.Of([heading]), StringComparer.Ordinal));
+            .Any(heading => LongOnlyHeadings.Contains(PlainText.Of([heading]), StringComparer.Ordinal));
 
     /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
     public static void Check(MarkdownBody body, FaultList faults)
     {
         var blocks = body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup).ToArray();
-        var (names, headings) = (IsLong(body) ? OfLong : OfShort, Sections(blocks).ToArray());
+        var (names, headings) = (IsLong(body) ? LongHeadings : ShortHeadings, Sections(blocks).ToArray());
         var written = headings.Select(heading => PlainText.Of([heading])).ToArray();
-        var right = written.Zip(names).TakeWhile(pair => IsDue(pair.First, pair.Second)).Count();
+        var right = written.Zip(names).TakeWhile(pair => IsExpected(pair.First, pair.Second)).Count();
         if (right < written.Length)
         {
             var due = right < names.Length ? $"where \"{names[right]}\" is expected" : "after the last one";
@@ -80,12 +80,12 @@ internal static class GuideHeadings
     }
 
     /// <summary>Returns a section's URL fragment, such as <c>dont-say</c>.</summary>
-    public static string PlaceOf(string heading) => (heading == AvoidInFull ? OfShort[^1] : heading)
+    public static string GetFragment(string heading) => (heading == AvoidInFull ? ShortHeadings[^1] : heading)
         .Replace("'", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant();
 
     private static string Listed(IEnumerable<string> names) =>
         string.Join(", ", names.Select(name => $"\"## {name}\""));
 
-    private static bool IsDue(string written, string name) =>
-        written == name || (written == AvoidInFull && name == OfShort[^1]);
+    private static bool IsExpected(string written, string name) =>
+        written == name || (written == AvoidInFull && name == ShortHeadings[^1]);
 }

@@ -27,7 +27,7 @@ internal static class GuidePassages
                let blocks = body.Blocks.SkipWhile(block => block != heading).Skip(1).TakeWhile(IsText)
                select new GuidePassage(
                    name,
-                   GuideHeadings.PlaceOf(name),
+                   GuideHeadings.GetFragment(name),
                    name is GuideHeadings.PushBack or GuideHeadings.Numbers
                        ? [.. WithLabels(body, blocks, faults)]
                        : DocumentParts.Of(body, blocks, faults)),

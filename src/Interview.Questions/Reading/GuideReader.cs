@@ -7,9 +7,9 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads the guide of a topic.</summary>
 internal static class GuideReader
 {
-    private const int FewestWords = 180;
-    private const int MostWords = 350;
-    private const int MostWordsOfLong = 900;
+    private const int MinWords = 180;
+    private const int MaxWords = 350;
+    private const int MaxLongGuideWords = 900;
 
     /// <summary>Parses a guide and its links. The result has no guide if the file has errors.</summary>
     /// <param name="topic">The slug of the topic that its path gives it.</param>
@@ -65,13 +65,13 @@ internal static class GuideReader
                 "Add a paragraph that is nothing but a link to a scenario, or a block \"sequence\" or \"flow\".");
         }
 
-        var most = guide.IsLong ? MostWordsOfLong : MostWords;
-        if (guide.Words < FewestWords || guide.Words > most)
+        var maxWords = guide.IsLong ? MaxLongGuideWords : MaxWords;
+        if (guide.Words < MinWords || guide.Words > maxWords)
         {
             faults.Add(
                 first,
                 $"The guide has {guide.Words} words, not counting pictures.",
-                $"Write {FewestWords} to {most}.");
+                $"Write {MinWords} to {maxWords}.");
         }
     }
 

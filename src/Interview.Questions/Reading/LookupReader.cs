@@ -7,7 +7,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads a lookup page.</summary>
 internal static class LookupReader
 {
-    private const int LastRank = 999;
+    private const int MaxRank = 999;
 
     private const string Advice =
         "Write a paragraph, a picture or a table, two sections of your choice, and then \"## What they ask next\" "
@@ -60,7 +60,7 @@ internal static class LookupReader
             Slug = read.Slug,
             Title = fields.Text("title"),
             Also = Values(fields.Texts("also")),
-            Rank = fields.Whole("rank", 1, LastRank),
+            Rank = fields.Integer("rank", 1, MaxRank),
             Lead = body.RenderInline([lead]),
             Picture = DocumentParts.Of(body, top.Skip(1), faults),
             Lists = [Rendered(first), Rendered(second)],

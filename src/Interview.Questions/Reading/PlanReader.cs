@@ -6,7 +6,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Reads a study plan.</summary>
 internal static class PlanReader
 {
-    private const int MostMinutes = 24 * 60;
+    private const int MaxMinutes = 24 * 60;
 
     /// <summary>Parses a plan and its references. The result has no plan if the file has errors.</summary>
     /// <param name="slug">The file name without its extension.</param>
@@ -63,7 +63,7 @@ internal static class PlanReader
 
     private static StudyDay Day(Fields day, MarkdownBody body, FaultList faults) => new(
         day.Text("title"),
-        day.Whole("minutes", 1, MostMinutes),
+        day.Integer("minutes", 1, MaxMinutes),
         [.. day.Texts("read").Select(topic => topic.Value)],
         [.. day.Texts("answer").Select(answer => answer.Value)],
         [.. day.Texts("run").Select(scenario => scenario.Value)],

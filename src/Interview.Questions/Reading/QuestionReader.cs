@@ -109,7 +109,7 @@ internal static class QuestionReader
             id,
             fields.Text("title"),
             registers.Topic(fields.Text("topic"), fields.LineOf("topic"), faults),
-            fields.Whole("level", 1, 5),
+            fields.Integer("level", 1, 5),
             [.. fields.Texts("tags").Select(tag => tag.Value)],
             registers.Citations(fields, faults),
             fields.OptionalText("scenario"),

@@ -37,7 +37,7 @@ internal static class QuizReader
             slug,
             fields.Text("title"),
             markdown.Body.Render(markdown.Body.Blocks),
-            TimeSpan.FromMinutes(fields.Whole("minutes", 1, MaxMinutes)),
+            TimeSpan.FromMinutes(fields.Integer("minutes", 1, MaxMinutes)),
             [.. sections.Where(section => !section.Questions.IsEmpty)]);
         if (used.Count == 0)
         {

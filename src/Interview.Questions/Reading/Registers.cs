@@ -29,14 +29,14 @@ internal sealed class Registers(
     public ImmutableArray<Misconception> Misconceptions => misconceptions.Entries;
 
     /// <summary>A copy that accepts unknown names, so that removed entries don't invalidate questions.</summary>
-    public Registers Forgiving => new(
+    public Registers Lenient => new(
         topics with { IsWhole = false },
         sources with { IsWhole = false },
         misconceptions with { IsWhole = false },
         stories);
 
     /// <summary>Returns a copy with the stories that provide display names for settings.</summary>
-    public Registers With(ImmutableArray<ScenarioStory> told) => new(topics, sources, misconceptions, told);
+    public Registers With(ImmutableArray<ScenarioStory> newStories) => new(topics, sources, misconceptions, newStories);
 
     /// <summary>These registers, for questions that name and explain their own misconceptions.</summary>
     public Registers WithoutMisconceptions() =>

@@ -26,7 +26,7 @@ internal sealed class YamlReader
     /// <param name="faults">Collects the errors.</param>
     public static YamlMap? Read(string yaml, int linesBefore, FaultList faults)
     {
-        if (TextLimits.OfYaml(yaml) is { } excess)
+        if (TextLimits.CheckYaml(yaml) is { } excess)
         {
             faults.Add([excess with { Line = excess.Line + linesBefore }]);
             return null;

@@ -52,7 +52,7 @@ internal sealed class MarkdownBody
     /// <param name="topHeading">The level that <c>##</c> gets, and <c>#</c> too: the title is the page's.</param>
     public static MarkdownBody Parse(string text, int linesBefore, int topHeading)
     {
-        if (TextLimits.OfMarkdown(text) is { } excess)
+        if (TextLimits.CheckMarkdown(text) is { } excess)
         {
             return Refused(excess, linesBefore);
         }
@@ -83,7 +83,7 @@ internal sealed class MarkdownBody
     /// <summary>Renders blocks as block-level HTML.</summary>
     public RichText Render(IReadOnlyList<Block> blocks)
     {
-        var html = Written(() =>
+        var html = CaptureHtml(() =>
         {
             foreach (var block in blocks)
             {
@@ -96,7 +96,7 @@ internal sealed class MarkdownBody
     /// <summary>Renders a single paragraph without its <c>p</c>, so that it fits into a label.</summary>
     public RichText RenderInline(IReadOnlyList<Block> blocks) =>
         blocks is [ParagraphBlock { Inline: { } words }]
-            ? new RichText(Written(() => _renderer.WriteChildren(words)), PlainText.Of(words).Trim())
+            ? new RichText(CaptureHtml(() => _renderer.WriteChildren(words)), PlainText.Of(words).Trim())
             : Render(blocks);
 
     private static MarkdownPipeline NewPipeline()
@@ -129,7 +129,7 @@ internal sealed class MarkdownBody
         Links.AddRange(tree.Links.Select(link => link with { Line = link.Line + _linesBefore }));
     }
 
-    private string Written(Action render)
+    private string CaptureHtml(Action render)
     {
         using var writer = new StringWriter();
         _renderer.Writer = writer;

@@ -85,7 +85,7 @@ internal sealed class SafeTree(int topHeading)
         var kind = Address.KindOf(address);
         if (link.IsImage ? Address.IsOwnImage(address) : kind != AddressKind.Refused)
         {
-            Keep(link, kind, address!);
+            AcceptLink(link, kind, address!);
             if (Address.PageOfGuide(address!) is { } page)
             {
                 (link.Url, link.GetDynamicUrl) = (page, null);
@@ -109,7 +109,7 @@ internal sealed class SafeTree(int topHeading)
         var kind = link.IsEmail ? AddressKind.Mail : Address.KindOf(link.Url);
         if (kind is AddressKind.External or AddressKind.Mail)
         {
-            Keep(link, kind, link.Url);
+            AcceptLink(link, kind, link.Url);
             return;
         }
 
@@ -117,7 +117,7 @@ internal sealed class SafeTree(int topHeading)
         link.ReplaceBy(new LiteralInline(link.Url), copyChildren: false);
     }
 
-    private void Keep(Inline link, AddressKind kind, string address)
+    private void AcceptLink(Inline link, AddressKind kind, string address)
     {
         if (kind == AddressKind.External)
         {
@@ -130,8 +130,8 @@ internal sealed class SafeTree(int topHeading)
                 link.GetAttributes().AddProperty("loading", "lazy");
             }
 
-            var isUntold = link is LinkInline { IsImage: true } && string.IsNullOrWhiteSpace(PlainText.Of(link));
-            Links.Add(new LinkUse(link.Line + 1, address, isUntold, TakeProof(link)));
+            var lacksAltText = link is LinkInline { IsImage: true } && string.IsNullOrWhiteSpace(PlainText.Of(link));
+            Links.Add(new LinkUse(link.Line + 1, address, lacksAltText, TakeProof(link)));
         }
     }
 

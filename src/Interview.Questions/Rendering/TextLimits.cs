@@ -22,7 +22,7 @@ internal static class TextLimits
     public const int MaxMarks = 500;
 
     /// <summary>Returns an error if Markdown text exceeds a limit, or null otherwise.</summary>
-    public static TextFault? OfMarkdown(string text)
+    public static TextFault? CheckMarkdown(string text)
     {
         if (text.Length > MaxLength)
         {
@@ -57,7 +57,7 @@ internal static class TextLimits
     }
 
     /// <summary>Returns an error if YAML text is nested too deeply, or null otherwise.</summary>
-    public static TextFault? OfYaml(string text)
+    public static TextFault? CheckYaml(string text)
     {
         var (line, depth) = (1, 0);
         foreach (var yamlLine in text.AsSpan().EnumerateLines())

@@ -52,7 +52,7 @@ internal sealed class MockScripts
             : []);
 
     /// <summary>The script of a mock of this bank, or of one that <see cref="FindMock"/> restored.</summary>
-    public MockScript Of(MockInterview mock)
+    public MockScript GetScript(MockInterview mock)
     {
         var restored = _restored.Values.FirstOrDefault(version => ReferenceEquals(version?.Mock, mock));
         return (restored ?? _current[mock.Slug]).Parsed.Value.Script;
@@ -70,7 +70,7 @@ internal sealed class MockScripts
     private MockVersion? Restore(string slug, string snapshot)
     {
         var source = MockSource.Deserialize(snapshot);
-        var mock = MockReader.Read(slug, BankFile.OfText(MockSource.MockPath(slug), source.Mock), _registers.Forgiving);
+        var mock = MockReader.Read(slug, BankFile.OfText(MockSource.MockPath(slug), source.Mock), _registers.Lenient);
         return mock.Mock is null
             ? null
             : CreateVersion(mock, new(BankFile.OfText(MockSource.ScriptPath(slug), source.Script)));

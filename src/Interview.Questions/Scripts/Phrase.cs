@@ -7,7 +7,7 @@ namespace Interview.Questions.Scripts;
 internal readonly record struct Phrase(ImmutableArray<string> Parts)
 {
     /// <summary>The maximum number of expansions of a phrase. Each slash multiplies them.</summary>
-    private const int MostReadings = 2000;
+    private const int MaxExpansions = 2000;
 
     /// <summary>Its stems, without the gaps.</summary>
     public IEnumerable<string> Words => Parts.Where(part => part != Stems.Gap);
@@ -19,14 +19,14 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
         .Aggregate(
             (IEnumerable<string>)[""],
             (starts, word) => starts.SelectMany(start => word.Split('/').Select(value => $"{start} {value}")))
-        .Take(MostReadings)
+        .Take(MaxExpansions)
         .Select(text => new Phrase([.. read(text)]))
         .Where(phrase => phrase.Words.Any());
 
     /// <summary>Returns the start index of each match in a text.</summary>
     /// <param name="text">The stems of the text.</param>
     /// <param name="reach">The maximum number of content words that a gap matches.</param>
-    public IEnumerable<int> In(string[] text, int reach)
+    public IEnumerable<int> FindIn(string[] text, int reach)
     {
         var first = Parts[0] == Stems.Gap ? Words.First() : Parts[0];
         for (var start = Array.IndexOf(text, first); start >= 0; start = Array.IndexOf(text, first, start + 1))
@@ -49,7 +49,7 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
                 continue;
             }
 
-            while (at < text.Length && text[at] != part && (Stems.Empty.Contains(text[at]) || gap-- > 0))
+            while (at < text.Length && text[at] != part && (Stems.StopWords.Contains(text[at]) || gap-- > 0))
             {
                 at++;
             }

@@ -33,12 +33,12 @@ internal sealed class Phrases
     public ImmutableArray<string> Written { get; }
 
     /// <summary>Determines whether an utterance contains any of the phrases.</summary>
-    public bool AreIn(Utterance said) => Starts(said).Any();
+    public bool AreIn(Utterance utterance) => Starts(utterance).Any();
 
     /// <summary>Determines whether an utterance contains any of the phrases without negating it.</summary>
-    public bool AreAffirmedIn(Utterance said) =>
-        Starts(said).Any(start => !said.ClauseBefore(start).TakeLast(DenialReach).Any(Denials.Contains));
+    public bool AreAffirmedIn(Utterance utterance) =>
+        Starts(utterance).Any(start => !utterance.ClauseBefore(start).TakeLast(DenialReach).Any(Denials.Contains));
 
-    private IEnumerable<int> Starts(Utterance said) =>
-        _phrases.Value.SelectMany(phrase => phrase.In(said.Stems, Reach));
+    private IEnumerable<int> Starts(Utterance utterance) =>
+        _phrases.Value.SelectMany(phrase => phrase.FindIn(utterance.Stems, Reach));
 }

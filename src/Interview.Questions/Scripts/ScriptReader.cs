@@ -18,7 +18,7 @@ internal sealed class ScriptReader
 
     public ScriptReader(ReadMock mock, BankFile file, Registers registers)
     {
-        (_mock, _stated, _registers, _faults) = (mock.Mock!, StatedNumber.In(mock.File.Text), registers, file.Faults);
+        (_mock, _stated, _registers, _faults) = (mock.Mock!, StatedNumber.FindAll(mock.File.Text), registers, file.Faults);
         _map = (file.IsReadable ? YamlReader.Read(file.Text, 0, _faults) : null) ?? new YamlMap(1, []);
         _fields = new Fields(
             _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);
@@ -62,7 +62,7 @@ internal sealed class ScriptReader
         foreach (var question in Entries("questions", keys))
         {
             var own = Question(question);
-            intents[own.Id] = intents.GetValueOrDefault(own.Id) is { } known ? Joined(own, known) : own;
+            intents[own.Id] = intents.GetValueOrDefault(own.Id) is { } known ? Merge(own, known) : own;
         }
 
         var rest = _mock.Stages[0].Prompts.Index()
@@ -74,8 +74,8 @@ internal sealed class ScriptReader
     {
         var own = CommonIntents.IntentOf(question) with { IsFact = true };
         var prompts = _mock.Stages[0].Prompts;
-        var prompt = Named(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
-        if (Named(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
+        var prompt = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
+        if (FindIndex(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
         {
             _meets.Add((Rubric.ElementAt(point).Text, own.Id));
         }
@@ -84,7 +84,7 @@ internal sealed class ScriptReader
         return prompt is { } place ? own with { Prompt = place, Asked = own.Asked.Add(prompts[place].Question) } : own;
     }
 
-    private static Intent Joined(Intent own, Intent known) => own with
+    private static Intent Merge(Intent own, Intent known) => own with
     {
         Asked = [.. known.Asked, .. own.Asked],
         Words = [.. known.Words, .. own.Words],
@@ -103,12 +103,12 @@ internal sealed class ScriptReader
         number.Text("unit"),
         Value(number, "from"),
         Value(number, "to"),
-        Heard(number, "near"),
+        ReadPhrases(number, "near"),
         number.IsTrue("exact"));
 
     private double Value(Fields number, string key)
     {
-        var stated = StatedNumber.In(number.Text(key));
+        var stated = StatedNumber.FindAll(number.Text(key));
         if (stated.Length != 1 && number.Has(key))
         {
             _faults.Add(number.LineOf(key), $"The value of {key} isn't a number.",
@@ -151,11 +151,11 @@ internal sealed class ScriptReader
 
         return point with
         {
-            Heard = Heard(entry, "heard"),
+            Heard = ReadPhrases(entry, "heard"),
             Numbers = [.. numbers.Where(number => named.Any(name => name.Value == number.Of))],
             Curveballs =
-                (CurveballPart?)Named(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
-            Dive = entry.Has("dive") ? entry.Whole("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
+                (CurveballPart?)FindIndex(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
+            Dive = entry.Has("dive") ? entry.Integer("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
             Ask = entry.OptionalText("ask"),
             Model = entry.OptionalText("model"),
             Unheard = entry.OptionalText("unheard"),
@@ -166,8 +166,8 @@ internal sealed class ScriptReader
 
     private RedFlag Flag(Fields flag) => new(
         flag.Text("flag"),
-        Heard(flag, "heard"),
-        Heard(flag, "unless"),
+        ReadPhrases(flag, "heard"),
+        ReadPhrases(flag, "unless"),
         flag.Text("ask"),
         flag.Text("open"),
         Topic(flag));
@@ -195,10 +195,10 @@ internal sealed class ScriptReader
         _fields.Maps(key).Select(map => new Fields(map, _faults, keys));
 
     private int? Required(Fields entry, string key, IEnumerable<string> known, string what) =>
-        entry.Text(key).Length > 0 ? Named(entry, key, known, what) : null;
+        entry.Text(key).Length > 0 ? FindIndex(entry, key, known, what) : null;
 
     /// <summary>Returns the index of the mock text that a key quotes, ignoring case and punctuation.</summary>
-    private int? Named(Fields entry, string key, IEnumerable<string> known, string what)
+    private int? FindIndex(Fields entry, string key, IEnumerable<string> known, string what)
     {
         if (entry.OptionalText(key) is not { Length: > 0 } text)
         {
@@ -223,7 +223,7 @@ internal sealed class ScriptReader
 
     private void CheckNumbers(string says, int line)
     {
-        foreach (var number in StatedNumber.In(says).Where(number => !_stated.Any(number.IsSame)))
+        foreach (var number in StatedNumber.FindAll(says).Where(number => !_stated.Any(number.IsSame)))
         {
             _faults.Add(
                 line,
@@ -234,5 +234,5 @@ internal sealed class ScriptReader
 
     private string Topic(Fields entry) => _registers.Topic(entry.Text("read"), entry.LineOf("read"), _faults);
 
-    private static Phrases Heard(Fields entry, string key) => new(CommonIntents.Values(entry, key));
+    private static Phrases ReadPhrases(Fields entry, string key) => new(CommonIntents.Values(entry, key));
 }

@@ -25,7 +25,7 @@ internal sealed partial record StatedNumber(double Value, string Written, string
     private ImmutableArray<StatedNumber> Alternatives { get; init; } = [];
 
     /// <summary>Finds the numbers in a text, in order.</summary>
-    public static ImmutableArray<StatedNumber> In(string text) =>
+    public static ImmutableArray<StatedNumber> FindAll(string text) =>
     [
         .. from match in Pattern.Matches(text)
            let readings = ListReadings(text, match).OfType<StatedNumber>().ToList()

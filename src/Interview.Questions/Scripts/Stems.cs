@@ -10,7 +10,7 @@ internal static partial class Stems
     public const string Gap = "…";
 
     /// <summary>The stems of the stop words. They still count when they're part of a phrase.</summary>
-    public static FrozenSet<string> Empty { get; } = Of("""
+    public static FrozenSet<string> StopWords { get; } = Of("""
         a an the is are was were be been it its this that these those i i'm i'll i'd we we'd you you'd he she they them
         me us my our your their of in on for with at by from as and or but so if then to do does did done don't have
         has had will would should could can may might must shall need want let lets ok okay please just also there here

@@ -25,7 +25,7 @@ internal sealed partial class Utterance(string text)
     public bool IsQuestion => text.TrimEnd().EndsWith('?') || BeginsLikeQuestion;
 
     /// <summary>Whether the text has only stop words, such as "ok so".</summary>
-    public bool IsEmpty => Stems.All(Scripts.Stems.Empty.Contains);
+    public bool IsEmpty => Stems.All(Scripts.Stems.StopWords.Contains);
 
     /// <summary>Its sentences and lines that have a word.</summary>
     public ImmutableArray<Utterance> Sentences => field.IsDefault
@@ -34,7 +34,7 @@ internal sealed partial class Utterance(string text)
         : field;
 
     /// <summary>The numbers that it contains, in order.</summary>
-    public ImmutableArray<StatedNumber> Numbers => field.IsDefault ? field = StatedNumber.In(text) : field;
+    public ImmutableArray<StatedNumber> Numbers => field.IsDefault ? field = StatedNumber.FindAll(text) : field;
 
     public string[] Stems => field ??= Scripts.Stems.Of(text);
 

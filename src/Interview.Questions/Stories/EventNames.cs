@@ -37,7 +37,7 @@ internal sealed class EventNames
             : [.. _events[name]];
 
     /// <summary>Returns an event's simplest unique name, or null if it has none.</summary>
-    public string? Of(int index) => Own(index) ?? (
+    public string? GetUniqueName(int index) => Own(index) ?? (
         from name in _names[index]
         from before in Enumerable.Range(0, index).Reverse().Select(Own).OfType<string>()
         let both = $"{name}{After}{before}"
@@ -51,7 +51,7 @@ internal sealed class EventNames
     {
         var happened = _trace.Events[index];
         string[] end = index == _trace.Events.Length - 1 ? ["end"] : [];
-        string[] named = [.. Deeds(index).Select(deed => $"{LaneOf(happened)} {deed}")];
+        string[] named = [.. ListActions(index).Select(deed => $"{LaneOf(happened)} {deed}")];
         if (happened.AtMicroseconds is not { } at)
         {
             return [.. end, .. named];
@@ -62,14 +62,14 @@ internal sealed class EventNames
         return [.. end, .. named, .. named.Select(name => $"{name} at {time}"), .. latest];
     }
 
-    private IEnumerable<string> Deeds(int index)
+    private IEnumerable<string> ListActions(int index)
     {
         var happened = _trace.Events[index];
         var arrivals = _trace.Events.Where(other => happened.Kind == TraceEventKind.Send && other.Cause == index);
         string?[] deeds =
         [
             happened.Name,
-            Deed(happened),
+            DescribeAction(happened),
             .. arrivals.Select(arrival => $"sends to {LaneOf(arrival)}"),
             .. happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane])
                 .Select(change => $"has {change.Variable} = {change.Value}"),
@@ -78,7 +78,7 @@ internal sealed class EventNames
     }
 
     /// <summary>Describes an event's action. Local steps have none, since any added step would share it.</summary>
-    private string? Deed(TraceEvent happened) => happened switch
+    private string? DescribeAction(TraceEvent happened) => happened switch
     {
         { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {LaneOf(_trace.Events[sending])}",
         { Kind: TraceEventKind.Drop, Cause: { } sending } => $"misses {LaneOf(_trace.Events[sending])}",

@@ -57,7 +57,7 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
     }
 
     private string Choice(IEnumerable<int> events) =>
-        events.Select(names.Of).OfType<string>().Select(name => $"`@{name}`").ToArray() is [_, ..] choices
+        events.Select(names.GetUniqueName).OfType<string>().Select(name => $"`@{name}`").ToArray() is [_, ..] choices
             ? $"Write one of {string.Join(", ", choices)}."
             : "Name the event in the scenario's code, or point at another one.";
 }

@@ -8,8 +8,8 @@ namespace Interview.Questions.Stories;
 /// <summary>Validates a story against its stage and its scenario.</summary>
 internal static class StoryChecks
 {
-    private const int MostInRow = 5;
-    private const int MostInCircle = 16;
+    private const int MaxRowNodes = 5;
+    private const int MaxCircleNodes = 16;
 
     /// <summary>Reports a story's errors without running its scenario.</summary>
     public static void Check(ReadStory read, IScenario scenario, FaultList faults)
@@ -38,7 +38,7 @@ internal static class StoryChecks
     }
 
     /// <summary>Runs each situation, and returns an error wherever the simulator contradicts the story.</summary>
-    public static IEnumerable<Fault> Refuted(ReadStory read)
+    public static IEnumerable<Fault> Verify(ReadStory read)
     {
         var faults = new FaultList(read.File.Path);
         foreach (var situation in read.Story is null ? [] : read.Situations)
@@ -91,9 +91,9 @@ internal static class StoryChecks
             yield return ($"\"{node.Key}\" is on the stage twice.", "Give each node its own name.");
         }
 
-        if (situation.Stage.Any(row => row.Nodes.Length > (row.IsCircle ? MostInCircle : MostInRow)))
+        if (situation.Stage.Any(row => row.Nodes.Length > (row.IsCircle ? MaxCircleNodes : MaxRowNodes)))
         {
-            yield return ("a row is too long.", $"A row has up to {MostInRow} nodes, a circle up to {MostInCircle}.");
+            yield return ("a row is too long.", $"A row has up to {MaxRowNodes} nodes, a circle up to {MaxCircleNodes}.");
         }
 
         foreach (var name in situation.Moments.SelectMany(moment => moment.Actions).SelectMany(Named)

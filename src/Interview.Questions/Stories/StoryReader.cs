@@ -10,7 +10,7 @@ namespace Interview.Questions.Stories;
 /// <summary>Reads the story of a scenario.</summary>
 internal sealed class StoryReader
 {
-    private const int MostRanked = 20;
+    private const int MaxRank = 20;
     private const string Say = "Say";
     private const string Avoid = "Don't say";
     private const string StageKey = "stage: ";
@@ -65,7 +65,7 @@ internal sealed class StoryReader
             _slug,
             title,
             summary,
-            _fields.Has("rank") ? _fields.Whole("rank", 1, MostRanked) : null,
+            _fields.Has("rank") ? _fields.Integer("rank", 1, MaxRank) : null,
             _fields.Text("promise"),
             _fields.OptionalText("invariant"),
             Guess(),

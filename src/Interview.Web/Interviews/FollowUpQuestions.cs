@@ -10,7 +10,7 @@ internal static class FollowUpQuestions
     /// <summary>Questions on the mock's topics, then on the topics of its points and red flags.</summary>
     public static IEnumerable<OpenQuestion> ListForMock(QuestionBank bank, MockInterview mock)
     {
-        var script = bank.Scripts.Of(mock);
+        var script = bank.Scripts.GetScript(mock);
         var read = script.Points.Select(point => point.Read).Concat(script.Flags.Select(flag => flag.Read));
         return ListForTopics(bank, mock.Topics.Concat(read.OfType<string>()));
     }

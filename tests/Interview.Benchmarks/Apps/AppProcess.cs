@@ -8,7 +8,7 @@ namespace Interview.Benchmarks.Apps;
 /// <summary>A server of its own on a free port of the loopback address; ends when disposed.</summary>
 internal sealed class AppProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan StartMost = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(20);
 
     private readonly Process _process;
@@ -103,7 +103,7 @@ internal sealed class AppProcess : IAsyncDisposable
     private static async Task FirstPage(Process process, Uri address, CancellationToken cancel)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        enough.CancelAfter(StartMost);
+        enough.CancelAfter(MaxStart);
         using var client = new HttpClient();
         while (!process.HasExited)
         {

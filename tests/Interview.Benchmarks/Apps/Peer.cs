@@ -6,8 +6,8 @@ namespace Interview.Benchmarks.Apps;
 /// <param name="variable">The variable with its path; without it there is nothing to compare with.</param>
 internal sealed class Peer(string variable)
 {
-    private const long MostBytes = 4_000_000_000;
-    private static readonly TimeSpan MostTime = TimeSpan.FromMinutes(1);
+    private const long MaxBytes = 4_000_000_000;
+    private static readonly TimeSpan MaxTime = TimeSpan.FromMinutes(1);
 
     private readonly string? _program = Environment.GetEnvironmentVariable(variable);
 
@@ -31,7 +31,7 @@ internal sealed class Peer(string variable)
             while (!process.HasExited)
             {
                 process.Refresh();
-                if (watch.Elapsed > MostTime || process.WorkingSet64 > MostBytes)
+                if (watch.Elapsed > MaxTime || process.WorkingSet64 > MaxBytes)
                 {
                     return null;
                 }

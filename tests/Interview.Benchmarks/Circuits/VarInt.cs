@@ -3,7 +3,7 @@ namespace Interview.Benchmarks.Circuits;
 /// <summary>Lengths in groups of 7 bits, the lowest first; the top bit of a byte says that another follows.</summary>
 internal static class VarInt
 {
-    private const int MostBytes = 5;
+    private const int MaxBytes = 5;
 
     /// <summary>Reads a length.</summary>
     /// <param name="bytes">Begins with the length.</param>
@@ -11,7 +11,7 @@ internal static class VarInt
     public static int Read(ReadOnlySpan<byte> bytes, out int used)
     {
         var value = 0;
-        for (used = 0; used < Math.Min(bytes.Length, MostBytes);)
+        for (used = 0; used < Math.Min(bytes.Length, MaxBytes);)
         {
             var group = bytes[used];
             value |= (group & 0x7F) << (7 * used++);
@@ -28,7 +28,7 @@ internal static class VarInt
     /// <summary>Writes a length.</summary>
     public static byte[] Write(int value)
     {
-        var bytes = new List<byte>(MostBytes);
+        var bytes = new List<byte>(MaxBytes);
         for (; value >= 0x80; value >>= 7)
         {
             bytes.Add((byte)(value | 0x80));

@@ -16,7 +16,7 @@ internal static class MatchingSpeed
     {
         var bank = QuestionBank.Load(PublishedApps.Content);
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        var learning = bank.Mocks.Select(mock => Timed(() => bank.Scripts.Of(mock).Learn())).ToList();
+        var learning = bank.Mocks.Select(mock => Timed(() => bank.Scripts.GetScript(mock).Learn())).ToList();
         var megabytes = (GC.GetTotalMemory(forceFullCollection: true) - before) / 1e6;
         yield return new Figure(
             $"memory for {bank.Mocks.Length} mocks", $"{megabytes:0.0} MB", Goal.AtMost(megabytes, 30, "MB"));
@@ -29,7 +29,7 @@ internal static class MatchingSpeed
             var file = Path.Combine(PublishedApps.Content, "interviewer", "questions", $"{mock.Slug}.tsv");
             var rows = (await File.ReadAllLinesAsync(file, cancel))[2..];
             times.AddRange(rows.Chunk(Math.Max(1, rows.Length / QuestionsEach))
-                .Select(some => Timed(() => bank.Scripts.Of(mock).Understand(some[0].Split('\t')[1]))));
+                .Select(some => Timed(() => bank.Scripts.GetScript(mock).Understand(some[0].Split('\t')[1]))));
         }
 
         yield return new Figure(

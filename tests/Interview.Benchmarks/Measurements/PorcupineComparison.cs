@@ -16,7 +16,7 @@ namespace Interview.Benchmarks.Measurements;
 internal static class PorcupineComparison
 {
     private const int Rounds = 5;
-    private const long MostStates = 100_000_000;
+    private const long MaxStates = 100_000_000;
 
     /// <summary>Long enough that the compiler is done with what runs often.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1);
@@ -90,7 +90,7 @@ internal static class PorcupineComparison
     {
         foreach (var history in histories)
         {
-            var result = Consistency.Linearizable(model, history, request => request.Key, MostStates);
+            var result = Consistency.Linearizable(model, history, request => request.Key, MaxStates);
             if (result.Outcome != Outcome.Legal)
             {
                 throw new NotMeasuredException($"A linearizable history is {result.Outcome}.");

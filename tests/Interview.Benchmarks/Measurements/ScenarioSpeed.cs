@@ -11,7 +11,7 @@ namespace Interview.Benchmarks.Measurements;
 internal static class ScenarioSpeed
 {
     private const int Rounds = 3;
-    private const int MostMs = 100;
+    private const int MaxMs = 100;
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
@@ -42,7 +42,7 @@ internal static class ScenarioSpeed
         return new Figure(
             $"{scenarios.Length} scenarios, {what}",
             $"median {scenarios.Select(scenario => scenario.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
-            Goal.AtMost(slowest.Ms, MostMs, "ms"));
+            Goal.AtMost(slowest.Ms, MaxMs, "ms"));
     }
 
     /// <summary>One look at a scenario: its own run, and one that's steered, as each choice asks for it.</summary>

@@ -8,8 +8,8 @@ namespace Interview.EndToEnd.Tests.App;
 /// <summary>A program that serves HTTP on loopback, from the start until a test ends it.</summary>
 internal sealed class ServerProcess
 {
-    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan StopMax = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(45);
 
     private readonly List<string> _said = [];
     private readonly Process _process;
@@ -65,7 +65,7 @@ internal sealed class ServerProcess
     /// <summary>Asks it to stop (SIGTERM), and waits until it has.</summary>
     public async Task Stop()
     {
-        using var late = new CancellationTokenSource(StopMax);
+        using var late = new CancellationTokenSource(StopTimeout);
         using var signal = Process.Start("kill", ["-TERM", _process.Id.ToString(CultureInfo.InvariantCulture)]);
         try
         {
@@ -89,7 +89,7 @@ internal sealed class ServerProcess
         var started = Stopwatch.StartNew();
         while (!await IsHealthy(client))
         {
-            if (_process.HasExited || started.Elapsed > StartMax)
+            if (_process.HasExited || started.Elapsed > StartTimeout)
             {
                 _process.Kill();
                 throw new InvalidOperationException($"Nothing answers at {address}. The program said:\n{Said()}");

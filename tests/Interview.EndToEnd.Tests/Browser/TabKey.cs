@@ -5,14 +5,14 @@ namespace Interview.EndToEnd.Tests.Browser;
 /// <summary>Moves through a page with the Tab key.</summary>
 internal static class TabKey
 {
-    private const int TabsMax = 60;
+    private const int MaxTabs = 60;
 
     /// <summary>Presses Tab until a button or a link has the focus, and sees to it that one can tell.</summary>
     public static async Task TabTo(this IPage page, string name, AriaRole role = AriaRole.Button)
     {
         var target = page.GetByRole(role, new() { Name = name, Exact = true });
         await Expect(target.First).ToBeEnabledAsync();
-        for (var tab = 0; tab < TabsMax; tab++)
+        for (var tab = 0; tab < MaxTabs; tab++)
         {
             await page.Keyboard.PressAsync("Tab");
             if (await target.And(page.Locator("*:focus")).CountAsync() == 1)

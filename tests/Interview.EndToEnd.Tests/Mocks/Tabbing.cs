@@ -5,13 +5,13 @@ namespace Interview.EndToEnd.Tests.Mocks;
 /// <summary>Going through a page with the Tab key.</summary>
 internal static class Tabbing
 {
-    private const int TabsMax = 100;
+    private const int MaxTabs = 100;
 
     /// <summary>Presses Tab until something has the focus.</summary>
     public static async Task TabTo(this IPage page, ILocator target)
     {
         await Expect(target).ToBeEnabledAsync();
-        for (var tab = 0; tab < TabsMax; tab++)
+        for (var tab = 0; tab < MaxTabs; tab++)
         {
             await page.Keyboard.PressAsync("Tab");
             if (await target.And(page.Locator("*:focus")).CountAsync() == 1)

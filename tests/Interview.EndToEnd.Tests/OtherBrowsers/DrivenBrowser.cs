@@ -7,7 +7,7 @@ namespace Interview.EndToEnd.Tests.OtherBrowsers;
 public abstract class DrivenBrowser : IAsyncLifetime
 {
     /// <summary>How long anything may take on a busy machine.</summary>
-    protected static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
+    protected static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly Stack<Process> _processes = new();
     private DirectoryInfo? _home;
@@ -31,7 +31,7 @@ public abstract class DrivenBrowser : IAsyncLifetime
         var waited = Stopwatch.StartNew();
         while (await Outcome($"Boolean({condition})") is not "true" and var outcome)
         {
-            if (waited.Elapsed > WaitMax)
+            if (waited.Elapsed > WaitTimeout)
             {
                 var page = await Outcome("location.href + ': ' + document.body.innerText.slice(0, 1000)");
                 Assert.Fail($"{condition} stays {outcome} at {page}");
@@ -94,7 +94,7 @@ public abstract class DrivenBrowser : IAsyncLifetime
     {
         if (Missing is null)
         {
-            using var late = new CancellationTokenSource(2 * WaitMax);
+            using var late = new CancellationTokenSource(2 * WaitTimeout);
             await Launch(late.Token);
         }
     }

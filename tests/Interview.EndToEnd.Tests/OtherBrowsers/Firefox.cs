@@ -73,7 +73,7 @@ public sealed class Firefox : DrivenBrowser
     /// <summary>Nothing is subscribed to, so the next message is the answer.</summary>
     private async Task<JsonNode> Send(string method, object parameters)
     {
-        using var late = new CancellationTokenSource(WaitMax);
+        using var late = new CancellationTokenSource(WaitTimeout);
         var command = JsonSerializer.SerializeToUtf8Bytes(new { id = ++_commands, method, @params = parameters });
         await _socket.SendAsync(command, WebSocketMessageType.Text, endOfMessage: true, late.Token);
         await using var message = WebSocketStream.CreateReadableMessageStream(_socket);

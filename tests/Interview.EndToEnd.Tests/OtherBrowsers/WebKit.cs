@@ -23,7 +23,7 @@ public sealed class WebKit : DrivenBrowser
     private static readonly string[] Arguments =
         ["--automation", "--enable-media-stream=true", "--enable-mock-capture-devices=true"];
 
-    private readonly HttpClient _client = new() { BaseAddress = ServerProcess.FreeAddress(), Timeout = WaitMax };
+    private readonly HttpClient _client = new() { BaseAddress = ServerProcess.FreeAddress(), Timeout = WaitTimeout };
     private string _session = "";
 
     /// <inheritdoc/>

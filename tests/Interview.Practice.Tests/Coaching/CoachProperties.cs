@@ -15,7 +15,7 @@ public sealed class CoachProperties
     {
         Assert.InRange(morning.List.Minutes, 0, learner.Goal.Minutes);
         Assert.All(morning.Outlook.Days, ahead => Assert.InRange(ahead.Minutes, 0, learner.Goal.Minutes));
-        Assert.InRange(morning.Countdown.Left(morning.List.Day) == 1 ? morning.List.Minutes : 0, 0, 45);
+        Assert.InRange(morning.Countdown.GetDaysLeft(morning.List.Day) == 1 ? morning.List.Minutes : 0, 0, 45);
     });
 
     [Fact]

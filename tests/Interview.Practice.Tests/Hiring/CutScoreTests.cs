@@ -15,7 +15,7 @@ public sealed class CutScoreTests
         Assert.Equal(2.1, line.Points, 1e-9);
         Assert.Equal(.152753, line.Error, 1e-6);
         Assert.Equal(1.23149, precision.Margin, 1e-5);
-        Assert.Equal(1.71945, precision.LeastDifference, 1e-5);
+        Assert.Equal(1.71945, precision.MinDifference, 1e-5);
         Assert.Equal([1, 0, 0, -1], new[] { 4, 3, 1, .8 }.Select(precision.SideOf));
     }
 
@@ -29,7 +29,7 @@ public sealed class CutScoreTests
         Assert.Equal(13.07, precision.Line!.Points, .005);
         Assert.Equal(.66, precision.Line.Error, .005);
         Assert.Equal(2.97, precision.Margin, .005);
-        Assert.Equal(4.03, precision.LeastDifference, .005);
+        Assert.Equal(4.03, precision.MinDifference, .005);
         Assert.Equal([6, 6, 10], new[] { 1, 0, -1 }.Select(side => sides.Count(other => other == side)));
     }
 
@@ -70,7 +70,7 @@ public sealed class CutScoreTests
     [InlineData(3, 5, true)]
     public void A_line_that_fewer_than_two_thirds_of_the_colleagues_reach_is_in_doubt(
         int reaching, int colleagues, bool isInDoubt) =>
-        Assert.Equal(isInDoubt, TrialRule.Doubts(reaching, colleagues));
+        Assert.Equal(isInDoubt, TrialRule.IsPassRateLow(reaching, colleagues));
 
     private static (TestStatistics Test, Precision Precision, int?[] Sides) Judge(
         double[] highest, double[][] marks, int[][] estimates)

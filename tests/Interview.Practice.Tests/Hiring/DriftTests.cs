@@ -32,7 +32,7 @@ public sealed class DriftTests
     [InlineData(16, 10 * 60, false)]
     [InlineData(4, 7, false)]
     public void Sixteen_answers_in_seven_seconds_stand_out(int answers, int seconds, bool standsOut) =>
-        Assert.Equal(standsOut, Haste.StandsOut(answers, 16, TimeSpan.FromSeconds(seconds), TimeSpan.FromHours(1)));
+        Assert.Equal(standsOut, Haste.IsTooFast(answers, 16, TimeSpan.FromSeconds(seconds), TimeSpan.FromHours(1)));
 
     private static IEnumerable<Drift.Answer> Answers(int count, int correct, double seconds) =>
         Enumerable.Range(0, count).Select(index => new Drift.Answer(index < correct ? 1 : 0, Rest: .5, seconds));

@@ -48,7 +48,7 @@ public sealed class PairingTests
             var left = all.Except(paired).ToList();
             Assert.NotEmpty(paired);
             Assert.Distinct(paired);
-            Assert.All(pairs, pair => Assert.True(pair.Seeker.Free.And(pair.Partner.Free).Contains(pair.Slot.Period)));
+            Assert.All(pairs, pair => Assert.True(pair.Seeker.Free.Intersect(pair.Partner.Free).Contains(pair.Slot.Period)));
             Assert.All(
                 left, seeker => Assert.DoesNotContain(Fit.Offers(seeker, left, Monday), offer => offer.Gap == 0));
         }
@@ -59,7 +59,7 @@ public sealed class PairingTests
     {
         Seeker[] others = [Senior(3, []) with { Level = 0 }, Senior(4, []), Senior(5, []), Senior(6, [])];
 
-        var questions = AskingAround.Questions([Senior(2), Senior(1)], others, Monday);
+        var questions = AskingAround.CreateInvitations([Senior(2), Senior(1)], others, Monday);
 
         Assert.Equal([(Id(1), Id(4)), (Id(1), Id(5)), (Id(1), Id(6)), (Id(2), Id(3))], Ids(questions));
         Assert.All(questions, question => Assert.Equal(new Slot(At(2, 18), 2, 45), question.Slot));
@@ -74,7 +74,7 @@ public sealed class PairingTests
     {
         var seeker = Senior(1, [At(2, hour).UtcDateTime]);
 
-        Assert.Equal(isAsked, AskingAround.Questions([seeker], [Senior(2, [], NewYork)], Monday).Count == 1);
+        Assert.Equal(isAsked, AskingAround.CreateInvitations([seeker], [Senior(2, [], NewYork)], Monday).Count == 1);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class PairingTests
 
         Assert.False(AskingAround.IsAlone(waiting[0], waiting, Monday));
         Assert.True(AskingAround.IsAlone(apart[0], apart, Monday));
-        Assert.Equal([(Id(1), Id(2))], Ids(AskingAround.Questions(apart, apart, Monday)));
+        Assert.Equal([(Id(1), Id(2))], Ids(AskingAround.CreateInvitations(apart, apart, Monday)));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class PairingTests
         var busy = Senior(2, []) with { Taken = [new(At(2, 18), At(2, 20))] };
         var seeker = Senior(1, [.. Hours(2, 18, 20), .. Hours(4, 18, 20)]);
 
-        Assert.Equal(At(4, 18), AskingAround.Questions([seeker], [busy], Monday).Single().Slot.Start);
+        Assert.Equal(At(4, 18), AskingAround.CreateInvitations([seeker], [busy], Monday).Single().Slot.Start);
     }
 
     [Theory]

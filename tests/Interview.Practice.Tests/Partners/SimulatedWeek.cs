@@ -61,12 +61,12 @@ internal sealed class SimulatedWeek
         }
 
         var waiting = Looking;
-        var alone = waiting.FindAll(person => _now >= person.AskedAroundAt + AskingAround.Every
+        var alone = waiting.FindAll(person => _now >= person.AskedAroundAt + AskingAround.RetryInterval
             && AskingAround.IsAlone(person.Seeker, waiting.Select(other => other.Seeker), _now));
         alone.ForEach(person => person.AskedAroundAt = _now);
         var others = _people.Values.Where(
-            person => alone.Count > 0 && person.IsHere(_now) && _now >= person.AskedAt + AskingAround.Rest);
-        foreach (var question in AskingAround.Questions(
+            person => alone.Count > 0 && person.IsHere(_now) && _now >= person.AskedAt + AskingAround.Cooldown);
+        foreach (var question in AskingAround.CreateInvitations(
             alone.Select(person => person.Seeker), others.Select(person => person.Seeker), _now))
         {
             Ask(question);

@@ -8,8 +8,8 @@ namespace Interview.Simulation.Tests.Scenarios;
 /// <summary>What every scenario keeps that one can steer: its model and its verdicts say the same.</summary>
 public sealed class PlayableScenarioTests
 {
-    private const int MostSteps = 200;
-    private const int MostStates = 200_000;
+    private const int MaxSteps = 200;
+    private const int MaxStates = 200_000;
     private const int FewStates = 3_000;
 
     public static TheoryData<string> Ids => [.. Playable.Select(scenario => scenario.Id)];
@@ -37,7 +37,7 @@ public sealed class PlayableScenarioTests
             var run = scenario.Run(settings, 1);
             foreach (var name in model.Properties.Select(property => property.Name))
             {
-                var found = model.Search(name, new ExploreOptions { MaxStates = MostStates }, CancellationToken.None);
+                var found = model.Search(name, new ExploreOptions { MaxStates = MaxStates }, CancellationToken.None);
                 var expected = run.Verdict(name).Holds ? Outcome.Holds : Outcome.Violated;
                 Assert.True(
                     expected == found.Outcome,
@@ -81,7 +81,7 @@ public sealed class PlayableScenarioTests
                 Assert.All(playback.Disabled, action => Assert.EndsWith(".", action.Reason, StringComparison.Ordinal));
                 Assert.All(options, option => Assert.False(option.Name.EndsWith('.')));
                 playback.Choose(options[random.Below(options.Length)].Choice);
-                Assert.InRange(playback.Step, 1, MostSteps);
+                Assert.InRange(playback.Step, 1, MaxSteps);
             }
 
             Assert.All(playback.Trace.Events, other => Assert.EndsWith(".", other.Text, StringComparison.Ordinal));

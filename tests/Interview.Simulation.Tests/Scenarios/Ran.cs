@@ -9,7 +9,7 @@ namespace Interview.Simulation.Tests.Scenarios;
 internal static class Ran
 {
     /// <summary>A write and a read that ask all of 7 replicas, with every crash and return.</summary>
-    private const int MostEvents = 72;
+    private const int MaxEvents = 72;
 
     public static ScenarioRun Scenario(string id, string query = "", ulong seed = 1) =>
         Scenario(ScenarioCatalog.Find(id)!, query, seed);
@@ -65,7 +65,7 @@ internal static class Ran
         var times = events.Select(happened => happened.AtMicroseconds).OfType<long>().ToArray();
 
         Assert.True(run.Holds() != run.ShowsViolation(), $"{query}: holds and violation are both {run.Holds()}");
-        Assert.True(events.Length is >= 1 and <= MostEvents, $"{query}: {events.Length} events");
+        Assert.True(events.Length is >= 1 and <= MaxEvents, $"{query}: {events.Length} events");
         Assert.True(times.Order().SequenceEqual(times), $"{query}: time goes back");
         Assert.All(events, happened => Assert.EndsWith(".", happened.Text, StringComparison.Ordinal));
         Assert.All(run.Verdicts, verdict => Assert.EndsWith(".", verdict.Reason, StringComparison.Ordinal));

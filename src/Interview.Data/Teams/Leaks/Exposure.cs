@@ -12,10 +12,10 @@ namespace Interview.Data.Teams.Leaks;
 public sealed record Exposure(int Seen, ImmutableArray<TimedAnswer> Answers, Leak? Leak)
 {
     /// <summary>The minimum number of answers needed to detect a leak.</summary>
-    public const int MinAnswers = Drift.AnswersLeast;
+    public const int MinAnswers = Drift.MinAnswers;
 
     /// <summary>Whether the question should be replaced, because it has leaked or is overexposed.</summary>
-    public bool NeedsSuccessor => Leak is not null || Seen >= Drift.ExposureMost;
+    public bool NeedsSuccessor => Leak is not null || Seen >= Drift.MaxExposure;
 
     internal static Exposure Of(int seen, List<(TimedAnswer Answer, double Others)> answers)
     {

@@ -145,7 +145,7 @@ public sealed class Estimates
             var estimates = await StoredEstimates.Load(work.Db, row.Id, cancel);
             var complete = estimates.ListComplete((await LoadWithoutAttempts(work, row, cancel)).Slots);
             var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
-            var isNeeded = own is null ? complete.Count < CutScore.JudgesLeast : !complete.Contains(own);
+            var isNeeded = own is null ? complete.Count < CutScore.MinJudges : !complete.Contains(own);
             if (isNeeded)
             {
                 pending.Add((row.Id, row.Terms.Title));
@@ -168,7 +168,7 @@ public sealed class Estimates
         var done = estimates.ListComplete(sheets.Slots);
         var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
         var busy = estimates.Judges.Except(done).Count(judge => members.ContainsKey(judge.Member));
-        var others = own is not null && busy == 0 && done.Count >= CutScore.JudgesLeast
+        var others = own is not null && busy == 0 && done.Count >= CutScore.MinJudges
             ? done.FindAll(judge => judge != own)
             : [];
         var slots = new List<SlotEstimate>();

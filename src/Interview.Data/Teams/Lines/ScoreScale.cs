@@ -13,10 +13,10 @@ namespace Interview.Data.Teams.Lines;
 public sealed record ScoreScale(double Highest, double Margin, double MinDifference, int People, int Questions)
 {
     /// <summary>The minimum number of members whose estimates are needed for a passing score.</summary>
-    public const int MinJudges = CutScore.JudgesLeast;
+    public const int MinJudges = CutScore.MinJudges;
 
     /// <summary>The minimum number of attempts needed to report reliability.</summary>
-    public const int MinForReliability = Precision.LeastForReliability;
+    public const int MinForReliability = Precision.MinCountForReliability;
 
     /// <summary>
     /// The fraction of score variance due to skill, or null if there are too few scores or all are equal.
@@ -42,7 +42,7 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
     {
         var (test, precision, done) = (standings.Test, standings.Precision, estimates.ListComplete(slots));
         return new ScoreScale(
-            standings.MaxPoints, precision.Margin, precision.LeastDifference, test.Count, slots.Length)
+            standings.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
         {
             Reliability = test is { Count: >= MinForReliability, InternalConsistency: { } percent }
                 ? Math.Max(0, percent / 100)

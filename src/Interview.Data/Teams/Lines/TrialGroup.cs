@@ -15,10 +15,10 @@ namespace Interview.Data.Teams.Lines;
 public sealed record TrialGroup(int Finished, ImmutableArray<double> Points, TimeSpan? MedianTime, int? Reaching)
 {
     /// <summary>The minimum number of colleagues needed to show results.</summary>
-    public const int MinSize = TrialRule.Least;
+    public const int MinSize = TrialRule.MinColleagues;
 
     /// <summary>Whether so few colleagues passed that the passing score or the questions may be wrong.</summary>
-    public bool CastsDoubt => Reaching is { } reaching && TrialRule.Doubts(reaching, Points.Length);
+    public bool CastsDoubt => Reaching is { } reaching && TrialRule.IsPassRateLow(reaching, Points.Length);
 
     internal static TrialGroup Of(List<GradedAttempt> attempts, double? passingScore)
     {

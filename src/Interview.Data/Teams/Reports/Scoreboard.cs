@@ -89,7 +89,7 @@ internal sealed class Scoreboard
             SentDecision = isBlind ? null : attempt.Candidate!.SentDecision,
             Answers = answers,
             IsHasty = !ranked.HasWithdrawn
-                && Haste.StandsOut(answers, attempt.Items.Length, attempt.Metadata.Took, _limit),
+                && Haste.IsTooFast(answers, attempt.Items.Length, attempt.Metadata.Took, _limit),
         };
     }
 }

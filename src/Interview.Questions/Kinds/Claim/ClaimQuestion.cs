@@ -42,9 +42,9 @@ public sealed record ClaimQuestion : DrillQuestion
 
     private BreakDrill Refutation => Drill.Refutation;
 
-    private string None => $"The simulator checked all {RunMarking.Looked(Refutation)}, and none refutes it.";
+    private string None => $"The simulator checked all {RunMarking.FormatSearchSize(Refutation)}, and none refutes it.";
 
-    private string Unknown => $"The simulator cannot tell after {RunMarking.Looked(Refutation)}.";
+    private string Unknown => $"The simulator cannot tell after {RunMarking.FormatSearchSize(Refutation)}.";
 
     /// <inheritdoc/>
     public override void Prepare() => RunMarking.Prepare(Refutation);
@@ -82,9 +82,9 @@ public sealed record ClaimQuestion : DrillQuestion
         "true or false",
         Drill.IsTrue switch
         {
-            true => $"true: {RunMarking.Looked(Refutation)} checked",
+            true => $"true: {RunMarking.FormatSearchSize(Refutation)} checked",
             false => "false: a run refutes it",
-            null => $"unknown after {RunMarking.Looked(Refutation)}",
+            null => $"unknown after {RunMarking.FormatSearchSize(Refutation)}",
         },
         Drill.IsTrue is not null,
         "Use smaller values or fewer adjustable settings, so that the simulator can check every case.");

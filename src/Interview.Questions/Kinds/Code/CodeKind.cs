@@ -10,8 +10,8 @@ internal sealed class CodeKind : IQuestionKind
 {
     public const string KindName = "code";
 
-    private const int UsualMinutes = 20;
-    private const int MostMinutes = 120;
+    private const int DefaultMinutes = 20;
+    private const int MaxMinutes = 120;
 
     public string Name => KindName;
 
@@ -42,12 +42,12 @@ internal sealed class CodeKind : IQuestionKind
 
         var (start, check) = (sections.OnlyCode(CodeSections.Start), sections.OnlyCode(CodeSections.Check));
         var (head, solutions) = (file.Head(file), sections.Solutions());
-        var (say, followUp) = sections.Talk();
+        var (say, followUp) = sections.ReadTalkingPoints();
         var exercise = new Exercise(check.Code) { Without = [.. fields.Texts("without").Select(name => name.Value)] };
         var why = head.Explanation.Plain.Length == 0 && solutions is [var model, ..] ? model.Text : head.Explanation;
         return new CodeQuestion(head with { Explanation = why }, start.Code, exercise)
         {
-            Minutes = fields.Has("minutes") ? fields.Whole("minutes", 1, MostMinutes) : UsualMinutes,
+            Minutes = fields.Has("minutes") ? fields.Integer("minutes", 1, MaxMinutes) : DefaultMinutes,
             Solutions = solutions,
             Mistakes = sections.NamedMistakes(),
             EquivalentMutants = sections.ReadEquivalentMutants(),

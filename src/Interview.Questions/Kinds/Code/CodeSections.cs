@@ -78,12 +78,12 @@ internal sealed class CodeSections(QuestionFile file)
     ];
 
     /// <summary>Reads the talking points and the follow-up, which starts with its question in bold.</summary>
-    public (RichText? Say, CodeFollowUp? FollowUp) Talk()
+    public (RichText? Say, CodeFollowUp? FollowUp) ReadTalkingPoints()
     {
         var blocks = file.Sections[Say];
         var at = blocks.FindIndex(block => FollowUpIn(block) is not null);
-        var said = at < 0 ? blocks : blocks[..at];
-        var say = said.Count > 0 ? file.Body.Render(said) : null;
+        var sayBlocks = at < 0 ? blocks : blocks[..at];
+        var say = sayBlocks.Count > 0 ? file.Body.Render(sayBlocks) : null;
         if (at < 0)
         {
             if (say is not null)

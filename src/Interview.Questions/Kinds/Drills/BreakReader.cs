@@ -35,11 +35,11 @@ internal static class BreakReader
 
         CheckSteps(file, maySet);
         return maySet.IsEmpty
-            ? Steered(file, key, scenario, settings, promise, limits)
-            : Settable(file, scenario, settings, promise, maySet, limits);
+            ? CreateRunDrill(file, key, scenario, settings, promise, limits)
+            : CreateSettingsDrill(file, scenario, settings, promise, maySet, limits);
     }
 
-    private static RunDrill? Steered(
+    private static RunDrill? CreateRunDrill(
         QuestionFile file, string key, IScenario scenario, Settings settings, Promise promise, DrillLimits limits)
     {
         if (scenario is IPlayableScenario playable && promise.IsSteered)
@@ -54,7 +54,7 @@ internal static class BreakReader
         return null;
     }
 
-    private static SettingsDrill? Settable(
+    private static SettingsDrill? CreateSettingsDrill(
         QuestionFile file,
         IScenario scenario,
         Settings settings,
@@ -93,7 +93,7 @@ internal static class BreakReader
 
     private static DrillLimits Limits(QuestionFile file)
     {
-        int? steps = file.Fields.Has(Steps) ? file.Fields.Whole(Steps, 1, RunDrill.MostSteps) : null;
+        int? steps = file.Fields.Has(Steps) ? file.Fields.Integer(Steps, 1, RunDrill.MostSteps) : null;
         if (file.Fields.Map(Budget) is not { } map)
         {
             return new DrillLimits(FaultBudget.Any, steps);
@@ -101,8 +101,8 @@ internal static class BreakReader
 
         var fields = new Fields(map, file.Faults, Faults);
         return new DrillLimits(
-            new FaultBudget(Most("drop"), Most("duplicate"), Most("crash"), Most("partition"), Most("pause")), steps);
+            new FaultBudget(ReadLimit("drop"), ReadLimit("duplicate"), ReadLimit("crash"), ReadLimit("partition"), ReadLimit("pause")), steps);
 
-        int Most(string fault) => fields.Has(fault) ? fields.Whole(fault, 0, 99) : 0;
+        int ReadLimit(string fault) => fields.Has(fault) ? fields.Integer(fault, 0, 99) : 0;
     }
 }

@@ -11,7 +11,7 @@ namespace Interview.Questions.Kinds.Drills;
 internal static class RunMarking
 {
     /// <summary>The number of runs from which a percentage is shown instead of counts.</summary>
-    private const int MostSpelled = 1_000_000;
+    private const int MaxExactCount = 1_000_000;
 
     /// <summary>Scores 1 if the simulator accepts the run and 0 otherwise, with the reason.</summary>
     public static Grade Mark(BreakDrill drill, RunId run, PhraseReplacer phrases)
@@ -24,7 +24,7 @@ internal static class RunMarking
         var judged = drill.Judge(run);
         var explanation = phrases.Reword(judged.Reason);
         return judged.IsAccepted
-            ? Grade.Of(1, explanation, Compared(drill, judged), Share(drill))
+            ? Grade.Of(1, explanation, CompareWithMinimum(drill, judged), Share(drill))
             : Grade.Of(0, explanation, judged.Breaks ? OverBudget(drill.Limits, judged) : string.Empty);
     }
 
@@ -36,18 +36,18 @@ internal static class RunMarking
     }
 
     /// <summary>Formats the size of the search, such as "12 states".</summary>
-    public static string Looked(BreakDrill drill) => drill is RunDrill
-        ? RunWords.Counted(drill.Search.Tried, "state", "states")
-        : RunWords.Counted(drill.Search.Tried, "setting", "settings");
+    public static string FormatSearchSize(BreakDrill drill) => drill is RunDrill
+        ? RunWords.FormatCount(drill.Search.Tried, "state", "states")
+        : RunWords.FormatCount(drill.Search.Tried, "setting", "settings");
 
-    private static string Compared(BreakDrill drill, BreakJudgement judged) => (drill, drill.Search.Least) switch
+    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged) => (drill, drill.Search.Least) switch
     {
         (_, null) => "The minimum is unknown: the search reached its limit.",
         (RunDrill, { } least) when judged.Length > least =>
-            $"It takes {RunWords.Counted(judged.Length, "step", "steps")}; the minimum is {least}.",
+            $"It takes {RunWords.FormatCount(judged.Length, "step", "steps")}; the minimum is {least}.",
         (RunDrill, _) => "No run does it in fewer steps.",
         (_, { } least) when judged.Length > least =>
-            $"You changed {RunWords.Counted(judged.Length, "setting", "settings")}; {least} would do.",
+            $"You changed {RunWords.FormatCount(judged.Length, "setting", "settings")}; {least} would do.",
         _ => "It can't be done with fewer changes.",
     };
 
@@ -58,7 +58,7 @@ internal static class RunMarking
             return string.Empty;
         }
 
-        return total < MostSpelled
+        return total < MaxExactCount
             ? string.Create(CultureInfo.InvariantCulture, $"Of all {total:N0} runs, {broken:N0} break it.")
             : string.Create(
                 CultureInfo.InvariantCulture,

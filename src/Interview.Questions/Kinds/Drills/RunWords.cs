@@ -10,7 +10,7 @@ namespace Interview.Questions.Kinds.Drills;
 /// <summary>Describes runs in text, with a replay link.</summary>
 internal static class RunWords
 {
-    private const int MostShown = 30;
+    private const int MaxShown = 30;
 
     /// <summary>A run of a drill: the settings that were changed, or the steps one by one.</summary>
     public static RichText Of(BreakDrill drill, RunId run, DrillQuestion question)
@@ -24,7 +24,7 @@ internal static class RunWords
     }
 
     /// <summary>A count with its noun, such as "1 step".</summary>
-    public static string Counted(long number, string one, string several) => string.Create(
+    public static string FormatCount(long number, string one, string several) => string.Create(
         CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : several)}");
 
     private static IEnumerable<string> Parts(BreakDrill drill, RunId run, DrillQuestion question)
@@ -32,9 +32,9 @@ internal static class RunWords
         var parts = drill is RunDrill
             ? Steps((IPlayableScenario)drill.Scenario, drill.Settings, run).Select(question.Phrases.Reword)
             : Changes(drill, run, question.SettingWords);
-        var shown = parts.Take(MostShown).ToList();
-        var rest = run.Choices.Length - MostShown;
-        return rest > 0 ? shown.Append($"and {Counted(rest, "more step", "more steps")}") : shown;
+        var shown = parts.Take(MaxShown).ToList();
+        var rest = run.Choices.Length - MaxShown;
+        return rest > 0 ? shown.Append($"and {FormatCount(rest, "more step", "more steps")}") : shown;
     }
 
     private static IEnumerable<string> Steps(IPlayableScenario scenario, Settings settings, RunId run)

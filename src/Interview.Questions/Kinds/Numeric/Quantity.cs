@@ -11,16 +11,16 @@ public sealed record Quantity(decimal Value, string Unit)
     private const string GroupedDigits = "#,##" + Digits;
 
     /// <summary>Formats the number without trailing zeros, then a space and the unit, in invariant culture.</summary>
-    public override string ToString() => Written(Digits);
+    public override string ToString() => Format(Digits);
 
     /// <summary>Formats for display, with thousands separators and no space before <c>%</c>.</summary>
-    internal string ToText() => Written(GroupedDigits).Replace(" %", "%", StringComparison.Ordinal);
+    internal string ToText() => Format(GroupedDigits).Replace(" %", "%", StringComparison.Ordinal);
 
     /// <summary>Determines whether two numbers differ by at most this quantity.</summary>
     /// <remarks>The values are halved because their difference could overflow a decimal.</remarks>
     internal bool Spans(decimal a, decimal b) => Math.Abs((a / 2) - (b / 2)) <= Value / 2;
 
-    private string Written(string format)
+    private string Format(string format)
     {
         var number = (Value == 0 ? 0 : Value).ToString(format, CultureInfo.InvariantCulture);
         return Unit.Length == 0 ? number : $"{number} {Unit}";

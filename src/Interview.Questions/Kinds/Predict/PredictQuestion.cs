@@ -14,8 +14,8 @@ public sealed record PredictQuestion : DrillQuestion
     /// <summary>The longest prediction, in characters.</summary>
     public const int MaxLength = 40;
 
-    private const int MostSteps = 5;
-    private const int MostDecimals = 9;
+    private const int MaxSteps = 5;
+    private const int MaxDecimals = 9;
 
     [SetsRequiredMembers]
     internal PredictQuestion(QuestionHead head, int line, PredictDrill drill)
@@ -46,13 +46,13 @@ public sealed record PredictQuestion : DrillQuestion
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var said = submitted.Length <= 2 * MaxLength
+        var prediction = submitted.Length <= 2 * MaxLength
             ? string.Join(' ', submitted.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToLowerInvariant()
             : "";
-        return said.Length is 0 or > MaxLength || said.Any(char.IsControl)
+        return prediction.Length is 0 or > MaxLength || prediction.Any(char.IsControl)
             ? Problem($"Enter your prediction, in at most {MaxLength} characters.")
-            : Drill.Choices.IsEmpty || Drill.Choices.Contains(said, StringComparer.OrdinalIgnoreCase)
-            ? new ResponseReading(said, Problem: null)
+            : Drill.Choices.IsEmpty || Drill.Choices.Contains(prediction, StringComparer.OrdinalIgnoreCase)
+            ? new ResponseReading(prediction, Problem: null)
             : Problem($"Choose one of {string.Join(", ", Drill.Choices)}.");
     }
 
@@ -61,7 +61,7 @@ public sealed record PredictQuestion : DrillQuestion
     {
         RequireCanonical(response);
         var answer = Drill.Answer;
-        var steps = answer.Steps.Take(MostSteps).Select(step => $"{step.Text} {step.Formula}");
+        var steps = answer.Steps.Take(MaxSteps).Select(step => $"{step.Text} {step.Formula}");
         return Grade.Of(
             Drill.IsRight(response) || Meanings(response).Any(Drill.IsRight) ? 1 : 0,
             steps.Prepend($"{Drill.Asked.Label}: {WithUnit(answer.Value.Text)}. {Drill.Asked.Meaning}"));
@@ -84,9 +84,9 @@ public sealed record PredictQuestion : DrillQuestion
         new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
 
     /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
-    private IEnumerable<string> Meanings(string said) => Drill.Choices.IsEmpty && WrittenNumber.Read(said) is { } number
+    private IEnumerable<string> Meanings(string prediction) => Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number
         ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Meanings(number).Select(value => value.ToString(
-            number.IsFraction || value.Scale > MostDecimals ? $"F{MostDecimals}" : null, CultureInfo.InvariantCulture))
+            number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture))
         : [];
 
     private string WithUnit(string value) => Drill.Asked.Unit switch

@@ -52,13 +52,13 @@ public sealed record ScheduleQuestion : DrillQuestion
     internal override DrillProof Prove()
     {
         var search = Drill.Search;
-        var looked = RunMarking.Looked(Drill);
+        var looked = RunMarking.FormatSearchSize(Drill);
         var actual = (search.CanBreak, search.Least) switch
         {
             (true, 0) => "it's already true at the start",
             (true, { } least) => Drill is RunDrill
-                ? $"it takes {RunWords.Counted(least, "step", "steps")}"
-                : $"it takes {RunWords.Counted(least, "change", "changes")}",
+                ? $"it takes {RunWords.FormatCount(least, "step", "steps")}"
+                : $"it takes {RunWords.FormatCount(least, "change", "changes")}",
             (true, _) => "a run of the scenario reaches the goal",
             (false, _) => $"no run reaches the goal: {looked} checked",
             _ => $"unknown after {looked}",

@@ -48,7 +48,7 @@ internal sealed class Classifier
         _uses =
         [
             .. from example in examples.Index()
-               from term in Weighted(example.Item.Question)
+               from term in WeighTerms(example.Item.Question)
                orderby term.Place
                select ((ushort)example.Index, (Half)term.Weight),
         ];
@@ -58,14 +58,14 @@ internal sealed class Classifier
     /// <summary>Returns a score per label: about 1 for a match, and about 0 otherwise.</summary>
     public float[] Scores(Features question)
     {
-        var likeness = Likeness(question, _count);
+        var likeness = GetSimilarities(question, _count);
         return Array.ConvertAll(
             _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), likeness));
     }
 
     private Half[][] Learn(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
-        float[][] kernel = [.. examples.Select((example, place) => Likeness(example.Question, place + 1))];
+        float[][] kernel = [.. examples.Select((example, place) => GetSimilarities(example.Question, place + 1))];
         foreach (var row in kernel)
         {
             row[^1] = 1 - (1 / Top) + Ridge;
@@ -84,10 +84,10 @@ internal sealed class Classifier
 
     /// <summary>Returns a question's similarity, at most 1, to each of the first examples.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private float[] Likeness(Features question, int first)
+    private float[] GetSimilarities(Features question, int first)
     {
         var alike = new float[first];
-        foreach (var (place, weight) in Weighted(question))
+        foreach (var (place, weight) in WeighTerms(question))
         {
             for (var use = _starts[place]; use < _starts[place + 1] && _uses[use].Example < first; use++)
             {
@@ -106,7 +106,7 @@ internal sealed class Classifier
     }
 
     /// <summary>Returns the known terms' TF-IDF weights, normalized together with the unknown terms.</summary>
-    private List<(int Place, float Weight)> Weighted(Features question)
+    private List<(int Place, float Weight)> WeighTerms(Features question)
     {
         var all = Terms(question).Select(term =>
         {
@@ -119,7 +119,7 @@ internal sealed class Classifier
     }
 
     private static Dictionary<uint, float> Terms(Features question) => question.Stems
-        .Select(stem => (Term: Hash(stem), Weight: Stems.Empty.Contains(stem) ? Slight : 1))
+        .Select(stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? Slight : 1))
         .Concat(
             question.Stems.Zip(question.Stems.Skip(1), (one, next) => (Term: Hash($"{one} {next}"), Weight: Slight)))
         .DistinctBy(term => term.Term)

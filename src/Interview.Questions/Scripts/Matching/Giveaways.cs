@@ -39,7 +39,7 @@ internal sealed class Giveaways
         var size = Size(question);
         return [.. _intents.Select(intent =>
         {
-            var hits = Array.FindAll(intent.For, phrase => phrase.In(question, Reach).Any());
+            var hits = Array.FindAll(intent.For, phrase => phrase.FindIn(question, Reach).Any());
             var covers = size > 0 ? Size(hits.SelectMany(hit => hit.Words)) / size : Math.Sign(hits.Length);
             var strongest = hits.Select(hit => hit.Words.Sum(stem => Math.Max(1.5, Weight(stem)))).Append(0).Max();
             return (covers + Math.Min(1, strongest / 7)) * (intent.Against.Any(question.Contains) ? 0.3 : 1);
@@ -47,7 +47,7 @@ internal sealed class Giveaways
     }
 
     private double Size(IEnumerable<string> stems) =>
-        Math.Sqrt(stems.Except(Stems.Empty, StringComparer.Ordinal).Sum(stem => Weight(stem) * Weight(stem)));
+        Math.Sqrt(stems.Except(Stems.StopWords, StringComparer.Ordinal).Sum(stem => Weight(stem) * Weight(stem)));
 
     /// <summary>Returns a stem's IDF weight: 0 if every intent uses it, and about 4 if only one does.</summary>
     private double Weight(string stem) => char.IsAsciiDigit(stem[0])

@@ -13,7 +13,7 @@ internal sealed class IntentFinder
     private const double ForNone = 20;
 
     /// <summary>The maximum number of examples. Training is cubic, and takes about a second at this size.</summary>
-    private const int MostExamples = 2500;
+    private const int MaxExamples = 2500;
 
     private readonly ImmutableArray<Intent> _intents;
     private readonly Vocabulary _vocabulary;
@@ -38,7 +38,7 @@ internal sealed class IntentFinder
             .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)))
             .Concat(labeled.Select(question => (text: question.Question, Id: string.Join('+', question.Ways[0]))))
             .Where(example => labels.Contains(example.Id))
-            .Take(MostExamples)
+            .Take(MaxExamples)
             .ToList();
         var texts = examples.Select(example => example.text).Concat(intents.SelectMany(intent => intent.Words));
         _vocabulary = new Vocabulary(texts.Concat(same.SelectMany(group => group)), same, vectors);
@@ -49,12 +49,12 @@ internal sealed class IntentFinder
     }
 
     /// <summary>Returns a text's distinct stems, excluding stop words.</summary>
-    public string[] Telling(string text) => [.. _vocabulary.Read(text).Except(Stems.Empty, StringComparer.Ordinal)];
+    public string[] GetContentStems(string text) => [.. _vocabulary.Read(text).Except(Stems.StopWords, StringComparer.Ordinal)];
 
     /// <summary>Returns each intent's probability, highest first. A null intent means no match.</summary>
-    public ImmutableArray<(Intent? Intent, double Chance)> Chances(string question)
+    public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
     {
-        var features = FeaturesOf(_vocabulary.Corrected(question));
+        var features = FeaturesOf(_vocabulary.CorrectTypos(question));
         var (learned, listed) = (_classifier.Scores(features), _giveaways.Scores(features.Stems));
         var odds = _intents
             .Select((intent, i) => (
@@ -66,5 +66,5 @@ internal sealed class IntentFinder
         return [.. odds.OrderByDescending(odd => odd.Odds).Select(odd => (odd.Intent, odd.Odds / sum))];
     }
 
-    private Features FeaturesOf(string text) => new(_vocabulary.Read(text), _vectors.Of(text));
+    private Features FeaturesOf(string text) => new(_vocabulary.Read(text), _vectors.Embed(text));
 }

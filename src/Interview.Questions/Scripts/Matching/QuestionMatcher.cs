@@ -9,17 +9,17 @@ namespace Interview.Questions.Scripts.Matching;
 internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
 {
     /// <summary>The minimum probability for answering an intent.</summary>
-    private const double Sure = 0.85;
+    private const double AnswerThreshold = 0.85;
 
     /// <summary>The no-match probability at which the interviewer passes.</summary>
-    private const double Foreign = 0.5;
+    private const double NoMatchThreshold = 0.5;
 
-    private const int MostAnswers = 3;
-    private const int MostOffers = 2;
+    private const int MaxAnswers = 3;
+    private const int MaxOffers = 2;
 
     // More than any candidate asks at once; the rest isn't read.
-    private const int MostQuestions = 6;
-    private const int MostLetters = 400;
+    private const int MaxQuestions = 6;
+    private const int MaxChars = 400;
 
     /// <summary>The stems that refer to the previous question when they appear alone.</summary>
     private static readonly string[] Bare = ["how-many", "how-long", "how-big", "how-much", "what-if"];
@@ -32,19 +32,19 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             return new Understanding([summary], [], Questions: 1);
         }
 
-        var questions = MessageParts.Questions(whole).Take(MostQuestions).ToList();
+        var questions = MessageParts.Questions(whole).Take(MaxQuestions).ToList();
         var found = new List<Found>();
         foreach (var question in questions)
         {
-            var one = InContext(question, FollowingUp(question, before));
-            found.AddRange(Listed(question, one));
+            var one = InContext(question, FindFollowUp(question, before));
+            found.AddRange(SplitList(question, one));
             before = one.Answer is null ? before : question;
         }
 
         ImmutableArray<Intent> answers = [.. found.Select(found => found.Answer).OfType<Intent>().Distinct()];
-        var unclear = found.Find(found => found.IsUnclear && !found.Likeliest.Take(MostOffers).Any(answers.Contains));
+        var unclear = found.Find(found => found.IsUnclear && !found.Likeliest.Take(MaxOffers).Any(answers.Contains));
         return new Understanding(
-            [.. answers.Take(MostAnswers)], [.. unclear?.Likeliest.Take(MostOffers) ?? []], questions.Count);
+            [.. answers.Take(MaxAnswers)], [.. unclear?.Likeliest.Take(MaxOffers) ?? []], questions.Count);
     }
 
     /// <summary>Detects an announced recap, or a list followed by "Did I miss anything?".</summary>
@@ -53,15 +53,15 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             && Find(message.Sentences[^1].Text.Split(',', ':')[^1]).Answer?.Id is "hint" or "confirm" or "summary");
 
     /// <summary>"And for writes?" is read together with the question before it.</summary>
-    private Found FollowingUp(string question, string before)
+    private Found FindFollowUp(string question, string before)
     {
-        var telling = finder.Telling(question);
-        if (before.Length == 0 || telling.Length > 2 || !MessageParts.MayFollowUp(question))
+        var stems = finder.GetContentStems(question);
+        if (before.Length == 0 || stems.Length > 2 || !MessageParts.MayFollowUp(question))
         {
             return Find(question);
         }
 
-        var isBare = MessageParts.FollowsUp(question) || telling.All(Bare.Contains);
+        var isBare = MessageParts.FollowsUp(question) || stems.All(Bare.Contains);
         return !isBare && Find(question) is { Answer: not null } alone ? alone : Find($"{before} {question}");
     }
 
@@ -77,7 +77,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     /// <summary>
     /// "Latency and availability?" is two questions, if each is clear, and they are the likeliest two.
     /// </summary>
-    private Found[] Listed(string question, Found whole)
+    private Found[] SplitList(string question, Found whole)
     {
         var items = Array.ConvertAll(MessageParts.Items(question), Find);
         var meant = items.Select(item => item.Answer).Intersect(whole.Likeliest.Take(items.Length));
@@ -86,11 +86,11 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
 
     private Found Find(string question)
     {
-        var chances = finder.Chances(question[^Math.Min(question.Length, MostLetters)..]);
-        Intent[] likeliest = [.. chances.Select(chance => chance.Intent).OfType<Intent>().Take(MostAnswers)];
-        return chances[0] is (null, >= Foreign)
+        var chances = finder.GetProbabilities(question[^Math.Min(question.Length, MaxChars)..]);
+        Intent[] likeliest = [.. chances.Select(chance => chance.Intent).OfType<Intent>().Take(MaxAnswers)];
+        return chances[0] is (null, >= NoMatchThreshold)
             ? new Found([], IsUnclear: false)
-            : new Found(likeliest, IsUnclear: chances[0].Chance < Sure);
+            : new Found(likeliest, IsUnclear: chances[0].Chance < AnswerThreshold);
     }
 
     /// <summary>The match result for one question.</summary>

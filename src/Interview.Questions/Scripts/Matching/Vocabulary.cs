@@ -5,11 +5,11 @@ namespace Interview.Questions.Scripts.Matching;
 /// <summary>A mock interview's vocabulary, which corrects typos and maps synonyms to one stem.</summary>
 internal sealed class Vocabulary
 {
-    private const int LongestSame = 5;
-    private const int ShortestTypo = 4;
+    private const int MaxSynonymWords = 5;
+    private const int MinTypoLength = 4;
 
     private readonly WordVectors _vectors;
-    private readonly Dictionary<string, string> _same = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _synonyms = new(StringComparer.Ordinal);
 
     /// <summary>The correctly spelled words, most frequent first.</summary>
     private readonly string[] _spelled;
@@ -22,7 +22,7 @@ internal sealed class Vocabulary
         _vectors = vectors;
         _spelled =
         [
-            .. texts.SelectMany(Stems.Words).Where(word => word.Length >= ShortestTypo)
+            .. texts.SelectMany(Stems.Words).Where(word => word.Length >= MinTypoLength)
                 .CountBy(word => word, StringComparer.Ordinal)
                 .OrderByDescending(word => word.Value)
                 .Select(word => string.Intern(word.Key)),
@@ -34,16 +34,16 @@ internal sealed class Vocabulary
                 // Words in -ing count as written: "ordering" is about the order, and "orders" aren't.
                 var key = Stems.Words(phrase)
                     .Select(word => word.EndsWith("ing", StringComparison.Ordinal) ? word : Stems.Stem(word));
-                _same[string.Intern(string.Join(' ', key))] = string.Intern(string.Join('-', Stems.Words(group[0])));
+                _synonyms[string.Intern(string.Join(' ', key))] = string.Intern(string.Join('-', Stems.Words(group[0])));
             }
         }
 
-        _same.TrimExcess();
+        _synonyms.TrimExcess();
     }
 
     /// <summary>A text in lower case, without its typos.</summary>
-    public string Corrected(string text) =>
-        Stems.Word.Replace(text.ToLowerInvariant().Replace('’', '\''), word => Spelled(word.Value));
+    public string CorrectTypos(string text) =>
+        Stems.Word.Replace(text.ToLowerInvariant().Replace('’', '\''), word => CorrectWord(word.Value));
 
     /// <summary>Stems a text and replaces synonyms, longest match first, with their group's first entry.</summary>
     public string[] Read(string text)
@@ -53,7 +53,7 @@ internal sealed class Vocabulary
         var read = new List<string>();
         for (var at = 0; at < words.Length;)
         {
-            var length = Math.Min(LongestSame, words.Length - at);
+            var length = Math.Min(MaxSynonymWords, words.Length - at);
             while (length > 1 && Same(at, length) is null)
             {
                 length--;
@@ -65,12 +65,12 @@ internal sealed class Vocabulary
 
         return [.. read];
 
-        string? Same(int at, int length) => _same.GetValueOrDefault(string.Join(' ', words, at, length))
-            ?? _same.GetValueOrDefault(string.Join(' ', stems, at, length));
+        string? Same(int at, int length) => _synonyms.GetValueOrDefault(string.Join(' ', words, at, length))
+            ?? _synonyms.GetValueOrDefault(string.Join(' ', stems, at, length));
     }
 
-    private string Spelled(string word) =>
-        word.Length < ShortestTypo || !word.All(char.IsAsciiLetter) || _vectors.Has(word) || _spelled.Contains(word)
+    private string CorrectWord(string word) =>
+        word.Length < MinTypoLength || !word.All(char.IsAsciiLetter) || _vectors.Has(word) || _spelled.Contains(word)
             ? word
             : Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
 

@@ -13,7 +13,7 @@ internal sealed partial class WordVectors
     public const int Size = 128;
 
     private const int Entry = sizeof(float) + Size;
-    private const int LongestPiece = 20;
+    private const int MaxPieceLength = 20;
 
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
     private readonly byte[] _file;
@@ -49,7 +49,7 @@ internal sealed partial class WordVectors
     public bool Has(string word) => _starts.ContainsKey(word);
 
     /// <summary>Returns the normalized sum of a text's word vectors, or zeros if no word is known.</summary>
-    public float[] Of(string text)
+    public float[] Embed(string text)
     {
         var sum = new float[Size];
         foreach (var start in Word.Matches(text).SelectMany(word => Pieces(word.Value)))
@@ -70,7 +70,7 @@ internal sealed partial class WordVectors
     {
         for (var at = 0; at < word.Length;)
         {
-            var (length, start) = (Math.Min(LongestPiece, word.Length - at), 0);
+            var (length, start) = (Math.Min(MaxPieceLength, word.Length - at), 0);
             while (length > 0 && !_starts.TryGetValue($"{(at > 0 ? "##" : "")}{word.AsSpan(at, length)}", out start))
             {
                 length--;

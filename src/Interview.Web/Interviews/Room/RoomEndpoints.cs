@@ -79,7 +79,7 @@ internal static class RoomEndpoints
         }
 
         // Train the question matcher in the background while the candidate reads the task.
-        _ = Task.Run(() => bank.Scripts.Of(mock).Learn(), CancellationToken.None);
+        _ = Task.Run(() => bank.Scripts.GetScript(mock).Learn(), CancellationToken.None);
         var chosen = FormText.ParseEnum<InterviewLevel>(level) ?? InterviewLevel.Senior;
         var length =
             FormText.ParseInt(minutes) is { } sent && StageDurations.Lengths.Contains(sent) ? sent : mock.Minutes;

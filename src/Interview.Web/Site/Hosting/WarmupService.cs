@@ -50,7 +50,7 @@ internal sealed class WarmupService(
     {
         if (bank.Mocks.MinBy(mock => mock.Rank ?? int.MaxValue) is { } mostAsked)
         {
-            bank.Scripts.Of(mostAsked).Learn();
+            bank.Scripts.GetScript(mostAsked).Learn();
         }
     }
 

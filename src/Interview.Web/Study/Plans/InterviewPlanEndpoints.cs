@@ -83,7 +83,7 @@ internal sealed class InterviewPlanEndpoints(
 
     /// <summary>Whether a date can be taken off. At least one other must remain.</summary>
     public static bool CanTakeOff(DailyPlan day, DateOnly date) => date >= day.Date
-        && day.Coached.Countdown.Days.Contains(date) && day.Coached.Countdown.Left(day.Date) > 1;
+        && day.Coached.Countdown.Days.Contains(date) && day.Coached.Countdown.GetDaysLeft(day.Date) > 1;
 
     /// <summary>Parses a valid interview date. Returns null for any other text.</summary>
     public DateOnly? ParseInterviewDate(string? text)

@@ -42,7 +42,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         State Apply(State state, IReadOnlyList<PastAnswer> answers)
         {
             var standing = state.Standing.Copy(start.Syllabus, start.Goal);
-            ListReviews(answers).ForEach(standing.Take);
+            ListReviews(answers).ForEach(standing.Apply);
             var kept = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
             return new State(state.Summary.Add(answers), standing, kept);
         }

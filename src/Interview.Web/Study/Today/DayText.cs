@@ -53,7 +53,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 
     public string GetReason(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.Reviews => day.Coached.Countdown.Left(day.Date) switch
+        Activity.Reviews => day.Coached.Countdown.GetDaysLeft(day.Date) switch
         {
             <= DueReviews.LastDays => "One last pass over what you've missed or might forget.",
             <= DueReviews.LastWeeks => "Only what you've missed before. The rest can wait until the final days.",

@@ -15,7 +15,7 @@ namespace Interview.Simulation.Tests.Clusters.Timed;
 /// </summary>
 public sealed class ProjectionTests
 {
-    private const int MostEvents = 150;
+    private const int MaxEvents = 150;
 
     [Fact]
     public void It_is_so_for_random_protocols() => ForAll((seed, processes) =>
@@ -47,7 +47,7 @@ public sealed class ProjectionTests
     {
         var run = new TimedRun<TState, TMessage>(
             node, RandomClusters.Options(seed, processes), seed, TimedRecordings.Choices);
-        while (run.Events < MostEvents && run.Step())
+        while (run.Events < MaxEvents && run.Step())
         {
         }
 

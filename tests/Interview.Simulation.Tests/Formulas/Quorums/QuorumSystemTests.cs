@@ -8,9 +8,9 @@ namespace Interview.Simulation.Tests.Formulas.Quorums;
 
 public sealed class QuorumSystemTests
 {
-    private const int MostReplicas = 7;
+    private const int MaxReplicas = 7;
 
-    public static TheoryData<int> Sizes => [.. Enumerable.Range(1, MostReplicas)];
+    public static TheoryData<int> Sizes => [.. Enumerable.Range(1, MaxReplicas)];
 
     [Theory]
     [InlineData(3, 2, 2, 1, 1, 1, 0, 1)]

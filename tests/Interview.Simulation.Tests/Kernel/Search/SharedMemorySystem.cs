@@ -13,7 +13,7 @@ internal sealed class SharedMemorySystem(int[] program)
 {
     private const int Processes = 3;
     private const int Variables = 3;
-    private const int MostSteps = 12;
+    private const int MaxSteps = 12;
 
     public string Initial => "000000";
 
@@ -22,7 +22,7 @@ internal sealed class SharedMemorySystem(int[] program)
         for (var process = 0; process < Processes; process++)
         {
             var step = ((state[process] - '0') * Processes) + process;
-            if (step < Math.Min(program.Length, MostSteps))
+            if (step < Math.Min(program.Length, MaxSteps))
             {
                 into.Add(step);
             }

@@ -20,7 +20,7 @@ public sealed class RoomTests(App app) : IClassFixture<App>
     private MockInterview Mock =>
         app.Services.GetRequiredService<QuestionBank>().Mocks.Single(mock => mock.Slug == Rehearsal.Slug);
 
-    private MockScript Script => app.Services.GetRequiredService<QuestionBank>().Scripts.Of(Mock);
+    private MockScript Script => app.Services.GetRequiredService<QuestionBank>().Scripts.GetScript(Mock);
 
     [Fact]
     public async Task The_clock_starts_at_once_and_the_first_stage_says_what_to_do()

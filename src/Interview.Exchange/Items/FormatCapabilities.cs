@@ -3,18 +3,18 @@ using System.Collections.Immutable;
 namespace Interview.Exchange.Items;
 
 /// <summary>The features that a format supports. Others are removed on export and reported.</summary>
-internal sealed record Holding
+internal sealed record FormatCapabilities
 {
     /// <summary>The features of the bank's own lossless format.</summary>
-    public static Holding Everything { get; } = new()
+    public static FormatCapabilities Everything { get; } = new()
     {
         Kinds = [],
-        IsEverything = true,
+        IsLossless = true,
         IsForThisBank = true,
     };
 
     /// <summary>Whether the format is lossless.</summary>
-    public bool IsEverything { get; private init; }
+    public bool IsLossless { get; private init; }
 
     /// <summary>The supported question kinds.</summary>
     public required ImmutableArray<string> Kinds { get; init; }
