@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
-using Interview.Web.Tests.Mocks.Ai;
+using Interview.Web.Tests.Interviews.Ai;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 

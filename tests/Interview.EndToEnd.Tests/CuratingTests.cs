@@ -1,7 +1,7 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;

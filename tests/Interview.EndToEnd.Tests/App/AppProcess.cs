@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Interview.Web.Tests.Startup;
+using Interview.Web.Tests.Site.Startup;
 
 namespace Interview.EndToEnd.Tests.App;
 

@@ -1,4 +1,4 @@
-using Interview.Web.Tests.Startup;
+using Interview.Web.Tests.Site.Startup;
 
 namespace Interview.EndToEnd.Tests.App;
 

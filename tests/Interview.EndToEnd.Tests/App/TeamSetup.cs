@@ -1,5 +1,5 @@
 using Interview.Data;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.EndToEnd.Tests.App;

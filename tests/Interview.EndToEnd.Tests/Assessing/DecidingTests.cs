@@ -6,7 +6,7 @@ using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
 using Interview.Questions.Kinds.Open;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 

@@ -5,7 +5,7 @@ using Interview.Data.Teams.Members;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;

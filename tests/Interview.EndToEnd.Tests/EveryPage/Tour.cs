@@ -17,7 +17,7 @@ using Interview.EndToEnd.Tests.Pages;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;

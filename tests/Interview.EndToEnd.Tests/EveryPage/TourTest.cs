@@ -1,6 +1,6 @@
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 
 namespace Interview.EndToEnd.Tests.EveryPage;
 

@@ -1,7 +1,7 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Mocks;
 using Interview.EndToEnd.Tests.Pages;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 
 namespace Interview.EndToEnd.Tests.OtherBrowsers;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Today;
+using Interview.Web.Tests.Study.Today;
 using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Today;

@@ -1,7 +1,7 @@
 using System.Net;
 using Interview.Data.Accounts;
+using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Teams;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Accounts;

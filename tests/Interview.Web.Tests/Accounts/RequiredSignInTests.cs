@@ -1,5 +1,5 @@
 using System.Net;
-using Interview.Web.Tests.Assessing;
+using Interview.Web.Tests.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;

@@ -1,5 +1,5 @@
+using Interview.Web.Tests.Hiring.Reports;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Teams.Reports;
 using Xunit.Sdk;
 using Xunit.v3;
 

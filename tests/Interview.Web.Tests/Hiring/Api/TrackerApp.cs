@@ -1,0 +1,43 @@
+using Interview.Web.Hiring.Webhooks;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hiring.Reports;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.TestHost;
+
+namespace Interview.Web.Tests.Hiring.Api;
+
+/// <summary>The app with a mail server and the servers of applicant tracking systems, all on loopback.</summary>
+public sealed class TrackerApp : TeamApp
+{
+    public MailServer Smtp { get; } = new();
+
+    internal TrackerServer Systems { get; } = new();
+
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        await Systems.DisposeAsync();
+        Smtp.Dispose();
+    }
+
+    internal override async Task<(HttpClient Browser, Guid User)> Register()
+    {
+        var (browser, account) = (CreateClient(), await NewAccount());
+        using var signedIn = await browser.SignIn(account.Email!);
+        return (browser, account.Id);
+    }
+
+    protected override void ConfigureWebHost(IWebHostBuilder builder)
+    {
+        base.ConfigureWebHost(builder);
+        Smtp.Serve(builder)
+            .UseSetting("Webhooks:AllowPrivateNetworks", "true")
+            .UseSetting("Webhooks:AshbyAddress", Systems.Address)
+            .ConfigureTestServices(services =>
+            {
+                // The tests do these rounds themselves.
+                services.Remove(services.Single(service => service.ImplementationType == typeof(WebhookSender)));
+                services.Remove(services.Single(service => service.ImplementationType?.Name == "TimedEventService"));
+            });
+    }
+}

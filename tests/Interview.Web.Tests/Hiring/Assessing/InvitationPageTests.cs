@@ -1,0 +1,171 @@
+using System.Net;
+using Interview.Data.Teams.Assessing;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Hiring.Assessing;
+
+[Collection(nameof(SharedSmallApps))]
+public sealed class InvitationPageTests(SmallApp app)
+{
+    private const string Form = "main form";
+
+    private readonly HttpClient _browser = app.CreateClient();
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Two_people_who_share_a_browser_get_their_own_invitations(bool hasFirstStarted)
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+        var first = await Enroll(_browser, link, "first@example.org");
+        using var firstStart = hasFirstStarted ? await _browser.Submit(first, Form) : null;
+
+        var second = await Enroll(_browser, link, "second@example.org");
+        Assert.Contains("second@example.org", await Read(_browser, second), StringComparison.Ordinal);
+        using var secondStart = await _browser.Submit(second, Form);
+
+        Assert.Equal(
+            [("first@example.org", hasFirstStarted), ("second@example.org", true)],
+            (await team.ListCandidates()).Select(candidate => (candidate.Email, candidate.StartedAt is not null)));
+        Assert.Contains("first@example.org", await Read(_browser, first), StringComparison.Ordinal);
+        var export = await _browser.GetStringAsync("/account/data.json", TestContext.Current.CancellationToken);
+        Assert.Contains("second@example.org", export, StringComparison.Ordinal);
+        Assert.DoesNotContain("first@example.org", export, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Signing_up_again_does_not_undo_a_withdrawal(bool usesOtherBrowser)
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+        await Enroll(_browser, link, "first@example.org");
+        await team.Withdraw(Assert.Single(await team.ListCandidates()).Id);
+
+        var page = await Enroll(usesOtherBrowser ? app.CreateClient() : _browser, link, "First@Example.org");
+
+        Assert.Equal(InvitationStatus.Withdrawn, Assert.Single(await team.ListCandidates()).Status);
+        Assert.Contains("You can't sign up", await Read(_browser, page), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Deadlines_follow_a_postponed_opening()
+    {
+        var terms = HiringTeam.Terms with { DaysToStart = 2 };
+        var team = await CreateTeam(terms);
+        await team.Invite();
+        var opening = new DateTimeOffset(DateTime.UtcNow.Date).AddDays(7);
+
+        Assert.True(await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) }));
+
+        Assert.Equal(opening.AddDays(2), Assert.Single(await team.ListCandidates()).Deadline);
+    }
+
+    [Fact]
+    public async Task A_withdrawal_that_comes_too_late_says_so()
+    {
+        var team = await CreateTeam();
+        var invited = await team.Invite();
+        var owner = await SignIn(team);
+        using var started = await _browser.Submit($"/assess/{invited.Key}", Form);
+
+        using var refused = await owner.Submit(GetListUrl(team), "#withdraw", ("candidate", $"{invited.Candidate}"));
+
+        Assert.Contains("has already started", await Read(owner, refused.Target()!), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_report_and_the_audit_log_show_an_extension_and_a_reopening()
+    {
+        var team = await CreateTeam();
+        var invited = await team.Invite();
+        var owner = await SignIn(team);
+        var link = $"/assess/{invited.Key}";
+        var report = $"{GetListUrl(team)}/candidates/{invited.Candidate}/report";
+        using var started = await _browser.Submit(link, Form);
+
+        using var extended = await owner.Submit(
+            $"{GetListUrl(team)}?edit={invited.Candidate}", ".invitations form.card", ("added", "5"));
+        Assert.Equal(HttpStatusCode.Redirect, extended.StatusCode);
+        await Finish(team);
+        using var reopened = await owner.Submit(report, "#reopen", ("minutes", "7"));
+        Assert.Contains("7 more minutes", await Read(_browser, link), StringComparison.Ordinal);
+        Assert.Contains("Reopened", await ReadRanking(owner, team), StringComparison.Ordinal);
+        using var resumed = await _browser.Submit(link, Form);
+        Assert.Contains("Question 1 of 1", await Read(_browser, link), StringComparison.Ordinal);
+        Assert.Contains("This attempt is running", await Read(owner, report), StringComparison.Ordinal);
+        await Finish(team);
+
+        Assert.Matches("(?s)added 5 minutes.*reopened the attempt for 7 minutes", await Read(owner, report));
+        Assert.Matches("(?s)Continued a.*for 7 min.*Added 5 min", await Read(owner, $"{team.Address}/log"));
+    }
+
+    [Fact]
+    public async Task On_a_shared_computer_only_the_last_person_can_withdraw_and_repeats_are_flagged()
+    {
+        var team = await CreateTeam();
+        var link = $"/assess/{await team.OpenToAll(most: 5)}";
+        var links = new List<string>();
+        foreach (var email in new[] { "first@example.org", "second@example.org", "first@example.org" })
+        {
+            links.Add(await Enroll(_browser, link, email));
+            using var started = await _browser.Submit(links[^1], Form);
+            await Finish(team);
+        }
+
+        Assert.DoesNotContain("Delete everything", await Read(_browser, links[1]), StringComparison.Ordinal);
+        Assert.Contains("Delete everything", await Read(_browser, links[2]), StringComparison.Ordinal);
+        Assert.Contains("made as Some Name", await Read(_browser, "/account/data"), StringComparison.Ordinal);
+        Assert.Equal(2, (await ReadRanking(await SignIn(team), team)).AsSpan().Count("2 attempts"));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_decision_is_refused_if_the_score_changed_after_the_page_showed_it(bool isOnReport)
+    {
+        var team = await CreateTeam();
+        var invited = await team.Invite();
+        var owner = await SignIn(team);
+        var report = $"{GetListUrl(team)}/candidates/{invited.Candidate}/report";
+        var url = isOnReport ? report : GetListUrl(team);
+        using var started = await _browser.Submit($"/assess/{invited.Key}", Form);
+        await Finish(team);
+        const string DecisionForm = "form:has([name=decision])";
+        (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
+
+        // The page showed candidate 1 with 1 point, but they now have none.
+        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("scores", "1:1")]);
+
+        Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
+        using var accepted = await owner.Submit(url, DecisionForm, fields);
+        Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
+    }
+
+    private Task<object?> Finish(HiringTeam team) => app.Query(
+        "UPDATE sessions SET finished_at = started_at WHERE quiz = $quiz",
+        ("$quiz", $"assessment/{team.Assessment:n}"));
+
+    private static async Task<string> ReadRanking(HttpClient owner, HiringTeam team) =>
+        (await owner.Page(GetListUrl(team))).QuerySelector("[aria-labelledby=ranking]")!.TextContent;
+
+    private static string GetListUrl(HiringTeam team) => $"{team.Address}/assessments/{team.Assessment}";
+
+    private static async Task<string> Read(HttpClient browser, string url) =>
+        (await browser.Page(url)).QuerySelector("main")!.TextContent;
+
+    private static async Task<string> Enroll(HttpClient browser, string link, string email)
+    {
+        using var response = await browser.Submit(link, Form, ("name", "Some Name"), ("email", email));
+        return response.Target()!;
+    }
+
+    private Task<HiringTeam> CreateTeam(AssessmentTerms? terms = null) =>
+        HiringTeam.Create(app.Services, terms ?? HiringTeam.Terms, "replication/overlap");
+
+    private async Task<HttpClient> SignIn(HiringTeam team)
+    {
+        var owner = app.CreateClient();
+        using var response =
+            await owner.Submit("/account/sign-in", Form, ("email", team.Email), ("password", HiringTeam.Password));
+        return owner;
+    }
+}

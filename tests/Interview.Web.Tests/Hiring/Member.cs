@@ -1,0 +1,105 @@
+using AngleSharp.Dom;
+using Interview.Data.Accounts;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring;
+
+/// <summary>Somebody with an account who works in teams with a browser.</summary>
+internal sealed class Member
+{
+    private readonly App _app;
+
+    private Member(App app, HttpClient browser, Guid id)
+    {
+        (_app, Browser, Id) = (app, browser, id);
+    }
+
+    public HttpClient Browser { get; }
+
+    public Guid Id { get; }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Makes an account.</summary>
+    public static async Task<Member> Register(App app)
+    {
+        var browser = app.CreateClient();
+        return await Of(app, browser, await browser.Register());
+    }
+
+    /// <summary>Who is signed in with an address in a browser.</summary>
+    public static async Task<Member> Of(App app, HttpClient browser, string email)
+    {
+        await using var scope = app.Services.CreateAsyncScope();
+        var account = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().FindByEmailAsync(email);
+        return new Member(app, browser, account!.Id);
+    }
+
+    /// <summary>Creates a team, and gives the address of its first page.</summary>
+    public async Task<string> CreatesTeam()
+    {
+        using var created = await Browser.Submit("/teams?all=yes", "main form", ("name", "Payments"));
+        return created.Target()!;
+    }
+
+    /// <summary>Lets somebody with a new account join a team of this member.</summary>
+    public async Task<Member> Invites(string team, TeamRole role)
+    {
+        using var invited = await Sends($"{team}/members", "invite", ("role", $"{role}"));
+        var link = (await invited.Page()).QuerySelector("#member-link")!.GetAttribute("value")!;
+        var colleague = await Register(_app);
+        using var joined = await colleague.Sends(new Uri(link).AbsolutePath, "join");
+        Assert.Equal(team, joined.Target());
+        await _app.Services.GetRequiredService<ViewerAccess>()
+            .SetAssessments(Id, Guid.Parse(team.Split('/')[^1]), colleague.Id, assessments: null, Cancel);
+        return colleague;
+    }
+
+    /// <summary>Creates a set with a fixed question and publishes it, and gives the address of the set.</summary>
+    public async Task<string> Publishes(string team, string question = "replication/overlap")
+    {
+        using var created = await Sends(team, "new-set", ("title", "Senior"));
+        var address = created.Target()!;
+        var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
+        var sets = _app.Services.GetRequiredService<QuestionSets>();
+        var section = new SetSection("Core", 1, 30, IsShuffled: false, [new FixedPart(question)]);
+        await sets.Save(Id, id, set, "Senior", new SetDefinition([section], []), Cancel);
+        Assert.Equal(1, (await sets.Publish(Id, id, set, Cancel))!.Version);
+        return address;
+    }
+
+    /// <summary>Creates an assessment from the first version of a set, and gives the address to invite at.</summary>
+    public async Task<string> Assesses(string team, string set)
+    {
+        using var created = await Sends(
+            $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1",
+            "create",
+            ("title", "Senior engineer"),
+            ("minutes", "30"));
+        return created.Target()!;
+    }
+
+    /// <summary>The page that lists the invitations, given the page that sends them.</summary>
+    public static string GetListUrl(string inviteUrl) => inviteUrl[..inviteUrl.LastIndexOf('/')];
+
+    /// <summary>Opens the list of invitations, given the page that sends them.</summary>
+    public async Task<IDocument> OpenList(string inviteUrl, string query = "") =>
+        await Browser.Page(GetListUrl(inviteUrl) + query);
+
+    /// <summary>Sends the form with a name on a page.</summary>
+    public async Task<HttpResponseMessage> Sends(
+        string address, string form, params (string Name, string Value)[] fields)
+    {
+        var name = (await Browser.Page(address)).QuerySelector($"main input[name=_handler][value='{form}']");
+        Assert.NotNull(name);
+        var hidden = name.Closest("form")!.QuerySelectorAll("input[type=hidden]")
+            .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
+        return await Browser.Post(address, [.. hidden, .. fields]);
+    }
+}

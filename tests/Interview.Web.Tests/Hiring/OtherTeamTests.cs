@@ -1,0 +1,72 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Components.Endpoints;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring;
+
+/// <summary>Whatever belongs to a team is not there for everybody else, on every address that names a team.</summary>
+[Collection(nameof(SharedSmallApps))]
+public sealed partial class OtherTeamTests(SmallApp app)
+{
+    private const string Token = "__RequestVerificationToken";
+
+    [Fact]
+    public async Task No_address_of_another_team_answers()
+    {
+        var (owner, stranger) = (await Member.Register(app), await Member.Register(app));
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+        var candidates = await owner.Assesses(team, set);
+        using var invited = await owner.Sends(candidates, "invite", ("people", "Some Name <name@example.org>"));
+        var candidate = (await owner.OpenList(candidates)).QuerySelector("button[form=renew]")!.GetAttribute("value")!;
+        var ids = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+        {
+            ["id"] = Last(team),
+            ["organization"] = Last(team),
+            ["set"] = Last(set),
+            ["assessment"] = candidates.Split('/')[^2],
+            ["candidate"] = candidate,
+            ["member"] = $"{owner.Id}",
+        };
+        var token = (await stranger.Browser.Page("/teams?all=yes")).QuerySelector($"main [name={Token}]")!;
+        var found = new List<string>();
+
+        foreach (var (route, method) in Routes())
+        {
+            var address = Parameter().Replace(route, part => ids.GetValueOrDefault(
+                part.Groups["name"].Value.Replace("Id", "", StringComparison.Ordinal) is { Length: > 0 } name
+                    ? name
+                    : "id",
+                $"{Guid.Empty}"));
+            using var answer = method == HttpMethod.Get.Method
+                ? await stranger.Browser.GetAsync(
+                    new Uri(address, UriKind.Relative), TestContext.Current.CancellationToken)
+                : await stranger.Browser.Post(address, (Token, token.GetAttribute("value")!));
+            if (answer.StatusCode is not (HttpStatusCode.NotFound or HttpStatusCode.BadRequest))
+            {
+                found.Add($"{method} {address}: {answer.StatusCode}");
+            }
+        }
+
+        Assert.Empty(found);
+        await owner.Browser.Page(team);
+    }
+
+    /// <summary>The routes below a team; a page takes forms, too.</summary>
+    private IEnumerable<(string Route, string Method)> Routes() =>
+        from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+        let route = $"/{endpoint.RoutePattern.RawText!.TrimStart('/')}"
+        where route.StartsWith("/teams/{", StringComparison.Ordinal)
+        from method in endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is null
+            ? endpoint.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods
+            : [HttpMethod.Get.Method, HttpMethod.Post.Method]
+        select (route, method);
+
+    private static string Last(string address) => address.Split('/')[^1];
+
+    [GeneratedRegex(@"\{(?<name>\w+)[^}]*\}", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex Parameter();
+}

@@ -1,0 +1,213 @@
+using System.Net;
+using AngleSharp.Html.Dom;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Leaks;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Hiring.Reports;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring.Reports;
+
+/// <summary>The pages on which a team marks, sets its line, and replaces a question.</summary>
+[Collection(nameof(SharedSmallApps))]
+public sealed class DecidingPageTests(TeamApp app)
+{
+    private const string Choice = "replication/overlap";
+    private const string Claim = "replication/claim";
+
+    private static readonly string Answer = OpenQuestion.Submission("", "Two <quorums> share a replica.");
+
+    [Fact]
+    public async Task A_reviewer_marks_answer_after_answer_without_names_and_then_sees_the_marks_of_others()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var assessment = await team.Assesses(TeamApp.Written);
+        var report = await team.Hears(assessment, "Some Name", Answer);
+        await team.Hears(assessment, "Some Name", Answer);
+        await Mark(team.Browser, assessment, "0", "1");
+        await Mark(team.Browser, assessment, "0", "1");
+
+        foreach (var address in new[] { assessment, report, $"{assessment}/mark", $"{assessment}/marking" })
+        {
+            Assert.DoesNotContain(
+                "Some Name", (await reviewer.Page(address)).Body!.TextContent, StringComparison.Ordinal);
+        }
+
+        Assert.Equal(["Grade 2 answers"], Texts(await reviewer.Page(assessment), ".open-points a"));
+        Assert.Null((await reviewer.Page(report)).QuerySelector("#reviews"));
+        var second = await Mark(reviewer, assessment, "0");
+        Assert.Equal(["Answer 2 of 2", "Two <quorums> share a replica."], Texts(second, "#answer, blockquote"));
+        var back = await reviewer.Page(second.QuerySelector(".marking form a")!.GetAttribute("href")!);
+        Assert.Equal("0", Assert.Single(back.QuerySelectorAll("[name=found][checked]")).GetAttribute("value"));
+        Assert.Equal(["No answer is waiting for you"], Texts(await Mark(reviewer, assessment, "0"), "h1"));
+
+        Assert.Equal(
+            ["Some Name", "Something in parts: 2 of 3 points", "Something in parts: 1 of 3 points"],
+            Texts(await reviewer.Page(report), "h1, section[aria-labelledby=reviews] li"));
+        Assert.Equal(
+            ["Your reviewers agree on 4 of 6 points."],
+            Texts(await reviewer.Page($"{assessment}/marking"), "#agreement"));
+        await (await team.Gets(TeamRole.Viewer)).Page($"{assessment}/mark", HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_reviewer_who_will_not_mark_sees_the_ranking()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var assessment = await team.Assesses(TeamApp.Written);
+        await team.Hears(assessment, "Some Name", Answer);
+
+        using var said = await reviewer.Submit($"{assessment}/marking", "form:has([value=off])", ("marks", "off"));
+
+        Assert.Equal(["Some Name"], Texts(await reviewer.Page(assessment), ".ranking tbody th"));
+    }
+
+    [Fact]
+    public async Task A_stage_of_a_mock_interview_is_marked_by_its_rubric_and_a_team_of_one_needs_one_mark()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(TeamApp.Stage);
+        var report = await team.Hears(assessment, "Some Name", Answer);
+
+        var before = await team.Browser.Page($"{assessment}/mark");
+        await Mark(team.Browser, assessment, "0", "2");
+
+        Assert.Equal(["Weighs speed.", "Weighs safety.", "Names a quorum."], Texts(before, ".point span"));
+        Assert.Equal(
+            ["Follow-ups: Walk me through a lost read: 2 of 3 points"],
+            Texts(await team.Browser.Page(report), "section[aria-labelledby=reviews] li"));
+        Assert.Equal(["Decide"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
+    }
+
+    [Fact]
+    public async Task Three_colleagues_estimate_and_the_ranking_has_groups_also_behind_a_link()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice, Claim);
+        await team.Hears(assessment, "All right", "0", "false");
+        await team.Hears(assessment, "Half right", "0", "true");
+        await team.Hears(assessment, "Nothing right", "1", "true");
+
+        foreach (
+            var colleague in new[]
+            {
+                team.Browser, await team.Gets(TeamRole.Curator), await team.Gets(TeamRole.Reviewer),
+            })
+        {
+            var estimates = $"{assessment}/questions?view=estimates";
+            var prompt = (await colleague.Page($"/teams/{team.Id}")).QuerySelector($"a[href='{estimates}']");
+            Assert.Equal(colleague != team.Browser, prompt is not null);
+            using var first = await colleague.Submit(estimates, "main form", ("estimate", "4"));
+            using var last = await colleague.Submit(first.Target()!, "main form", ("estimate", "6"));
+            Assert.Equal(estimates, last.Target());
+        }
+
+        var page = await team.Browser.Page(assessment);
+        Assert.Equal(["1 is above the passing score. 1 is too close to call."], Texts(page, "#ranking"));
+        Assert.Equal(["1 of 2 points"], Texts(page, "[aria-labelledby=line] .big"));
+        Assert.Contains("margin of error: ±0.7 points", page.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(
+            [
+                "Above the passing score Interview them", "All right",
+                "Too close to call Interview them, too", "Half right",
+            ],
+            Texts(await app.CreateClient().Page(await team.Shares(assessment)), ".ranking tbody th")[..4]);
+    }
+
+    [Fact]
+    public async Task A_manager_alone_can_decide_halfway_through_grading()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(TeamApp.Written, TeamApp.Stage);
+        var report = await team.Hears(assessment, "Some Name", Answer, Answer);
+        Assert.Equal(["Grade 2 answers"], Texts(await team.Browser.Page(assessment), ".open-points a"));
+
+        await Mark(team.Browser, assessment, "0", "1", "2");
+
+        Assert.Equal(["1"], Texts(await team.Browser.Page(assessment), ".points strong"));
+        Assert.Equal(["Answers", "Decision"], Texts(await team.Browser.Page(report), "main h2")[..2]);
+    }
+
+    [Fact]
+    public async Task A_refused_passing_score_or_decision_keeps_what_was_entered()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var id = (await team.Hears(assessment, "Some Name", "0")).Split('/')[^2];
+
+        using var score = await team.Browser.Submit(assessment, ".passing-score", ("points", "70"));
+        using var decision = await team.Browser.Submit(
+            assessment, ".ranking-form", ("selected", id), ("decision", "Advance"), ("reason", " "));
+
+        Assert.Equal("70", (await score.Page()).QuerySelector("[aria-invalid]")!.GetAttribute("value"));
+        Assert.Equal(id, (await decision.Page()).QuerySelector("[name=selected][checked]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Links_and_forms_of_earlier_releases_still_work()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice, Claim);
+        var id = (await team.Hears(assessment, "Some Name", "0")).Split('/')[^2];
+        using var decided = await team.Browser.Submit(
+            assessment, ".ranking-form", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
+        var field = (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
+        var token = (field.GetAttribute("name")!, field.GetAttribute("value")!);
+
+        using var shared = await team.Browser.Post($"{assessment}/share", token, ("_handler", "share"), ("days", "7"));
+        using var told = await team.Browser.Post(
+            $"{assessment}/decisions", token, ("_handler", "Advance"), ("candidate", id), ("message", "Welcome"));
+
+        Assert.Equal(HttpStatusCode.TemporaryRedirect, shared.StatusCode);
+        Assert.Equal(["Welcome"], Texts(await team.Browser.Page(told.Target()!), "blockquote"));
+        Assert.NotNull((await Follow("share")).QuerySelector("#share"));
+        Assert.NotNull((await Follow("records")).QuerySelector("#records"));
+        Assert.Equal(["Question 1 of 2"], Texts(await Follow("line"), "#estimate > .aside"));
+        Assert.Equal(["Question 2 of 2"], Texts(await Follow("estimate?question=2"), "#estimate > .aside"));
+
+        async Task<IHtmlDocument> Follow(string path)
+        {
+            using var moved = await team.Browser.GetAsync(
+                new Uri($"{assessment}/{path}", UriKind.Relative), TestContext.Current.CancellationToken);
+            return await team.Browser.Page(moved.Target()!);
+        }
+    }
+
+    [Fact]
+    public async Task A_worn_question_gets_a_successor_of_its_topic_in_the_next_version()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var bank = app.Services.GetRequiredService<QuestionBank>();
+        var seen = new Dictionary<string, Exposure>(StringComparer.Ordinal);
+
+        var successor = ReplacementQuestions.Find(bank.Find(Choice)!, bank.Questions, seen)!;
+        seen[successor.Id] = new Exposure(100, [], null);
+        var token =
+            (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
+        using var replaced = await team.Browser.Post(
+            $"{assessment}/questions/replace",
+            (token.GetAttribute("name")!, token.GetAttribute("value")!),
+            ("question", Choice),
+            ("successor", successor.Id));
+
+        Assert.Equal(TeamApp.Varied, successor.Id);
+        Assert.NotEqual(successor.Id, ReplacementQuestions.Find(bank.Find(Choice)!, bank.Questions, seen)?.Id);
+        Assert.Equal(successor.Title, Texts(await team.Browser.Page(replaced.Target()!), ".peek summary")[0]);
+    }
+
+    private static async Task<IHtmlDocument> Mark(HttpClient browser, string assessment, params string[] found)
+    {
+        using var sent = await browser.Submit(
+            $"{assessment}/mark", "form[action$='/marks']", [.. found.Select(point => ("found", point))]);
+        return await browser.Page(sent.Target()!);
+    }
+
+    private static string[] Texts(IHtmlDocument page, string selector) =>
+        [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
+}

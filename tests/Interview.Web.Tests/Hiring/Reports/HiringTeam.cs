@@ -1,0 +1,135 @@
+using Interview.Data.Questions;
+using Interview.Data.Sessions;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Visitors;
+using Interview.Web.Hiring.TeamQuestions;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring.Reports;
+
+/// <summary>A team with its owner's browser, in words that tests read well with.</summary>
+internal sealed class HiringTeam
+{
+    private readonly TeamApp _app;
+    private readonly Guid _owner;
+
+    private HiringTeam(TeamApp app, HttpClient browser, Guid owner, Guid id)
+    {
+        (_app, Browser, _owner, Id) = (app, browser, owner, id);
+    }
+
+    public HttpClient Browser { get; }
+
+    public Guid Id { get; }
+
+    public Guid Owner => _owner;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static async Task<HiringTeam> Create(TeamApp app)
+    {
+        var (browser, owner) = await app.Register();
+        var id = await app.Services.GetRequiredService<Organizations>().Create(owner, "Payments", Cancel);
+        return new HiringTeam(app, browser, owner, id!.Value);
+    }
+
+    /// <summary>The browser of a new member.</summary>
+    public async Task<HttpClient> Gets(TeamRole role) => (await Joins(role)).Browser;
+
+    /// <summary>Has a question of its own, and gives its id.</summary>
+    /// <param name="file">The text of a file of the bank.</param>
+    /// <param name="known">The id of the question whose new text it is; null for a new one.</param>
+    public async Task<string> Writes(string file, string? known = null)
+    {
+        var texts = _app.Services.GetRequiredService<OwnQuestions>();
+        var items = _app.Services.GetRequiredService<TeamItems>();
+        var id = known ?? texts.NewIds().First();
+        var question = texts.Parse(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
+        Assert.True(await items.Save(_owner, Id, question, Cancel));
+        return id;
+    }
+
+    /// <summary>Sets up an assessment that asks some questions for a point each, and gives its address.</summary>
+    public async Task<string> Assesses(params string[] questions)
+    {
+        var sets = _app.Services.GetRequiredService<QuestionSets>();
+        var set = (await sets.Create(_owner, Id, "Senior", Cancel))!.Value;
+        var section = new SetSection(
+            "Core", 1, 60, IsShuffled: false, [.. questions.Select(question => new FixedPart(question))]);
+        await sets.Save(_owner, Id, set, "Senior", new SetDefinition([section], []), Cancel);
+        Assert.Empty((await sets.Publish(_owner, Id, set, Cancel))!.Faults);
+        var now = DateTimeOffset.UtcNow;
+        var terms = new AssessmentTerms
+        {
+            Title = "Senior engineer",
+            OpensAt = now.AddDays(-1),
+            ClosesAt = now.AddDays(7),
+            KeepUntil = now.AddDays(90),
+            Minutes = 60,
+        };
+        var assessment = await _app.Services.GetRequiredService<Assessments>()
+            .Create(_owner, Id, set, 1, terms, Cancel);
+        return $"/teams/{Id}/assessments/{assessment}";
+    }
+
+    /// <summary>Invites somebody, and gives the key of their link.</summary>
+    public async Task<string> Invites(string assessment, string name, string email = "")
+    {
+        var links = await _app.Services.GetRequiredService<Candidates>().Invite(
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel);
+        return links!.Single().Key;
+    }
+
+    /// <summary>Has a candidate answer all questions, and gives the address of the report.</summary>
+    public async Task<string> Hears(string assessment, string name, params string[] answers)
+    {
+        var candidate = await Answers(await Invites(assessment, name), answers);
+        return $"{assessment}/candidates/{candidate}/report";
+    }
+
+    /// <summary>Has the candidate with a link answer all questions, and gives their id.</summary>
+    public async Task<Guid> Answers(string key, params string[] answers) =>
+        await Answers(await _app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel), key, answers);
+
+    /// <summary>The same, in a given browser.</summary>
+    public async Task<Guid> Answers(Guid browser, string key, params string[] answers)
+    {
+        var seats = _app.Services.GetRequiredService<AssessmentSeats>();
+        var sessions = _app.Services.GetRequiredService<QuizSessions>();
+        var candidate = (await seats.Start(key, browser, Cancel))!.Value;
+        var (learner, session) = (await seats.Find(browser, candidate, Cancel))!;
+        foreach (var (place, answer) in answers.Index())
+        {
+            var saved = await sessions.Answer(
+                new Submission(learner, session, place, 1, answer, Certainty: null), Cancel);
+            Assert.Equal(AnswerOutcome.Saved, saved.Outcome);
+        }
+
+        await sessions.Finish(learner, session, Cancel);
+        return candidate;
+    }
+
+    /// <summary>Makes a link to the results, and gives its address.</summary>
+    public async Task<string> Shares(string assessment)
+    {
+        var key = await _app.Services.GetRequiredService<ReportLinks>().Share(
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel);
+        return $"/reports/{key}";
+    }
+
+    /// <summary>A new member. A viewer gets all assessments.</summary>
+    public async Task<(HttpClient Browser, Guid User)> Joins(TeamRole role)
+    {
+        var member = await _app.Register();
+        var organizations = _app.Services.GetRequiredService<Organizations>();
+        var key = await organizations.Invite(_owner, Id, role, Cancel);
+        Assert.Equal(Id, await organizations.Join(member.User, key!, Cancel));
+        await _app.Services.GetRequiredService<ViewerAccess>().SetAssessments(_owner, Id, member.User, null, Cancel);
+        return member;
+    }
+}

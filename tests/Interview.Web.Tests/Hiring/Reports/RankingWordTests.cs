@@ -1,0 +1,64 @@
+using Interview.Data.Teams.Reports;
+using Interview.Web.Hiring.PassingScores;
+using Interview.Web.Hiring.Reports;
+
+namespace Interview.Web.Tests.Hiring.Reports;
+
+public sealed class RankingWordTests
+{
+    [Theory]
+    [InlineData(2, Decision.Open, "Needs grading")]
+    [InlineData(1, Decision.Open, "Needs another grade")]
+    [InlineData(0, Decision.Open, "Decide")]
+    [InlineData(1, Decision.Advance, "Advances")]
+    [InlineData(0, Decision.Decline, "Declined")]
+    public void What_is_next_depends_on_reviews_and_the_decision(int missing, Decision decision, string next)
+    {
+        var candidate = Scored(20) with { ReviewsMissing = missing, IsFinal = missing == 0, Decision = decision };
+
+        Assert.Equal(next, CandidateNextStep.Of(candidate).Label);
+    }
+
+    [Fact]
+    public void A_candidate_who_withdrew_needs_no_decision() => Assert.Equal(
+        new CandidateNextStep(RankingView.All, "Withdrew"),
+        CandidateNextStep.Of(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
+
+    [Theory]
+    [InlineData(7, "16 answers in 7 s")]
+    [InlineData(390, "16 answers in 6 min")]
+    public void A_hasty_attempt_is_said_as_it_is(int seconds, string words) =>
+        Assert.Equal(
+            words, ScoreScaleText.DescribePace(Scored(20) with { Answers = 16, Took = TimeSpan.FromSeconds(seconds) }));
+
+    [Theory]
+    [InlineData(.49, null)]
+    [InlineData(.5, "Drew harder questions, so we add 0.5 points when grouping.")]
+    [InlineData(-1, "Drew easier questions, so we subtract 1 point when grouping.")]
+    public void The_luck_of_a_draw_is_told_from_half_a_point_on(double adjustment, string? words) =>
+        Assert.Equal(words, ScoreScaleText.DescribeAdjustment(Scored(20) with { Adjustment = adjustment }));
+
+    [Theory]
+    [InlineData("review", "name", "/a?show=review&sort=name")]
+    [InlineData(null, null, "/a")]
+    [InlineData("everything", "9", "/a")]
+    public void An_address_keeps_what_was_chosen_and_drops_what_means_nothing(
+        string? show, string? sort, string address) =>
+        Assert.Equal(address, RankingQuery.Parse("/a", show, sort).Address);
+
+    [Theory]
+    [InlineData(" 12.5 ", true, 12.5)]
+    [InlineData("12,5", true, 12.5)]
+    [InlineData("60 %", true, 12.0)]
+    [InlineData("", true, null)]
+    [InlineData("1,000", false, null)]
+    [InlineData("-1", false, null)]
+    [InlineData("NaN", false, null)]
+    [InlineData("%", false, null)]
+    public void A_passing_score_is_points_or_a_percentage(string text, bool isValid, double? expected) =>
+        Assert.Equal((isValid, expected), (PassingScoreParser.TryParse(text, 20, out var points), points));
+
+    /// <summary>A candidate with so many of 30 points.</summary>
+    private static RankedCandidate Scored(double points) =>
+        new(Guid.NewGuid(), 1, "Some Name", points, 30, null, null, null, 0, NeedsReview: false, Decision.Open);
+}

@@ -1,0 +1,262 @@
+using System.Net;
+using AngleSharp.Html.Dom;
+using CsvHelper;
+using Interview.Data.Teams;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Hiring.Reports;
+
+public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
+{
+    private const string Choice = "replication/overlap";
+    private const string Claim = "replication/claim";
+
+    private static readonly string Answer = OpenQuestion.Submission("", "Two quorums share a replica.");
+
+    [Fact]
+    public async Task Three_of_four_have_finished_and_the_best_comes_first()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice, Claim);
+        await team.Hears(assessment, "Nothing right", "1", "true");
+        await team.Hears(assessment, "All right", "0", "false");
+        await team.Hears(assessment, "Half right", "0", "true");
+        await team.Invites(assessment, "Not yet here");
+
+        var page = await team.Browser.Page(assessment);
+        var byName = await team.Browser.Page($"{assessment}?show=decide&sort=name");
+
+        Assert.Equal(["4 invited, 3 finished"], Texts(page, "#counts"));
+        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(page, ".ranking tbody th"));
+        Assert.Equal(["2", "1", "0"], Texts(page, ".points strong"));
+        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(byName, ".ranking tbody th"));
+        Assert.Empty(Texts(await team.Browser.Page($"{assessment}?show=decided"), ".ranking tbody th"));
+    }
+
+    [Fact]
+    public async Task A_ranking_has_fifty_on_a_page_for_the_team_and_behind_a_link()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        await team.Hears(assessment, "Last by score", "1");
+        await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => team.Hears(assessment, "Some Name", "0")));
+
+        var byName = await team.Browser.Page($"{assessment}?sort=name");
+        var second = await team.Browser.Page($"{assessment}?page=9");
+        var shared = await app.CreateClient().Page($"{await team.Shares(assessment)}?page=2");
+
+        Assert.Equal(50, byName.QuerySelectorAll(".ranking tbody tr").Length);
+        Assert.Equal($"{assessment}?sort=name&page=2", byName.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Equal(["Last by score"], Texts(second, ".ranking tbody th"));
+        Assert.Equal(["Last by score"], Texts(shared, ".ranking tbody th"));
+    }
+
+    [Fact]
+    public async Task The_address_that_earlier_releases_sent_marks_to_still_takes_them()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(await team.Assesses(TeamApp.Written), "Some Name", Answer);
+        var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
+
+        using var marked = await team.Browser.Post(
+            $"{report}/marks",
+            (token.GetAttribute("name")!, token.GetAttribute("value")!),
+            ("place", "0"),
+            ("found-0", "1"));
+
+        Assert.Equal(
+            ["Something in parts: 1 of 3 points"],
+            Texts(await team.Browser.Page(marked.Target()!), "section[aria-labelledby=reviews] li"));
+    }
+
+    [Fact]
+    public async Task A_decision_has_a_reason_and_the_reports_show_both()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var report = await team.Hears(assessment, "Some Name", "0");
+
+        using var without = await Decide(" ");
+        using var with = await Decide("Knows <quorums>.");
+
+        var refused = await without.Page();
+        Assert.StartsWith("Enter a reason", Assert.Single(Texts(refused, "form .callout p")), StringComparison.Ordinal);
+        Assert.Equal("Advance", refused.QuerySelector("[name=decision] [selected]")!.GetAttribute("value"));
+        Assert.Equal(report, with.Target());
+        Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
+        Assert.Equal(["Advances"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
+
+        Task<HttpResponseMessage> Decide(string reason) => team.Browser.Submit(
+            report, "form:has([value=decide])", ("decision", "Advance"), ("reason", reason));
+    }
+
+    [Fact]
+    public async Task A_link_to_no_interview_is_refused_beside_its_field()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+
+        using var refused = await team.Browser.Submit(report, "form:has([name=link])", ("link", "/mock"));
+
+        var page = await refused.Page();
+        Assert.StartsWith("Use the link to", Texts(page, "details[open] .callout p")[0], StringComparison.Ordinal);
+        Assert.Equal("/mock", page.QuerySelector("[name=link]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task The_address_that_earlier_releases_sent_a_decision_to_still_takes_it()
+    {
+        var team = await HiringTeam.Create(app);
+        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
+
+        using var decided = await team.Browser.Post(
+            $"{report}/decision",
+            (token.GetAttribute("name")!, token.GetAttribute("value")!),
+            ("decision", "Advance"),
+            ("reason", "Knows quorums."));
+
+        Assert.Contains("Knows quorums.", Texts(await team.Browser.Page(decided.Target()!), "blockquote"));
+    }
+
+    [Fact]
+    public async Task An_interview_in_the_mock_room_joins_the_report_with_its_marks_and_notes()
+    {
+        var team = await HiringTeam.Create(app);
+        var reviewer = await team.Gets(TeamRole.Reviewer);
+        var viewer = await team.Gets(TeamRole.Viewer);
+        var report = await team.Hears(await team.Assesses(TeamApp.Written), "Some Name", Answer);
+        await HoldInterview(team, report);
+        using var noted = await team.Browser.Submit(report, "form[action$='/notes']", ("notes", "Knows <quorums>."));
+
+        var page = await viewer.Page(report);
+
+        Assert.Equal(
+            ["Clarify: 1 of 1 points", "Answer: not graded", "Follow-ups: not graded", "What if: not graded"],
+            Texts(page, "section[aria-labelledby=interviews] li"));
+        Assert.Equal(["Knows <quorums>."], Texts(page, "section[aria-labelledby=interviews] blockquote"));
+        var whole = page.QuerySelector("section[aria-labelledby=interviews] a")!.GetAttribute("href")!;
+        Assert.Contains("Interviewer: met", Texts(await viewer.Page(whole), ".mark"));
+        Assert.Null((await reviewer.Page(report)).QuerySelector("#interviews"));
+        await reviewer.Page(whole, HttpStatusCode.NotFound);
+        await (await HiringTeam.Create(app)).Browser.Page(whole, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task Files_and_shared_links_have_the_interviews_that_their_reader_may_see()
+    {
+        var team = await HiringTeam.Create(app);
+        var (viewer, reviewer) = (await team.Gets(TeamRole.Viewer), await team.Gets(TeamRole.Reviewer));
+        var assessment = await team.Assesses(TeamApp.Written);
+        await HoldInterview(team, await team.Hears(assessment, "=1+1", Answer));
+        using var shared = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
+        var link = new Uri((await shared.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+
+        Assert.Equal(
+            [
+                "'=1+1: Clarify, 1 marked",
+                "'=1+1: Answer, 0 marked",
+                "'=1+1: Follow-ups, 0 marked",
+                "'=1+1: What if, 0 marked",
+            ],
+            await Stages(viewer));
+        Assert.Empty(await Stages(reviewer));
+        const string Shown = "section[aria-labelledby=interviews] li";
+        Assert.Equal("Clarify: 1 of 1 points", Texts(await app.CreateClient().Page(link), Shown)[0]);
+        Assert.Empty(Texts(await reviewer.Page(link), Shown));
+
+        async Task<List<string>> Stages(HttpClient browser)
+        {
+            var address = new Uri($"{assessment}/export.csv?table=interviews", UriKind.Relative);
+            var text = await browser.GetStringAsync(address, TestContext.Current.CancellationToken);
+            using var table = CsvReader.FromText(text, new CsvReaderOptions());
+            var stages = new List<string>();
+            while (table.Read())
+            {
+                var (name, marked) = (table.GetString("Name"), table.GetString("Points marked"));
+                stages.Add($"{name}: {table.GetString("Stage")}, {marked} marked");
+            }
+
+            return stages;
+        }
+    }
+
+    [Fact]
+    public async Task A_candidate_who_asks_for_it_is_gone_and_their_scores_stay_in_the_statistics()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        var report = await team.Hears(assessment, "Some Name", "0");
+
+        using var unsure = await team.Browser.Submit(report, "form[action$='/delete']");
+        Assert.Equal(HttpStatusCode.NotFound, unsure.StatusCode);
+        using var deleted = await team.Browser.Submit(report, "form[action$='/delete']", ("sure", "on"));
+
+        Assert.Equal(assessment, deleted.Target());
+        await team.Browser.Page(report, HttpStatusCode.NotFound);
+        Assert.Equal(["1", "1 of 1"], Texts(await team.Browser.Page($"{assessment}/questions"), ".item dd")[..2]);
+    }
+
+    [Fact]
+    public async Task Another_team_and_another_assessment_find_nothing()
+    {
+        var team = await HiringTeam.Create(app);
+        var (assessment, other) = (await team.Assesses(Choice), await team.Assesses(Choice));
+        var report = await team.Hears(assessment, "Some Name", "0");
+        var stranger = await HiringTeam.Create(app);
+        var mixed = assessment.Replace($"{team.Id}", $"{stranger.Id}", StringComparison.Ordinal);
+
+        await team.Browser.Page(
+            report.Replace(assessment, other, StringComparison.Ordinal), HttpStatusCode.NotFound);
+        foreach (var address in new[] { assessment, mixed })
+        {
+            foreach (var part in new[] { "", "/questions", "/share", "/export.csv", "/export.xlsx", "/export.json" })
+            {
+                await stranger.Browser.Page(address + part, HttpStatusCode.NotFound);
+            }
+        }
+
+        await stranger.Browser.Page(report, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_shared_link_shows_scores_and_no_questions_until_it_is_withdrawn()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(Choice);
+        await team.Hears(assessment, "Some Name", "0");
+        using var created = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
+        var link = new Uri((await created.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
+        var manager = app.CreateClient();
+
+        var page = await manager.Page(link);
+        Assert.Equal(["Some Name"], Texts(page, ".ranking tbody th"));
+        Assert.DoesNotContain("What W+R>N guarantees", page.Body!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(0L, await app.Query(
+            "SELECT count(*) FROM report_links WHERE key_hash = $key", ("$key", link.Split('/')[^1])));
+        using var withdrawn = await team.Browser.Submit(assessment, "form[action*='/share/']");
+
+        Assert.Equal($"{assessment}#share", withdrawn.Target());
+        await manager.Page(link, HttpStatusCode.NotFound);
+    }
+
+    /// <summary>The owner holds an interview in which the candidate meets the only point of the first stage.</summary>
+    private async Task HoldInterview(HiringTeam team, string report)
+    {
+        using var opened = await team.Browser.Submit(
+            report, "form[action$='/interviews']", ("mock", "lost-read"), ("minutes", "25"), ("level", "Senior"));
+        var room = opened.Target()!;
+        var link = (await team.Browser.Page(room)).QuerySelector("#invite")!.GetAttribute("value")!;
+        using var joined = await app.CreateClient().Submit(new Uri(link).AbsolutePath, "form[action$='/join']");
+        Assert.Equal(room, joined.Target());
+        using var started = await team.Browser.Submit(room, "form[action$='/act']", ("act", "start"));
+        using var ended = await team.Browser.Submit(room, "form[action$='/act']", ("act", "end"));
+        using var marked = await team.Browser.Submit(
+            $"{room}/report", "form[action$='/mark']", ("point", "0.0"), ("mark", "met"));
+    }
+
+    private static string[] Texts(IHtmlDocument page, string selector) =>
+        [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
+}

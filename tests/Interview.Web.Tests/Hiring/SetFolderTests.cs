@@ -1,0 +1,164 @@
+using System.Text;
+using System.Text.Json;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
+using Interview.Exchange;
+using Interview.Web.Hiring.Sets.Files;
+using Interview.Web.Hiring.TeamQuestions;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring;
+
+/// <summary>Question sets as folders of Markdown.</summary>
+[Collection(nameof(SharedSmallApps))]
+public sealed class SetFolderTests(SmallApp app)
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private SetFolders Folders => app.Services.GetRequiredService<SetFolders>();
+
+    private QuestionSets Sets => app.Services.GetRequiredService<QuestionSets>();
+
+    private TeamItems Items => app.Services.GetRequiredService<TeamItems>();
+
+    [Fact]
+    public async Task A_set_comes_back_from_its_folder_as_it_was()
+    {
+        var (member, team, own, set) = await Team();
+        var before = (await Sets.Find(member.Id, team, set, Cancel))!;
+        var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
+        await Sets.Save(member.Id, team, set, "Something else", SetDefinition.Empty, Cancel);
+
+        var read = await Folders.Import(member.Id, team, zip, Cancel);
+
+        Assert.Empty(read.Problems);
+        Assert.Equal(set, read.Set);
+        var after = (await Sets.Find(member.Id, team, set, Cancel))!;
+        Assert.Equal(before.Title, after.Title);
+        Assert.Equal(JsonSerializer.Serialize(before.Draft), JsonSerializer.Serialize(after.Draft));
+        Assert.Equal(own, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).Question.Id);
+    }
+
+    [Fact]
+    public async Task A_changed_file_is_a_new_draft_and_another_team_gets_a_question_of_its_own()
+    {
+        var (member, team, own, set) = await Team();
+        var files = MarkdownFolder.Read(
+            new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), SetMarkdown.FileName).Files;
+        var changed =
+            files[SetMarkdown.GetPath(own)].Replace("arrives twice", "arrives late", StringComparison.Ordinal);
+        var zip = Zip(files.SetItem(SetMarkdown.GetPath(own), changed));
+        var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+
+        Assert.Empty((await Folders.Import(member.Id, team, zip, Cancel)).Problems);
+        var copy = await Folders.Import(member.Id, other, zip, Cancel);
+
+        var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
+        Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
+        var there = Assert.Single((await Items.ListForTeam(member.Id, other, Cancel))!);
+        Assert.NotEqual(own, there.Question.Id);
+        Assert.NotEqual(set, copy.Set);
+        var draft = (await Sets.Find(member.Id, other, copy.Set!.Value, Cancel))!.Draft;
+        Assert.Equal(new FixedPart(there.Question.Id), draft.Sections[0].Parts[0]);
+        Assert.Equal([there.Question.Id, "replication/claim"], draft.Apart[0].AsEnumerable());
+    }
+
+    [Fact]
+    public async Task What_cannot_be_read_is_named_with_its_file_and_nothing_is_saved()
+    {
+        var member = await Member.Register(app);
+        var address = await member.CreatesTeam();
+        var zip = Zip(
+        [
+            new("set.md", "# Senior\n\n## Core\n\nHalf an hour\n"),
+            new("questions/own/new.md", "How long is it?\n"),
+        ]);
+
+        using var answer = await Upload(member.Browser, $"{address}/sets/import", zip);
+        var problems =
+            (await answer.Page()).QuerySelectorAll("main [role=alert] li").Select(element => element.TextContent);
+
+        Assert.Collection(
+            problems,
+            set => Assert.StartsWith("set.md, line 5: ", set, StringComparison.Ordinal),
+            question => Assert.StartsWith("questions/own/new.md: ", question, StringComparison.Ordinal));
+        Assert.Empty((await Sets.ListForTeam(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
+    }
+
+    [Theory]
+    [InlineData("questions/new.md")]
+    [InlineData("new.md")]
+    public async Task A_new_question_in_another_place_is_told_its_folder(string path)
+    {
+        var (member, team, _, _) = await Team();
+        var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
+
+        var read = await Folders.Import(member.Id, team, zip, Cancel);
+
+        Assert.StartsWith(
+            "set.md, line 5: Put your own question in the folder questions/own,",
+            Assert.Single(read.Problems),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_page_hands_out_the_folder_and_another_one_takes_it()
+    {
+        var (member, team, _, set) = await Team();
+        var zip = await member.Browser.GetByteArrayAsync(
+            new Uri($"/teams/{team}/sets/{set}/folder.zip", UriKind.Relative), Cancel);
+
+        using var answer = await Upload(member.Browser, $"/teams/{team}/sets/import", zip);
+
+        Assert.Equal($"/teams/{team}/sets/{set}", answer.Target());
+    }
+
+    private static byte[] Zip(IEnumerable<KeyValuePair<string, string>> files)
+    {
+        using var zip = new MemoryStream();
+        MarkdownFolder.Write(files, zip);
+        return zip.ToArray();
+    }
+
+    private static async Task<HttpResponseMessage> Upload(HttpClient browser, string address, byte[] zip)
+    {
+        var page = await browser.Page(address.Replace("/sets/import", "/import", StringComparison.Ordinal));
+        var form = page.QuerySelector("main form[enctype]")!;
+        using var content = new MultipartFormDataContent();
+        foreach (var field in form.QuerySelectorAll("input[type=hidden]"))
+        {
+            content.Add(
+                new StringContent(field.GetAttribute("value")!, Encoding.UTF8), field.GetAttribute("name")!);
+        }
+
+        content.Add(new ByteArrayContent(zip), "file", "set.zip");
+        return await browser.PostAsync(new Uri(address, UriKind.Relative), content, Cancel);
+    }
+
+    /// <summary>A team with a question of its own, and a set that has one of everything.</summary>
+    private async Task<(Member Member, Guid Team, string Own, Guid Set)> Team()
+    {
+        var member = await Member.Register(app);
+        var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
+        var texts = app.Services.GetRequiredService<OwnQuestions>();
+        var own = texts.NewIds().First();
+        var question = texts.Parse(own, ItemText.WithId(own, ItemText.Example)).Question!;
+        Assert.True(await Items.Save(member.Id, team, question, Cancel));
+        var draft = new SetDefinition(
+            [
+                new SetSection("Core [1] #a", 2.5, 30, IsShuffled: true, [
+                    new FixedPart(own),
+                    new FixedPart("replication/overlap"),
+                    new DrawnPart(2, "replication", 2, 4, "single-choice"),
+                ]),
+                new SetSection("", 1, 10, IsShuffled: false, [new DrawnPart(1, "replication/quorum", 1, 5)]),
+            ],
+            [[own, "replication/claim"]]);
+        var set = (await Sets.Create(member.Id, team, "Senior", Cancel))!.Value;
+        Assert.True(await Sets.Save(member.Id, team, set, "Senior *backend* engineer", draft, Cancel));
+        return (member, team, own, set);
+    }
+}

@@ -1,0 +1,126 @@
+using System.Net;
+using System.Net.Http.Json;
+using AngleSharp.Html.Dom;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Assessing;
+using Interview.Questions.Tests;
+using Interview.Web.Hiring.Sets;
+using Interview.Web.Hiring.TeamQuestions;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hiring.Assessing;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring;
+
+public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseApp>
+{
+    private static readonly string Text = ItemText.WithoutId(CodeSamples.Exercise);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_team_saves_an_exercise_once_the_judge_has_proved_it()
+    {
+        var author = await Member.Register(app);
+        var page = $"{await author.CreatesTeam()}/items/new";
+        var wrong = Text.Replace(CodeSamples.Start, CodeSamples.Holds, StringComparison.Ordinal);
+
+        using var refused = await author.Sends(page, "save", ("text", wrong));
+        using var saved = await author.Sends(page, "save", ("text", Text));
+
+        var line = wrong.Split('\n').IndexOf("```python") + 1;
+        Has(await refused.Page(), "Not saved", $"Line {line}: The starter code already passes.");
+        Has(await author.Browser.Page(saved.Target()!), "Write the code", "secret_counter", "No lock at all");
+    }
+
+    [Fact]
+    public async Task A_candidate_gets_the_start_and_nothing_of_the_check_the_solution_or_the_mistakes()
+    {
+        var (_, link, browser) = await Start();
+
+        var page = await browser.Page($"/assess/{link.Key}");
+
+        Assert.Contains("def add(self):", page.QuerySelector("textarea")!.OuterHtml, StringComparison.Ordinal);
+        Assert.All(
+            ["secret_counter", "self.guard", "No lock at all", "How many steps"],
+            secret => Assert.DoesNotContain(secret, page.DocumentElement.OuterHtml, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_report_has_the_code_as_it_was_typed_its_verdict_and_its_run()
+    {
+        const string Code = $"# 1,000 <adds>\n{CodeSamples.Broken}";
+
+        var (report, _) = await Submit(Code);
+
+        Has(report, "Missed", "# 1,000 <adds>", "An update was lost.", "Ann", "0 of 1 points");
+    }
+
+    [Fact]
+    public async Task Unknown_goes_to_a_reviewer()
+    {
+        var (report, owner) = await Submit(CodeSamples.Unknown);
+        Has(report, "Needs grading", "0 of 0 points so far");
+
+        var assessment = report.QuerySelector(".crumbs a")!.GetAttribute("href")!;
+        Has(await owner.Page($"{assessment}/mark"), "The code meets every requirement of the task.");
+        using var marked = await owner.Submit($"{assessment}/mark", "form[action$='/marks']", ("found", "0"));
+
+        var link = (await owner.Page(assessment)).QuerySelector(".ranking tbody a")!.GetAttribute("href")!;
+        Has(await owner.Page(link), "1 of 1 points", "Correct");
+    }
+
+    [Fact]
+    public async Task A_member_who_tries_a_set_gets_the_verdict_and_no_practice_of_it()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team, CodeSamples.Id);
+        var run = (await app.Services.GetRequiredService<SetTrial>().Start(owner.Id, IdOf(team), IdOf(set)))!;
+        var sessions = app.Services.GetRequiredService<QuizSessions>();
+        await Type(owner.Browser, run, CodeSamples.Stuck);
+
+        await sessions.Finish(owner.Id, IdOf(run), Cancel);
+
+        Has(await owner.Browser.Page($"{run}/result"), "0 of 1", "Stuck", "self.guard.acquire()");
+        Assert.Null(await sessions.StartRetry(owner.Id, IdOf(run), Cancel));
+    }
+
+    private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
+
+    /// <summary>Saves code as the script of a page does, and gives the id of its session.</summary>
+    private static async Task<Guid> Type(HttpClient browser, string page, string code)
+    {
+        var draft = (await browser.Page(page)).QuerySelector("saved-draft")!.GetAttribute("href")!;
+        using var saved = await browser.PutAsJsonAsync(
+            draft, new { Fields = new { Answer = new[] { code } }, Number = 0 }, Cancel);
+        Assert.Equal(HttpStatusCode.OK, saved.StatusCode);
+        return Guid.Parse(draft.Split('/')[^2]);
+    }
+
+    private static void Has(IHtmlDocument page, params string[] texts) => Assert.All(
+        texts, text => Assert.Contains(text, page.QuerySelector("main")!.TextContent, StringComparison.Ordinal));
+
+    private async Task<(HiringTeam Team, CandidateLink Link, HttpClient Browser)> Start()
+    {
+        var team = await HiringTeam.Create(app.Services, HiringTeam.Terms, CodeSamples.Id);
+        var (link, browser) = (await team.Invite(), app.CreateClient());
+        using var started = await browser.Submit($"/assess/{link.Key}", "main form");
+        return (team, link, browser);
+    }
+
+    private async Task<(IHtmlDocument Report, HttpClient Owner)> Submit(string code)
+    {
+        var (team, link, browser) = await Start();
+        var session = await Type(browser, $"/assess/{link.Key}", code);
+        var learner = await app.Query($"SELECT user_id FROM sessions WHERE id = '{$"{session}".ToUpperInvariant()}'");
+        await app.Services.GetRequiredService<QuizSessions>().Finish(Guid.Parse((string)learner!), session, Cancel);
+
+        var owner = app.CreateClient();
+        using var signedIn = await owner.Submit(
+            "/account/sign-in", "main form", ("email", team.Email), ("password", HiringTeam.Password));
+        var address = $"{team.Address}/assessments/{team.Assessment}/candidates/{link.Candidate}/report";
+        return (await owner.Page(address), owner);
+    }
+}

@@ -1,0 +1,367 @@
+using System.Net;
+using AngleSharp.Html.Dom;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Sets;
+using Interview.Web.Hiring.Api;
+using Interview.Web.Hiring.Sets;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring;
+
+[Collection(nameof(SharedSmallApps))]
+public sealed class TeamPageTests(SmallApp app)
+{
+    [Fact]
+    public async Task A_team_gets_from_nothing_to_an_invitation_and_each_page_names_the_next_step()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        Assert.Equal("Invite your first candidates", await Next(owner, team));
+
+        var set = await owner.Publishes(team);
+        var candidates = await owner.Assesses(team, set);
+        Assert.Equal(candidates, (await owner.Browser.Page(team)).QuerySelector("a.primary")!.GetAttribute("href"));
+
+        using var invited = await owner.Sends(
+            candidates, "invite", ("people", "Name;Email\r\nSome Name;name@example.org"), ("extra", "15"));
+        var page = await invited.Page();
+        var link = page.QuerySelector("#invitation-link")!.GetAttribute("value")!;
+        var text = page.QuerySelector("#invitation")!.TextContent;
+        Assert.Contains("Hi Some Name,", text, StringComparison.Ordinal);
+        Assert.Contains("It takes 45 minutes.", text, StringComparison.Ordinal);
+        Assert.Contains(link, text, StringComparison.Ordinal);
+        Assert.Equal("0 of 1 started", await Next(owner, team));
+
+        var invitation = await app.CreateClient().Page(new Uri(link).AbsolutePath);
+        Assert.Contains("Payments", invitation.Body!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_member_of_one_team_goes_straight_to_it_and_a_member_of_two_chooses()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+
+        using var opened = await owner.Browser.GetAsync(
+            new Uri("/teams", UriKind.Relative), TestContext.Current.CancellationToken);
+        await owner.CreatesTeam();
+
+        Assert.Equal(team, opened.Target());
+        Assert.Equal(2, (await owner.Browser.Page("/teams")).QuerySelectorAll("main li a").Length);
+    }
+
+    [Fact]
+    public async Task A_published_set_leads_on_to_its_candidates_after_a_reload()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+
+        var next = Assert.Single((await owner.Browser.Page(set)).QuerySelectorAll("main .primary"));
+        var candidates = await owner.Assesses(team, set);
+
+        Assert.Equal("Invite candidates", next.TextContent);
+        Assert.Equal($"{team}/start?set={set.Split('/')[^1]}", next.GetAttribute("href"));
+        Assert.Equal(candidates, (await owner.Browser.Page(set)).QuerySelector("main .primary")!.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task A_preview_of_the_settings_shows_the_email_and_saves_nothing()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+        var terms = (await owner.Assesses(team, set)).Replace("/invite", "/terms", StringComparison.Ordinal);
+        (string, string)[] typed = [("title", "Staff"), ("minutes", "75"), ("step", "preview")];
+
+        using var changed = await owner.Sends(terms, "change", typed);
+        using var created = await owner.Sends(
+            $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1", "create", typed);
+
+        Assert.All(await Task.WhenAll(changed.Page(), created.Page()), page => Assert.Contains(
+            "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
+        var listed = (await owner.Browser.Page(team)).QuerySelectorAll("[aria-labelledby=assessments] b");
+        Assert.StartsWith("Senior engineer", Assert.Single(listed).TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_colleague_approves_a_question_set_where_the_owner_wants_it()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var colleague = await owner.Invites(team, TeamRole.Reviewer);
+        using var chosen = await owner.Sends($"{team}/settings", "approval", ("approval", "on"));
+        using var created = await owner.Sends(team, "new-set", ("title", "Senior"));
+        var address = created.Target()!;
+        var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
+        var sets = app.Services.GetRequiredService<QuestionSets>();
+        var section = new SetSection("Core", 1, 30, IsShuffled: false, [new FixedPart("replication/overlap")]);
+        var cancel = TestContext.Current.CancellationToken;
+        await sets.Save(owner.Id, id, set, "Senior", new SetDefinition([section], []), cancel);
+        Assert.Null((await sets.Publish(owner.Id, id, set, cancel))!.Version);
+
+        using var approved = await colleague.Sends(address, "review", ("step", "Published"), ("comment", "Clear"));
+
+        Assert.Equal(address, approved.Target());
+        Assert.Equal(1, Assert.Single((await sets.Find(owner.Id, id, set, cancel))!.Versions).Number);
+    }
+
+    [Fact]
+    public async Task Whoever_tries_a_question_set_finds_the_way_back_to_it()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        await owner.Publishes(team);
+        var id = Guid.Parse(team.Split('/')[^1]);
+        var cancel = TestContext.Current.CancellationToken;
+        var set = Assert.Single(
+            (await app.Services.GetRequiredService<QuestionSets>().ListForTeam(owner.Id, id, cancel))!).Id;
+
+        var run = await app.Services.GetRequiredService<SetTrial>().Start(owner.Id, id, set);
+        var back = (await owner.Browser.Page(run!)).QuerySelector("main .crumbs a")!.GetAttribute("href")!;
+        using var answer = await owner.Browser.GetAsync(new Uri(back, UriKind.Relative), cancel);
+
+        Assert.Equal($"{team}/sets/{set}", answer.Target());
+    }
+
+    [Fact]
+    public async Task A_lost_link_is_replaced_and_a_withdrawn_one_is_dead()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var address = await owner.Assesses(team, await owner.Publishes(team));
+        using var invited = await owner.Sends(address, "invite", ("people", "Some Name <name@example.org>"));
+        var page = await invited.Page();
+        var candidate = (await owner.OpenList(address)).QuerySelector("button[form=renew]")!.GetAttribute("value")!;
+        address = Member.GetListUrl(address);
+
+        using var renewed = await owner.Sends(address, "renew", ("candidate", candidate));
+        var link = Link(await renewed.Page());
+        await app.CreateClient().Page(Link(page), HttpStatusCode.NotFound);
+        await app.CreateClient().Page(link);
+
+        using var withdrawn = await owner.Browser.Submit(address, "#withdraw", ("candidate", candidate));
+        Assert.StartsWith(address, withdrawn.Target(), StringComparison.Ordinal);
+        await app.CreateClient().Page(link, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_public_link_works_until_it_is_closed()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var address = await owner.Assesses(team, await owner.Publishes(team));
+        using var opened = await owner.Sends(address, "open", ("most", "3"));
+        var link = new Uri((await opened.Page()).QuerySelector("#public-link")!.GetAttribute("value")!).AbsolutePath;
+        await app.CreateClient().Page(link);
+
+        using var closed = await owner.Browser.Submit(address, "form[action$='/close']");
+
+        Assert.Equal(address, closed.Target());
+        await app.CreateClient().Page(link, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_candidate_who_wants_their_data_to_be_deleted_is_listed_until_somebody_does_it()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var address = await owner.Assesses(team, await owner.Publishes(team));
+        using var invited = await owner.Sends(address, "invite", ("people", "Some Name <name@example.org>"));
+        var key = Link(await invited.Page()).Split('/')[^1];
+        await app.Services.GetRequiredService<DeletionRequests>().Submit(key, TestContext.Current.CancellationToken);
+
+        using var deleted = await owner.Browser.Submit(team, "form[action$='/report/delete']", ("sure", "on"));
+
+        Assert.Equal(address[..address.LastIndexOf('/')], deleted.Target());
+        Assert.Null((await owner.Browser.Page(team)).QuerySelector("form[action$='/report/delete']"));
+        Assert.Null((await owner.OpenList(address)).QuerySelector("button[form=renew]"));
+    }
+
+    [Fact]
+    public async Task Lines_without_an_address_invite_nobody_and_are_named()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var address = await owner.Assesses(team, await owner.Publishes(team));
+        const string People = "Some Name <name@example.org>\nAnother Name";
+
+        using var refused = await owner.Sends(address, "invite", ("people", People));
+
+        var page = await refused.Page();
+        Assert.Equal("Line 2: Another Name", page.QuerySelector("[data-state=Bad] span")!.TextContent.Trim());
+        Assert.Equal(People, page.QuerySelector("[name=people]")!.TextContent);
+        Assert.Null((await owner.OpenList(address)).QuerySelector("button[form=renew]"));
+    }
+
+    [Fact]
+    public async Task A_viewer_reads_and_finds_no_button_to_change_anything()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var set = await owner.Publishes(team);
+        var candidates = await owner.Assesses(team, set);
+        var viewer = await owner.Invites(team, TeamRole.Viewer);
+
+        Assert.Null((await viewer.Browser.Page(team)).QuerySelector("main form"));
+        Assert.Null((await viewer.Browser.Page(set)).QuerySelector("main form, main button, main input"));
+        Assert.Null((await viewer.Browser.Page($"{team}/items")).QuerySelector("main .primary"));
+        var leaving = Assert.Single((await viewer.Browser.Page($"{team}/members")).QuerySelectorAll("main form"));
+        Assert.EndsWith($"{viewer.Id}/remove", leaving.GetAttribute("action"), StringComparison.Ordinal);
+        foreach (var page in new[] { $"{team}/log", $"{team}/items/new", $"{team}/assessments/new", candidates })
+        {
+            await viewer.Browser.Page(page, HttpStatusCode.NotFound);
+        }
+
+        var token = leaving.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!;
+        using var created = await viewer.Browser.Post(
+            $"{team}/sets", ("__RequestVerificationToken", token), ("title", "Mine"));
+        using var promoted = await viewer.Browser.Post(
+            $"{team}/members/{viewer.Id}/role", ("__RequestVerificationToken", token), ("role", "Owner"));
+        Assert.Equal(
+            (HttpStatusCode.NotFound, HttpStatusCode.NotFound), (created.StatusCode, promoted.StatusCode));
+    }
+
+    [Fact]
+    public async Task Members_leave_but_the_last_owner_stays()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var reviewer = await owner.Invites(team, TeamRole.Reviewer);
+
+        using var left = await reviewer.Browser.Submit(
+            $"{team}/members", $"form[action='{team}/members/{reviewer.Id}/remove']");
+
+        Assert.Equal("/teams", left.Target());
+        await reviewer.Browser.Page(team, HttpStatusCode.NotFound);
+        var page = await owner.Browser.Page($"{team}/members");
+        Assert.Null(page.QuerySelector($"form[action='{team}/members/{owner.Id}/remove']"));
+        var log = (await owner.Browser.Page($"{team}/log")).QuerySelectorAll(".audit-log strong");
+        Assert.Matches(@"^Removed \S+@example\.org from the team$", log[0].TextContent);
+    }
+
+    [Fact]
+    public async Task A_set_without_a_title_is_refused_beside_its_field()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+
+        using var refused = await owner.Sends(team, "new-set", ("title", " "));
+
+        Assert.StartsWith("Enter a title", await Problem(refused), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Terms_that_cannot_be_read_are_refused_in_words_and_the_rest_stays_as_typed()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var terms = (await owner.Assesses(team, await owner.Publishes(team)))
+            .Replace("/invite", "/terms", StringComparison.Ordinal);
+
+        using var empty = await owner.Sends(terms, "change");
+        Assert.Equal("Enter a title.", await Problem(empty));
+        foreach (var minutes in new[] { "", "many", "1.5", "99999999999" })
+        {
+            using var refused = await owner.Sends(
+                terms,
+                "change",
+                [("title", "Staff"), ("title", "Twice"), ("minutes", minutes), ("shows", "All"), ("focus", "on")]);
+
+            Assert.Equal("Set a time limit from 1 minute to 24 hours.", await Problem(refused));
+            Assert.Equal(2, (await refused.Page()).QuerySelectorAll("[value=Staff], [name=focus][checked]").Length);
+        }
+    }
+
+    [Fact]
+    public async Task A_key_has_each_scope_that_was_checked_and_withdrawing_it_twice_does_no_harm()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var keys = $"{team}/integrations";
+        using var refused = await owner.Sends(keys, "create", ("name", "Tracker"), ("scope", "Everything"));
+        using var created = await owner.Sends(
+            keys, "create", ("name", "Tracker"), ("scope", "ReadSets"), ("scope", "ManageCandidates"));
+        var page = await created.Page();
+        var key = ("key", page.QuerySelector("button[name=key]")!.GetAttribute("value")!);
+
+        using var first = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
+        using var second = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
+
+        Assert.StartsWith("Enter a name and choose", await Problem(refused), StringComparison.Ordinal);
+        Assert.Equal(
+            ApiScopeLabels.DescribeAll(ApiScopes.ReadSets | ApiScopes.ManageCandidates),
+            page.QuerySelector(".account-list small")!.TextContent);
+        Assert.Equal((keys, keys), (first.Target(), second.Target()));
+    }
+
+    [Fact]
+    public async Task Revoke_looks_the_same_for_members_and_keys()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+
+        using var member = await owner.Sends($"{team}/members", "invite", ("role", "Viewer"));
+        using var key = await owner.Sends($"{team}/integrations", "create", ("name", "Tracker"), ("scope", "ReadSets"));
+
+        var pages = await Task.WhenAll(member.Page(), key.Page());
+        Assert.All(pages, page => Assert.Empty(
+            page.QuerySelectorAll("button").Single(button => button.TextContent == "Revoke").ClassList));
+    }
+
+    [Fact]
+    public async Task A_page_of_an_earlier_release_that_is_still_open_keeps_working()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var token = Token(await owner.Browser.Page(team));
+
+        using var created = await owner.Browser.Post($"{team}/sets", token, ("title", "Senior"));
+        Assert.Equal("Senior", (await owner.Browser.Page(created.Target()!)).Title);
+        var assessment = (await owner.Assesses(team, await owner.Publishes(team))).Split('/')[^2];
+        var candidates = $"assessments/{assessment}/candidates";
+        (string, string)[] buttons =
+        [
+            ("keys", "withdraw"), ("webhooks", "remove"), ("webhooks", "again"),
+            (candidates, "withdraw"), (candidates, "close"),
+        ];
+        foreach (var (page, form) in buttons)
+        {
+            using var passed = await owner.Browser.Post($"{team}/{page}", token, ("_handler", form));
+
+            Assert.Equal(HttpStatusCode.TemporaryRedirect, passed.StatusCode);
+            Assert.Equal($"{team}/{page}/{form}", passed.Headers.Location!.OriginalString);
+        }
+    }
+
+    [Fact]
+    public async Task Without_an_account_one_signs_in_first_and_comes_back()
+    {
+        var visitor = app.CreateClient();
+
+        Assert.NotNull((await visitor.Page("/teams")).QuerySelector("a[href='/account/sign-in?returnUrl=/teams']"));
+        using var answer = await visitor.GetAsync(
+            new Uri($"/teams/{Guid.NewGuid()}", UriKind.Relative), TestContext.Current.CancellationToken);
+        Assert.StartsWith("/account/sign-in?returnUrl=%2Fteams%2F", answer.Target(), StringComparison.Ordinal);
+        await visitor.Page("/teams/join/unknown", HttpStatusCode.NotFound);
+    }
+
+    private static async Task<string> Problem(HttpResponseMessage answer)
+    {
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        return (await answer.Page()).QuerySelector("main form .callout p")!.TextContent;
+    }
+
+    private static (string Name, string Value) Token(IHtmlDocument page) =>
+        ("__RequestVerificationToken", page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!);
+
+    private static async Task<string> Next(Member member, string team) =>
+        (await member.Browser.Page(team)).QuerySelector(".waiting h2")!.TextContent;
+
+    private static string Link(IHtmlDocument page) =>
+        new Uri(page.QuerySelector("#invitation-link")!.GetAttribute("value")!).AbsolutePath;
+}

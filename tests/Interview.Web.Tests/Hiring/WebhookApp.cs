@@ -1,0 +1,14 @@
+using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Hosting;
+
+namespace Interview.Web.Tests.Hiring;
+
+/// <summary>The app where webhooks reach receivers on this machine.</summary>
+public sealed class WebhookApp : SmallApp
+{
+    protected override void ConfigureWebHost(IWebHostBuilder builder)
+    {
+        base.ConfigureWebHost(builder);
+        builder.UseSetting("Webhooks:AllowPrivateNetworks", "true");
+    }
+}

@@ -1,0 +1,136 @@
+using System.Net;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Webhooks;
+using Interview.Data.Visitors;
+using Interview.Web.Hiring.Webhooks;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using StandardWebhooks;
+
+namespace Interview.Web.Tests.Hiring;
+
+public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_finished_candidate_is_told_with_a_signature_and_can_be_told_again()
+    {
+        await using var receiver = new WebhookReceiver();
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var (candidate, seat) = await Start(owner, team, await owner.Assesses(team, await owner.Publishes(team)));
+        var page = $"{team}/integrations";
+        using var added = await owner.Sends(page, "add", ("address", receiver.Address));
+        var secret = (await added.Page()).QuerySelector("#webhook-secret")!.GetAttribute("value")!;
+
+        await app.Services.GetRequiredService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
+        var (body, headers) = await receiver.Next();
+        new StandardWebhook(secret).Verify(body, headers);
+        Assert.Contains($"{candidate}", body, StringComparison.Ordinal);
+
+        var delivery = (await owner.Browser.Page(page)).QuerySelector("button[form=again]")!.GetAttribute("value")!;
+        using var again = await owner.Browser.Submit(page, "#again", ("delivery", delivery));
+        Assert.Equal($"{page}#webhooks", again.Target());
+        Assert.Equal(headers["webhook-id"], (await receiver.Next()).Headers["webhook-id"]);
+    }
+
+    [Theory]
+    [InlineData(204, "The test reached", "Delivered")]
+    [InlineData(500, "The test didn't reach", "Answered 500. We gave up.")]
+    public async Task A_test_is_sent_at_once_and_only_once(int status, string said, string listed)
+    {
+        await using var receiver = new WebhookReceiver { Status = status };
+        var owner = await Member.Register(app);
+        var page = $"{await owner.CreatesTeam()}/integrations";
+        using var added = await owner.Sends(page, "add", ("address", receiver.Address));
+        var form = await added.Page();
+
+        using var sent = await owner.Browser.Submit(
+            page, "#test", ("webhook", form.QuerySelector("button[form=test]")!.GetAttribute("value")!));
+
+        var (body, headers) = await receiver.Next();
+        new StandardWebhook(form.QuerySelector("#webhook-secret")!.GetAttribute("value")!).Verify(body, headers);
+        var shown = (await owner.Browser.Page(sent.Target()!)).QuerySelector("main")!.TextContent;
+        Assert.Contains("webhook.test", body, StringComparison.Ordinal);
+        Assert.Contains(said, shown, StringComparison.Ordinal);
+        Assert.Contains(listed, shown, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_the_setting_nothing_reaches_this_machine()
+    {
+        await using var receiver = new WebhookReceiver();
+        using var client = new WebhookClient(new WebhookUrlPolicy(allowsPrivate: false), TimeProvider.System);
+        var secure = receiver.Address.Replace("http:", "https:", StringComparison.Ordinal);
+
+        var plain = await client.Send(new DueDelivery(Guid.NewGuid(), receiver.Address, "whsec_AAAA", "{}"), Cancel);
+        var refused = await client.Send(new DueDelivery(Guid.NewGuid(), secure, "whsec_AAAA", "{}"), Cancel);
+
+        Assert.Equal(new DeliveryOutcome(HasArrived: false, "This address isn't allowed anymore"), plain);
+        Assert.Equal(new DeliveryOutcome(HasArrived: false, "Couldn't connect"), refused);
+        Assert.True(receiver.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData(410, null, true, 0)]
+    [InlineData(429, "120", false, 120)]
+    [InlineData(503, "soon", false, 0)]
+    public async Task A_receiver_is_heard_when_it_is_gone_or_asks_for_a_pause(
+        int status, string? retryAfter, bool isGone, int seconds)
+    {
+        await using var receiver = new WebhookReceiver { Status = status, RetryAfter = retryAfter };
+        using var client = new WebhookClient(new WebhookUrlPolicy(allowsPrivate: true), TimeProvider.System);
+
+        var outcome = await client.Send(new DueDelivery(Guid.NewGuid(), receiver.Address, "whsec_AAAA", "{}"), Cancel);
+
+        Assert.Equal((isGone, TimeSpan.FromSeconds(seconds)), (outcome.IsGone, outcome.RetryAfter));
+    }
+
+    [Theory]
+    [InlineData("93.184.216.34", true)]
+    [InlineData("2606:2800:220:1:248:1893:25c8:1946", true)]
+    [InlineData("127.0.0.1", false)]
+    [InlineData("10.1.2.3", false)]
+    [InlineData("172.31.0.1", false)]
+    [InlineData("192.168.0.1", false)]
+    [InlineData("169.254.1.1", false)]
+    [InlineData("::1", false)]
+    [InlineData("fe80::1", false)]
+    [InlineData("fd00::1", false)]
+    [InlineData("::ffff:10.1.2.3", false)]
+    [InlineData("64:ff9b::93.184.216.34", true)]
+    [InlineData("64:ff9b::10.1.2.3", false)]
+    [InlineData("64:ff9b::127.0.0.1", false)]
+    public void Only_the_internet_can_be_reached(string address, bool isAllowed)
+    {
+        var server = IPAddress.Parse(address);
+
+        Assert.Equal(isAllowed, new WebhookUrlPolicy(allowsPrivate: false).Allows(server));
+        Assert.True(new WebhookUrlPolicy(allowsPrivate: true).Allows(server));
+    }
+
+    [Theory]
+    [InlineData("https://hooks.example.org/interview", true)]
+    [InlineData("http://hooks.example.org/interview", false)]
+    [InlineData("https://user:password@hooks.example.org/", false)]
+    [InlineData("file:///etc/hosts", false)]
+    [InlineData("hooks.example.org", false)]
+    public void An_address_begins_with_https(string text, bool isAddress) =>
+        Assert.Equal(isAddress, new WebhookUrlPolicy(allowsPrivate: false).Parse(text) is not null);
+
+    /// <summary>Invites a candidate who starts right away.</summary>
+    private async Task<(Guid Candidate, Seat Seat)> Start(Member owner, string team, string candidates)
+    {
+        var services = app.Services;
+        var (id, assessment) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(candidates.Split('/')[^2]));
+        var links = await services.GetRequiredService<Candidates>().Invite(
+            owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel);
+        var browser = await services.GetRequiredService<VisitorAccounts>().Create(Cancel);
+        var seats = services.GetRequiredService<AssessmentSeats>();
+        var candidate = (await seats.Start(links!.Single().Key, browser, Cancel))!.Value;
+        return (candidate, (await seats.Find(browser, candidate, Cancel))!);
+    }
+}

@@ -1,0 +1,164 @@
+using Interview.Mocks.Tests;
+using Interview.Web.Interviews.Ai;
+
+namespace Interview.Web.Tests.Interviews.Ai;
+
+public sealed class AiConnectionTests : IAsyncDisposable
+{
+    private const string Question = "Why a counter?";
+
+    private readonly AiApp _app = new();
+    private readonly PlayedRound _round = new();
+
+    public AiConnectionTests()
+    {
+        _round.Skip(2);
+        _app.Server.Says = $$"""{"do": "ask", "text": "{{Question}}"}""";
+    }
+
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    [Theory]
+    [InlineData("Ollama", "none", "max_tokens", true)]
+    [InlineData("OpenAI", "none", "max_completion_tokens", true)]
+    [InlineData("OpenAI, always reasoning", "low", "max_completion_tokens", true)]
+    [InlineData("OpenAI, never reasoning", null, "max_tokens", true)]
+    [InlineData("no formats", "none", "max_tokens", false)]
+    [InlineData("vague errors", null, "max_tokens", false)]
+    public async Task After_the_warm_up_a_turn_is_one_request_with_the_accepted_options(
+        string provider, string? effort, string tokenLimit, bool hasFormat)
+    {
+        _app.Server.Validate = request => ProviderRules.Validate(provider, request);
+        await _app.WarmUp(_round);
+        _app.Server.Requests.Clear();
+
+        Assert.Equal(Question, await TakeTurn());
+
+        var sent = Assert.Single(_app.Server.Requests);
+        Assert.Equal(effort, sent.TryGetProperty("reasoning_effort", out var value) ? value.GetString() : null);
+        Assert.True(sent.TryGetProperty(tokenLimit, out _));
+        Assert.Equal(hasFormat, sent.TryGetProperty("response_format", out _));
+    }
+
+    [Theory]
+    [InlineData(401, "Incorrect API key provided", "Check Interviewer:Key")]
+    [InlineData(404, "model 'gemma' not found", "pull the model")]
+    [InlineData(404, "404 page not found", "ends in /v1")]
+    [InlineData(429, "Rate limit reached", "rate limit")]
+    [InlineData(429, "insufficient_quota", "out of credit")]
+    [InlineData(400, "the prompt is longer than the context length", "Raise the model's context length")]
+    [InlineData(200, "Welcome", "isn't a chat completion")]
+    public async Task An_error_is_explained_without_a_retry_or_the_key(int status, string message, string advice)
+    {
+        _app.Server.Validate = _ => ProviderRules.Error(status, $"{message} {AiApp.Key}");
+
+        await _app.WarmUp(_round);
+
+        Assert.Single(_app.Server.Requests);
+        Assert.Contains(advice, _app.Status.Problem, StringComparison.Ordinal);
+        Assert.DoesNotContain(AiApp.Key, _app.Status.Problem + _app.Log.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_rejection_that_no_option_fixes_is_forgotten()
+    {
+        _app.Server.Status = 400;
+        await _app.WarmUp(_round);
+        _app.Server.Status = 200;
+
+        await TakeTurn();
+
+        Assert.Equal("none", _app.Server.Requests.Last().GetProperty("reasoning_effort").GetString());
+        Assert.Null(_app.Status.Problem);
+    }
+
+    [Fact]
+    public async Task A_model_that_thinks_until_the_token_limit_is_reported()
+    {
+        _app.Server.Says = "";
+        _app.Server.End = "length";
+
+        await _app.WarmUp(_round);
+
+        Assert.Contains("cut off", _app.Status.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Turns_that_time_out_do_not_abort_the_load()
+    {
+        _app.Server.Load = new TaskCompletionSource();
+        await TimeOutTurns(2);
+
+        _app.Server.Load.SetResult();
+
+        Assert.Equal(Question, await TakeTurn());
+    }
+
+    [Fact]
+    public async Task Turns_during_the_warm_up_do_not_trip_the_circuit_breaker()
+    {
+        var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _app.Server.Load = new TaskCompletionSource();
+        _app.Server.OnRequest = received.SetResult;
+        var warmUp = _app.WarmUp(_round);
+        await received.Task;
+        await TimeOutTurns(3);
+
+        _app.Server.Load.SetResult();
+        await warmUp;
+
+        Assert.Equal(Question, await TakeTurn());
+    }
+
+    [Theory]
+    [InlineData(2, "answered in 2,000 ms", false)]
+    [InlineData(9, "answered in 9,000 ms", true)]
+    public async Task The_latency_excludes_the_load(int seconds, string summary, bool isTooSlow)
+    {
+        _app.Server.OnRequest =
+            () => _app.Time.Advance(TimeSpan.FromSeconds(_app.Server.Requests.Count == 1 ? 90 : seconds));
+
+        await _app.WarmUp(_round);
+
+        Assert.Equal(summary, _app.Status.Summary);
+        Assert.Equal(isTooSlow, _app.Status.Problem is not null);
+    }
+
+    [Fact]
+    public async Task A_round_is_warmed_up_only_once()
+    {
+        await _app.WarmUp(_round);
+        _app.Server.Requests.Clear();
+
+        await _app.WarmUp(_round);
+
+        Assert.Empty(_app.Server.Requests);
+    }
+
+    [Fact]
+    public async Task Warm_ups_respect_the_hourly_limit()
+    {
+        _app.UseUpRequests();
+
+        await _app.WarmUp(_round);
+
+        Assert.Empty(_app.Server.Requests);
+    }
+
+    private async Task TimeOutTurns(int count)
+    {
+        _app.Server.OnRequest = () => _app.Time.Advance(AiClient.TurnTimeout);
+        for (var turn = 0; turn < count; turn++)
+        {
+            Assert.NotEqual(Question, await TakeTurn());
+        }
+
+        _app.Server.OnRequest = null;
+    }
+
+    private Task<string> TakeTurn()
+    {
+        _round.Hear("I'd take a counter, and write it in letters and digits.");
+        return _app.Turn(_round);
+    }
+}

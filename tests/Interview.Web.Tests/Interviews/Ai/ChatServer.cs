@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Interview.Web.Tests.Interviews.Ai;
+
+/// <summary>A server on loopback that speaks chat completions. Its model says what the test wants.</summary>
+internal sealed class ChatServer : IAsyncDisposable
+{
+    private readonly WebApplication _site;
+
+    public ChatServer()
+    {
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Logging.ClearProviders();
+        _site = builder.Build();
+        _site.MapPost("/v1/chat/completions", Complete);
+        _site.Start();
+    }
+
+    public string Address => $"{_site.Urls.Single()}/v1";
+
+    /// <summary>What the model answers.</summary>
+    public string? Says { get; set; }
+
+    /// <summary>Why the answer ends.</summary>
+    public string End { get; set; } = "stop";
+
+    /// <summary>Why the model doesn't answer.</summary>
+    public string? Refusal { get; set; }
+
+    /// <summary>The status of the response; an error repeats the request, as some servers do.</summary>
+    public int Status { get; set; } = StatusCodes.Status200OK;
+
+    /// <summary>Imitates a provider: returns its error for a request, or null to accept the request.</summary>
+    public Func<JsonElement, IResult?> Validate { get; set; } = _ => null;
+
+    /// <summary>Requests wait for this. As in Ollama, the load fails if the first request disconnects.</summary>
+    public TaskCompletionSource? Load { get; set; }
+
+    public ConcurrentQueue<JsonElement> Requests { get; } = new();
+
+    public int ReviewCount => Requests.Count(body => $"{body}".Contains("json_schema", StringComparison.Ordinal));
+
+    /// <summary>Whether a request gets no response until its sender gives up.</summary>
+    public bool IsSilent { get; set; }
+
+    /// <summary>The latest request; empty before the first.</summary>
+    public string Request => Requests.LastOrDefault().ToString();
+
+    /// <summary>What happens when a request has come.</summary>
+    public Action? OnRequest { get; set; }
+
+    /// <summary>The header with the key in the latest request.</summary>
+    public string Authorization { get; private set; } = "";
+
+    public ValueTask DisposeAsync() => _site.DisposeAsync();
+
+    private async Task<IResult> Complete(HttpRequest request, CancellationToken aborted)
+    {
+        using var reader = new StreamReader(request.Body);
+        var body = JsonElement.Parse(await reader.ReadToEndAsync(aborted));
+        var isFirst = Requests.IsEmpty;
+        Requests.Enqueue(body);
+        Authorization = request.Headers.Authorization.ToString();
+        request.HttpContext.Response.Headers.RetryAfter = "0";
+        OnRequest?.Invoke();
+        if (IsSilent)
+        {
+            await Task.Delay(Timeout.Infinite, aborted);
+        }
+
+        if (Load is { } load)
+        {
+            await using var abort = aborted.Register(() => _ = isFirst && load.TrySetCanceled(aborted));
+            await load.Task.WaitAsync(aborted);
+        }
+
+        return Status == StatusCodes.Status200OK
+            ? Validate(body) ?? Results.Json(Completion())
+            : Results.Json(new { error = new { message = $"{Authorization} {Request}" } }, statusCode: Status);
+    }
+
+    private object Completion() => new
+    {
+        id = "1",
+        @object = "chat.completion",
+        created = 1,
+        model = "model",
+        choices = new[]
+        {
+            new
+            {
+                index = 0,
+                finish_reason = End,
+                message = new { role = "assistant", content = Says, refusal = Refusal, reasoning = "Is {it} sharded?" },
+            },
+        },
+    };
+}

@@ -1,0 +1,192 @@
+using AngleSharp.Html.Dom;
+using Interview.Questions.Tests;
+using Interview.Web.Interviews;
+using Interview.Web.Shared.Content;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Room;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Interview.Web.Tests.Interviews.Report;
+
+/// <summary>Neither later typing nor an edit of the content changes a finished round's report.</summary>
+public sealed class FinishedRoundTests : IAsyncDisposable
+{
+    private const string MockFile = $"mocks/{Rehearsal.Slug}.md";
+    private const string ScriptFile = $"interviewer/answers/{Rehearsal.Slug}.yaml";
+    private const string ExerciseFile = $"questions/{CodeSamples.Id}.md";
+    private const string GoodNotes = "Waiting for all three replicas is slow.";
+
+    private const string Script = """
+        points:
+          - { point: Weighs speed., heard: [slow], open: you ignored speed, read: replication/quorum }
+        """;
+
+    private readonly EditableApp _app = new();
+    private readonly HttpClient _browser;
+
+    public FinishedRoundTests()
+    {
+        _app.Folder.Write(MockFile, Samples.Mock).Write(ScriptFile, Script).Write(ExerciseFile, CodeSamples.Exercise);
+        _browser = _app.CreateClient();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _browser.Dispose();
+        return _app.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Notes_saved_after_the_end_are_labeled_and_earn_no_point()
+    {
+        var room = await FinishAlone("I have no idea at all.");
+        _app.Pass(TimeSpan.FromMinutes(1));
+
+        await Post($"{room}/papers/Notes", ("text", GoodNotes));
+        await Post($"{room}/review", ("act", "claim"), ("about", "2.0"), ("value", GoodNotes));
+
+        var report = await _browser.Page($"{room}/report");
+        Assert.Contains("0 of 4", Text(report), StringComparison.Ordinal);
+        Assert.Equal("I have no idea at all.", report.QuerySelector("section.paper .notes")!.TextContent.Trim());
+        Assert.Contains(GoodNotes, LateText(report), StringComparison.Ordinal);
+        Assert.Empty((await _browser.Page(room)).QuerySelectorAll("form[data-paper]"));
+    }
+
+    [Fact]
+    public async Task Editing_a_script_does_not_change_what_was_heard()
+    {
+        var room = await FinishAlone(GoodNotes);
+
+        Edit(ScriptFile, Script.Replace("[slow]", "[latency]", StringComparison.Ordinal));
+
+        Assert.Contains("1 of 4", await Report(room), StringComparison.Ordinal);
+        Assert.Contains("My suggestion", Text(await _browser.Page($"{room}/report?claim=2.0")));
+        Assert.Contains("0 of 4", await Report(await FinishAlone(GoodNotes)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Editing_a_rubric_does_not_move_a_mark_to_another_point()
+    {
+        using var candidate = _app.CreateClient();
+        var room = await _browser.StartMock(("partner", "interviewer"));
+        using var joined = await candidate.Submit(await _browser.Invitation(room), "main form");
+        await _browser.Act(room, "start");
+        await _browser.Act(room, "mark", ("place", "0.0"), ("mark", "met"));
+        await Post($"{room}/act", ("act", "end"));
+
+        Edit(MockFile, Samples.Mock.Replace("- Clarify\n", "- Clarify\n  - Says hello.\n", StringComparison.Ordinal));
+
+        var point = (await candidate.Page($"{room}/report")).QuerySelector(".point")!;
+        Assert.Equal("Asks for the replicas.", point.FirstElementChild!.TextContent);
+        Assert.Equal("Interviewer: met", point.QuerySelector(".mark")!.TextContent);
+    }
+
+    [Fact]
+    public async Task A_round_keeps_its_room_report_and_history_entry_when_its_mock_is_renamed()
+    {
+        var room = await FinishAlone(GoodNotes);
+
+        File.Delete(Path.Combine(_app.Folder.Path, MockFile));
+        File.Delete(Path.Combine(_app.Folder.Path, ScriptFile));
+        Edit("mocks/renamed.md", Samples.Mock);
+
+        Assert.Contains("1 of 4", await Report(room), StringComparison.Ordinal);
+        Assert.Contains(GoodNotes, Text(await _browser.Page(room)), StringComparison.Ordinal);
+        Assert.NotNull((await _browser.Page("/mock")).QuerySelector($"a[href='{room}/report']"));
+        Assert.Empty((await _browser.Page($"{room}/report")).QuerySelectorAll($"a[href*='{Rehearsal.Slug}']"));
+    }
+
+    [Fact]
+    public async Task Another_tab_learns_of_the_end_when_it_polls()
+    {
+        var room = await FinishAlone(GoodNotes);
+
+        using var response = await _browser.Send($"{room}/turn");
+
+        Assert.Equal(room, response.Target());
+    }
+
+    [Fact]
+    public async Task A_round_of_an_earlier_release_gets_its_snapshot_at_startup()
+    {
+        var room = await FinishAlone(GoodNotes);
+        await _app.Query("UPDATE mock_sessions SET content_hash = NULL");
+
+        await _app.Services.GetServices<IHostedService>().OfType<SnapshotBackfillService>().Single()
+            .StartAsync(TestContext.Current.CancellationToken);
+        Edit(ScriptFile, "{}");
+
+        Assert.Contains("1 of 4", await Report(room), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_coding_round_keeps_its_exercise_and_its_final_code()
+    {
+        using var started = await _browser.Send("/mock/code/start");
+        var room = started.Target()!;
+        await Post($"{room}/papers/Code", ("text", "in_time = 1"));
+        await Post($"{room}/act", ("act", "end"));
+        _app.Pass(TimeSpan.FromMinutes(1));
+
+        await Post($"{room}/papers/Code", ("text", "too_late = 1"));
+        Edit(ExerciseFile, CodeSamples.Exercise.Replace("Count from two", "Add in two", StringComparison.Ordinal));
+
+        var report = await _browser.Page($"{room}/report");
+        Assert.Contains("Count from two threads", Text(report), StringComparison.Ordinal);
+        Assert.Contains("in_time", Text(report), StringComparison.Ordinal);
+        Assert.Contains("too_late", LateText(report), StringComparison.Ordinal);
+    }
+
+    private static string Text(IHtmlDocument page) => page.QuerySelector("main")!.TextContent;
+
+    private static string LateText(IHtmlDocument page) => page.QuerySelectorAll(".callout")
+        .Select(callout => callout.TextContent)
+        .Single(text => text.Contains("saved after the interview (not counted)", StringComparison.Ordinal));
+
+    private async Task<string> Report(string room) => Text(await _browser.Page($"{room}/report"));
+
+    private async Task<string> FinishAlone(string notes)
+    {
+        var room = await _browser.StartMock();
+        await Post($"{room}/papers/Notes", ("text", notes));
+        await Post($"{room}/act", ("act", "end"));
+        while ((await _browser.Page($"{room}/report")).QuerySelector("#review [name=about]") is { } point)
+        {
+            var suggestion = point.ParentElement!.QuerySelector("button:has(b)")?.GetAttribute("value") ?? "";
+            await Post(
+                $"{room}/review", ("act", "claim"), ("about", point.GetAttribute("value")!), ("value", suggestion));
+        }
+
+        return room;
+    }
+
+    private async Task Post(string url, params (string Name, string Value)[] fields)
+    {
+        using var response = await _browser.Send(url, fields);
+        Assert.InRange((int)response.StatusCode, 200, 399);
+    }
+
+    private void Edit(string path, string text)
+    {
+        var content = _app.Services.GetRequiredService<LiveContent>();
+        var before = content.Current;
+        _app.Folder.Write(path, text);
+        content.Refresh();
+        Assert.NotSame(before, content.Current);
+    }
+
+    private sealed class EditableApp : AppWithClock
+    {
+        public ContentFolder Folder { get; } = new();
+
+        protected override string Content => Folder.Path;
+
+        public override async ValueTask DisposeAsync()
+        {
+            await base.DisposeAsync();
+            Folder.Dispose();
+        }
+    }
+}

@@ -1,0 +1,218 @@
+using System.Net;
+using AngleSharp.Html.Dom;
+using Interview.Data.Mocks;
+using Interview.Mocks.Rounds;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Library;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Interviews.Report;
+
+/// <summary>What people see after a mock interview: each of its four stages has one point.</summary>
+public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture<DesignTests.DesignedApp>
+{
+    private static readonly string[] Stages = ["clarify", "answer", "follow-ups", "what-if"];
+
+    private readonly HttpClient _candidate = app.CreateClient();
+    private readonly HttpClient _partner = app.CreateClient();
+
+    private MockSessions Sessions => app.Services.GetRequiredService<MockSessions>();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Who_marked_their_own_interview_in_an_earlier_release_goes_on_and_sees_the_score()
+    {
+        var id = await Marked();
+        var report = Address(id);
+        Assert.Equal("Not graded yet", Headline(await _candidate.Page(report)));
+
+        foreach (var stage in Stages)
+        {
+            using var answer = await Mark(_candidate, report, stage, stage == "answer" ? "missed" : "met");
+            Assert.Equal($"{report}#{stage}", answer.Target());
+        }
+
+        var page = await _candidate.Page(report);
+        Assert.Equal("3 of 4 points", Headline(page));
+        Assert.Equal("Weakest: answer (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
+        Assert.Equal("replication", page.QuerySelector(".next form [name=module]")!.GetAttribute("value"));
+        Assert.NotNull(page.QuerySelector(".next a[href='/scenarios/quorum']"));
+    }
+
+    [Fact]
+    public async Task A_mark_can_be_taken_back_and_belongs_to_a_point_of_the_rubric()
+    {
+        var report = Address(await Marked());
+        using var met = await Mark(_candidate, report, "clarify", "met");
+        using var open = await Mark(_candidate, report, "clarify", "open");
+        Assert.Equal("Not graded yet", Headline(await _candidate.Page(report)));
+
+        foreach (var (point, mark) in new[] { ("0.1", "met"), ("4.0", "met"), ("", "met"), ("0.0", "perfect") })
+        {
+            using var refused = await _candidate.Submit(
+                report, "#clarify .point form", ("point", point), ("mark", mark));
+            Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task The_partners_mark_counts_and_is_told_at_the_end()
+    {
+        var id = await Start("candidate");
+        var report = Address(id);
+        var key = (string)(await Find(id, "invite_key"))!;
+        var invitation = await _partner.Page($"/mock/room/{key}");
+        Assert.Equal("Your role Interviewer", invitation.QuerySelector("main .line")!.TextContent);
+        using var joined = await _partner.Submit($"/mock/room/{key}", "main form");
+        var interviewer = await Person(id, "interviewer_id");
+        await Note(interviewer, id, MockEventKind.Started);
+        using var other = await Mark(_partner, report, "clarify", "missed");
+
+        await Note(interviewer, id, MockEventKind.Ended);
+        using var own = await Mark(_candidate, report, "clarify", "met");
+
+        var page = await _candidate.Page(report);
+        Assert.Equal("0 of 1 graded points", Headline(page));
+        Assert.Equal("Interviewer: missed", page.QuerySelector("#clarify .mark")!.TextContent);
+        Assert.Equal("true", page.QuerySelector("#clarify [data-mark=met]")!.GetAttribute("aria-pressed"));
+        var seen = await _partner.Page(report);
+        Assert.Equal("Candidate: met", seen.QuerySelector("#clarify .mark")!.TextContent);
+        Assert.Null(seen.QuerySelector("#share"));
+    }
+
+    [Fact]
+    public async Task A_stranger_neither_sees_nor_marks_an_interview()
+    {
+        var report = Address(await Start(""));
+        var stranger = app.CreateClient();
+        await stranger.Page(report, HttpStatusCode.NotFound);
+
+        var own = await Start("", stranger);
+        var token = (await stranger.Page(Address(own))).QuerySelector("[name=__RequestVerificationToken]")!;
+        foreach (var form in new[] { "mark", "share", "delete" })
+        {
+            using var refused = await stranger.Post(
+                report.Replace("report", form, StringComparison.Ordinal),
+                (token.GetAttribute("name")!, token.GetAttribute("value")!),
+                ("point", "0.0"),
+                ("mark", "met"),
+                ("shared", "on"));
+            Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task A_link_shows_the_report_to_anyone_until_it_is_withdrawn()
+    {
+        var report = Address(await Marked());
+        using var marked = await Mark(_candidate, report, "clarify", "met");
+        using var shared = await _candidate.Submit(report, "#share form", ("shared", "on"));
+        Assert.Equal($"{report}#share", shared.Target());
+        var link = (await _candidate.Page(report)).QuerySelector("#report-address")!.GetAttribute("value")!;
+        var address = new Uri(link).AbsolutePath;
+        var stranger = app.CreateClient();
+
+        var page = await stranger.Page(address);
+
+        Assert.Equal("1 of 1 graded points", Headline(page));
+        Assert.Equal("noindex", page.QuerySelector("head meta[name=robots]")!.GetAttribute("content"));
+        Assert.Empty(page.QuerySelectorAll(".mock-report form, #share"));
+        using var withdrawn = await _candidate.Submit(report, "#share form", ("shared", "off"));
+        await stranger.Page(address, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task A_candidate_deletes_an_interview()
+    {
+        var report = Address(await Start(""));
+
+        using var answer = await _candidate.Submit(report, "form[action$='/delete']");
+
+        Assert.Equal("/mock", answer.Target());
+        await _candidate.Page(report, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task What_people_wrote_stays_text_and_suggests_points()
+    {
+        const string Notes = "<b>I ask how many replicas there are</b>";
+        const string Label = "<img src=x>";
+        const string Estimate = "writes = 6M / day";
+        var id = await Marked();
+        var person = await Person(id, "candidate_id");
+        await Sessions.Write(person, id, MockPaper.Notes, Notes, basedOn: null, Cancel);
+        await Sessions.Write(person, id, MockPaper.Sizing, Estimate, basedOn: null, Cancel);
+        await Sessions.Write(
+            person,
+            id,
+            MockPaper.Board,
+            $$"""{"boxes":[{"id":"b1","x":0,"y":0,"w":220,"h":66,"text":"{{Label}}"}],"texts":[],"arrows":[]}""",
+            basedOn: null,
+            Cancel);
+
+        var page = await _candidate.Page(Address(id));
+
+        Assert.Equal(Notes, page.QuerySelector(".paper .notes")!.TextContent.Trim());
+        Assert.Equal(Estimate, page.QuerySelector(".paper sizing-sheet .typed")!.TextContent);
+        Assert.Equal(Label, page.QuerySelector(".board-picture .box text")!.TextContent);
+        Assert.Empty(page.QuerySelectorAll(".paper b, main img"));
+        var found = page.QuerySelector("#clarify .found")!.TextContent;
+        Assert.Contains($"“{Notes}”", found, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_history_lists_what_is_open_and_how_the_others_went()
+    {
+        var (first, second) = (await Marked(), await Start(""));
+        using var marked = await Mark(_candidate, Address(first), "clarify", "met");
+        await Note(await Person(first, "candidate_id"), first, MockEventKind.Ended);
+
+        var page = await _candidate.Page("/mock");
+
+        var button = page.QuerySelector("main .primary")!;
+        Assert.Equal($"/mock/sessions/{second}", button.GetAttribute("href"));
+        var over = page.QuerySelector($".over tr:has(a[href='{Address(first)}'])")!;
+        Assert.Contains("1 of 1 graded points", over.TextContent, StringComparison.Ordinal);
+        Assert.Empty((await _partner.Page("/mock")).QuerySelectorAll(".open, .over"));
+    }
+
+    private static string Address(Guid id) => $"/mock/sessions/{id}/report";
+
+    private static string Headline(IHtmlDocument page) => page.QuerySelector("h1")!.TextContent;
+
+    private static Task<HttpResponseMessage> Mark(HttpClient browser, string report, string stage, string mark) =>
+        browser.Submit(report, $"#{stage} .point form", ("mark", mark));
+
+    /// <summary>Sets up an interview, alone or with the role that one takes oneself.</summary>
+    private async Task<Guid> Start(string role, HttpClient? browser = null)
+    {
+        using var answer = await (browser ?? _candidate).Submit(
+            "/mock/lost-read", "main form[action='/mock/start']", ("partner", role));
+        return Guid.Parse(answer.Target()!.Split('/')[^1]);
+    }
+
+    /// <summary>An interview alone in which an earlier release has stored a mark.</summary>
+    private async Task<Guid> Marked()
+    {
+        var id = await Start("");
+        await app.Query(
+            """
+            INSERT INTO mock_events (session_id, number, at, "by", kind, text)
+            SELECT id, last_change + 1, created_at, 'Candidate', 'Marked', '0.0 open'
+            FROM mock_sessions WHERE upper(id) = $id;
+            UPDATE mock_sessions SET last_change = last_change + 1 WHERE upper(id) = $id
+            """,
+            ("$id", id.ToString().ToUpperInvariant()));
+        return id;
+    }
+
+    private async Task Note(Guid person, Guid id, MockEventKind kind) =>
+        Assert.True(await Sessions.Add(person, id, _ => [new NewMockEvent(MockRole.Interviewer, kind)], Cancel));
+
+    private async Task<Guid> Person(Guid id, string seat) => Guid.Parse((string)(await Find(id, seat))!);
+
+    private Task<object?> Find(Guid id, string column) => app.Query(
+        $"SELECT {column} FROM mock_sessions WHERE upper(id) = $id", ("$id", id.ToString().ToUpperInvariant()));
+}

@@ -1,0 +1,99 @@
+using System.Net;
+using Interview.Data.Mocks;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Interviews.Room;
+
+/// <summary>What people type in a room, and what no button of it would send.</summary>
+[Collection(nameof(SharedApp))]
+public sealed class InputTests(App app)
+{
+    private readonly HttpClient _browser = app.CreateClient();
+
+    [Fact]
+    public async Task What_is_typed_stays_text()
+    {
+        const string Words = "<b>Why</b> & \"how\"?";
+        var room = await _browser.StartMock();
+
+        await _browser.Act(room, "say", ("text", Words));
+        using var written = await _browser.Send($"{room}/papers/Notes", ("text", Words), ("number", "0"));
+
+        var page = await _browser.Page(room);
+        Assert.Contains(page.QuerySelectorAll("#lines .typed"), line => line.TextContent == Words);
+        Assert.Empty(page.QuerySelectorAll("#lines .typed *"));
+        Assert.Equal(Words, page.QuerySelector("#Notes")!.TextContent);
+    }
+
+    [Theory]
+    [InlineData(MockSessions.MaxMessageLength, HttpStatusCode.Redirect)]
+    [InlineData(MockSessions.MaxMessageLength + 1, HttpStatusCode.Conflict)]
+    public async Task What_is_said_has_a_limit(int length, HttpStatusCode status)
+    {
+        var room = await _browser.StartMock();
+
+        using var answer = await _browser.Send($"{room}/act", ("act", "say"), ("text", new string('x', length)));
+
+        Assert.Equal(status, answer.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_prediction_can_be_as_long_as_anything_that_is_said()
+    {
+        var room = await _browser.StartMock();
+        await _browser.Act(room, "stage", ("stage", "4")); // begins with a curveball
+        var words = new string('x', MockSessions.MaxMessageLength);
+
+        var page = await _browser.Act(room, "say", ("text", words));
+
+        Assert.Equal(words, page.QuerySelector("#lines .mine")!.TextContent.Trim());
+    }
+
+    [Theory]
+    [InlineData(MockSessions.MaxDocumentLength, HttpStatusCode.OK)]
+    [InlineData(MockSessions.MaxDocumentLength + 1, HttpStatusCode.RequestEntityTooLarge)]
+    public async Task A_paper_has_a_limit(int length, HttpStatusCode status)
+    {
+        var room = await _browser.StartMock();
+
+        using var answer = await _browser.Send(
+            $"{room}/papers/Notes", ("text", new string('x', length)), ("number", "0"));
+
+        Assert.Equal(status, answer.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("Private")]
+    [InlineData("Diary")]
+    [InlineData("7")]
+    public async Task A_candidate_writes_on_no_other_paper(string paper)
+    {
+        var room = await _browser.StartMock();
+
+        using var answer = await _browser.Send($"{room}/papers/{paper}", ("text", "Mine"), ("number", "0"));
+
+        Assert.False(answer.IsSuccessStatusCode, $"{answer.StatusCode}");
+    }
+
+    [Theory]
+    [InlineData("", "text", "Hello")]
+    [InlineData("dance", "text", "Hello")]
+    [InlineData("say", "text", " \n ")]
+    [InlineData("stage", "stage", "5")]
+    [InlineData("stage", "stage", "-1")]
+    [InlineData("ask", "place", "3.9")]
+    [InlineData("answer", "place", "4")]
+    [InlineData("mark", "mark", "perfect")]
+    [InlineData("claim", "claim", "none")]
+    [InlineData("repair", "place", "3.0")]
+    public async Task What_no_button_sends_does_nothing(string act, string name, string value)
+    {
+        var room = await _browser.StartMock();
+        var before = (await _browser.Page(room)).QuerySelector("#lines")!.TextContent;
+
+        using var answer = await _browser.Send($"{room}/act", ("act", act), (name, value));
+
+        Assert.Equal(HttpStatusCode.Conflict, answer.StatusCode);
+        Assert.Equal(before, (await _browser.Page(room)).QuerySelector("#lines")!.TextContent);
+    }
+}

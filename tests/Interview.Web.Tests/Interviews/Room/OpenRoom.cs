@@ -1,0 +1,42 @@
+using System.Net;
+
+namespace Interview.Web.Tests.Interviews.Room;
+
+/// <summary>The stream by which the open page of a room hears of changes.</summary>
+internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Follows a room, and has heard how it is now.</summary>
+    public static async Task<OpenRoom> Follow(HttpClient browser, string room)
+    {
+        var answer = await browser.GetAsync(
+            new Uri($"{room}/changes", UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, Cancel);
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        var open = new OpenRoom(answer, new StreamReader(await answer.Content.ReadAsStreamAsync(Cancel)));
+        Assert.True(await open.GoesOn());
+        return open;
+    }
+
+    /// <summary>Waits for news: true for a change, false where the stream ends.</summary>
+    public async Task<bool> GoesOn()
+    {
+        while (await lines.ReadLineAsync(Cancel).AsTask().WaitAsync(Patience, Cancel) is { } line)
+        {
+            if (line.StartsWith("data:", StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public void Dispose()
+    {
+        lines.Dispose();
+        answer.Dispose();
+    }
+}

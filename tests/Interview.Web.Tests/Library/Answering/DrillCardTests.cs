@@ -1,0 +1,105 @@
+using AngleSharp.Html.Dom;
+using Interview.Questions.Tests;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Library.Answering;
+
+public sealed class DrillCardTests(DrillApp app) : IClassFixture<DrillApp>
+{
+    [Theory]
+    [InlineData("fix", "1", "Correct", "no smaller set of fixes works")]
+    [InlineData("fix", "0", "Missed", "Still broken")]
+    [InlineData("predict", "6", "Correct", "Correct interleavings: 6")]
+    [InlineData("predict", "15", "Missed", "Correct answer: 6")]
+    [InlineData("history", "sequential", "Correct", "contradict each other")]
+    [InlineData("history", "neither", "Missed", "Sequentially consistent, but not linearizable")]
+    [InlineData("claim", "holds", "Missed", "The claim is false")]
+    public async Task A_drill_is_answered_with_what_the_simulator_found(
+        string drill, string answer, string verdict, string finding)
+    {
+        var page = await Answer(app.CreateClient(), drill, answer);
+
+        Says(page, verdict, finding);
+    }
+
+    [Theory, InlineData("1", "holds"), InlineData("0", "breaks")]
+    public async Task A_fix_is_shown_as_the_run_that_it_makes(string fix, string outcome)
+    {
+        var page = await Answer(app.CreateClient(), "fix", fix);
+
+        var widget = Assert.Single(page.QuerySelectorAll(".answer-widget scenario-widget"));
+        Assert.Equal(outcome, widget.GetAttribute("data-outcome"));
+    }
+
+    [Fact]
+    public async Task Fixes_are_boxes_of_which_several_can_be_switched_on()
+    {
+        var page = await Answer(app.CreateClient(), "fix", "0", "1");
+
+        Says(page, "Missed: 50% right", "1 would do");
+        Assert.Equal(2, page.QuerySelectorAll(".choice input[checked]").Length);
+    }
+
+    [Fact]
+    public async Task A_run_is_an_answer_and_is_shown_after_it_with_its_length_and_the_share()
+    {
+        var page = await Answer(app.CreateClient(), "break", DrillSamples.LostUpdate(0, 1, 0, 0));
+
+        Says(page, "Correct", "Of all 6 runs, 4 break it.");
+        Assert.Equal(4, page.QuerySelectorAll("fieldset.answer .run-steps li").Length);
+    }
+
+    [Fact]
+    public async Task A_run_of_something_else_is_refused_and_can_be_corrected()
+    {
+        var page = await Answer(app.CreateClient(), "break", DrillSamples.Lease(15));
+
+        Assert.Contains(
+            "This is a run of lease-and-fence",
+            page.QuerySelector("form > .actions .status")!.TextContent,
+            StringComparison.Ordinal);
+        Assert.NotEmpty(page.QuerySelectorAll("main button[type=submit]"));
+    }
+
+    [Fact]
+    public async Task The_page_of_the_scenario_lists_its_drills_and_what_was_solved()
+    {
+        var browser = app.CreateClient();
+        Assert.Equal(["Not tried yet", "Not tried yet", "Not tried yet"], await Standings(browser, "lost-update"));
+
+        await Answer(browser, "break", DrillSamples.LostUpdate(0, 1, 0, 0));
+        await Answer(browser, "claim", "holds");
+
+        Assert.Equal(["Solved", "Tried, best 0%", "Not tried yet"], await Standings(browser, "lost-update"));
+        Assert.Empty(await Standings(browser, "ring"));
+        var page = await browser.Page("/scenarios/lost-update");
+        Assert.Equal(
+            ["Break it", "Claim", "Predict"],
+            page.QuerySelectorAll(".drill-list a + span").Select(sort => sort.TextContent));
+        Assert.Empty(page.QuerySelectorAll("#related-heading"));
+    }
+
+    private static async Task<string[]> Standings(HttpClient browser, string scenario) =>
+    [
+        .. (await browser.Page($"/scenarios/{scenario}")).QuerySelectorAll(".drill-list .standing")
+            .Select(standing => standing.TextContent.Trim()),
+    ];
+
+    /// <summary>What a browser sends: the field of a run is hidden, and there is one.</summary>
+    private static async Task<IHtmlDocument> Answer(HttpClient browser, string drill, params string[] answers)
+    {
+        var address = $"/questions/replication/{drill}";
+        var form = (await browser.Page(address)).QuerySelector("main form")!;
+        var hidden = form.QuerySelectorAll("input[type=hidden]:not([name=answer])")
+            .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
+        using var answer = await browser.Post(
+            address, [.. hidden, .. answers.Select(given => ("answer", given))]);
+        return await browser.GiveUp($"replication/{drill}", await answer.Page());
+    }
+
+    private static void Says(IHtmlDocument page, string verdict, string finding)
+    {
+        Assert.Equal(verdict, page.QuerySelector(".verdict")!.TextContent);
+        Assert.Contains(finding, page.QuerySelector(".feedback")!.TextContent, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,135 @@
+using System.Text;
+using AngleSharp.Html.Dom;
+using Interview.Questions;
+using Interview.Simulation.Scenarios;
+using Interview.Web.Library.Search;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Simulations;
+
+[Collection(nameof(SharedApp))]
+public sealed class GalleryTests(App app)
+{
+    private readonly HttpClient _browser = app.CreateClient();
+
+    private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
+
+    [Fact]
+    public async Task Every_scenario_is_listed_once_and_the_first_eight_have_a_picture()
+    {
+        var page = await _browser.Page("/scenarios");
+
+        Assert.Equal(ScenarioCatalog.All.Select(scenario => scenario.Id), Shown(page).Order(StringComparer.Ordinal));
+        Assert.Equal(8, page.QuerySelectorAll(".plate stage-still[src$='/still.json']").Length);
+        var quorum = Bank.Stories.Single(story => story.Slug == "quorum");
+        Assert.Contains(quorum.Summary, PlateOf(page, "quorum").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_modules_stand_in_their_order()
+    {
+        var page = await _browser.Page("/scenarios");
+
+        var shown = page.QuerySelectorAll("main section > h2").Select(heading => heading.TextContent).ToList();
+        var modules = Bank.Topics.Select(topic => topic.Module.Title).Distinct(StringComparer.Ordinal).ToList();
+        Assert.Equal(modules.Intersect(shown, StringComparer.Ordinal), shown.Where(modules.Contains));
+        Assert.Contains("Replication and quorums", shown);
+    }
+
+    [Fact]
+    public async Task What_interviews_ask_most_comes_first()
+    {
+        var page = await _browser.Page("/scenarios");
+
+        Assert.Equal("Asked most", page.QuerySelector("main section > h2")!.TextContent);
+        Assert.Equal(["quorum", "logical-clocks", "lease-and-fence", "cache-race"], Shown(page).Take(4));
+    }
+
+    [Theory]
+    [InlineData("TTL", "lease-and-fence")]
+    [InlineData("fencing", "lease-and-fence")]
+    [InlineData("vector+clock", "logical-clocks")]
+    [InlineData("vector+clocks", "logical-clocks")]
+    [InlineData("cache-aside", "cache-race")]
+    [InlineData("consistent+hashing", "ring")]
+    public async Task A_standard_term_finds_its_scenario_before_any_other_here_and_in_the_site_search(
+        string term, string id)
+    {
+        app.Services.GetRequiredService<BankSearch>().Build();
+
+        var list = await _browser.Page($"/scenarios?q={term}");
+        var results = await _browser.Page($"/search/results?q={term}");
+
+        Assert.Equal(id, Shown(list)[0]);
+        Assert.Equal($"/scenarios/{id}", results.QuerySelector("a[href^='/scenarios']")!.GetAttribute("href"));
+    }
+
+    [Theory]
+    [InlineData("q=quorum+overlap", "quorum")]
+    [InlineData("q=QUORUM&module=replication", "quorum")]
+    public async Task Words_and_module_find_a_scenario(string query, string found)
+    {
+        var page = await _browser.Page($"/scenarios?{query}");
+
+        Assert.Contains(found, Shown(page));
+        Assert.InRange(Shown(page).Length, 1, ScenarioCatalog.All.Length - 1);
+    }
+
+    [Fact]
+    public async Task A_module_keeps_to_itself()
+    {
+        var page = await _browser.Page("/scenarios?module=replication");
+
+        var section = Assert.Single(page.QuerySelectorAll("main section"));
+        Assert.Equal("Replication and quorums", section.QuerySelector("h2")!.TextContent);
+        Assert.Equal("replication", page.QuerySelector("[name=module] [selected]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task One_filter_keeps_the_words_and_the_other_filter()
+    {
+        var page = await _browser.Page("/scenarios?q=clock&module=replication&kept=open");
+
+        Assert.NotNull(page.QuerySelector("a.chip[href='/scenarios?q=clock&module=replication&kept=done']"));
+        var form = page.QuerySelector("form:has(select[name=module])")!;
+        Assert.Equal(2, form.QuerySelectorAll("[name=q][value=clock], [name=kept][value=open]").Length);
+    }
+
+    [Theory]
+    [InlineData("module=nowhere", "“nowhere”")]
+    [InlineData("module=%3Cb%3E", "“<b>”")]
+    public async Task A_module_that_is_not_there_is_said_and_left_out(string query, string says)
+    {
+        var page = await _browser.Page($"/scenarios?{query}");
+
+        var notice = Assert.Single(page.QuerySelectorAll("main .callout"));
+        Assert.Contains(says, notice.TextContent, StringComparison.Ordinal);
+        Assert.Equal(ScenarioCatalog.All.Length, Shown(page).Length);
+    }
+
+    [Fact]
+    public async Task Words_that_nothing_has_leave_a_way_back()
+    {
+        var page = await _browser.Page("/scenarios?q=xyzzy");
+
+        Assert.Equal("0 scenarios", page.QuerySelector(".count")!.TextContent);
+        Assert.NotNull(page.QuerySelector("main p > a[href='/scenarios']"));
+    }
+
+    [Fact]
+    public async Task The_page_is_light_and_opens_no_circuit()
+    {
+        var html = await _browser.GetStringAsync(
+            new Uri("/scenarios", UriKind.Relative), TestContext.Current.CancellationToken);
+
+        Assert.InRange(Encoding.UTF8.GetByteCount(html), 1, 1_000 * ScenarioCatalog.All.Length);
+        Assert.DoesNotContain("\"type\":\"server\"", html, StringComparison.Ordinal);
+    }
+
+    private static string[] Shown(IHtmlDocument page) =>
+        [.. page.QuerySelectorAll("article h3 a").Select(link => link.GetAttribute("href")!.Split('/')[^1])];
+
+    private static AngleSharp.Dom.IElement PlateOf(IHtmlDocument page, string id) =>
+        page.QuerySelector($".plate:has(a[href='/scenarios/{id}'])")!;
+}

@@ -1,0 +1,99 @@
+using System.Net;
+using Interview.Questions;
+using Interview.Simulation.Scenarios;
+using Interview.Web.Shared.Scheduling;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Simulations;
+
+public sealed class ScenarioPageTests(App app) : IClassFixture<App>
+{
+    private readonly HttpClient _browser = app.CreateClient();
+
+    [Theory]
+    [InlineData("n=9", "n=7", "1 to 7")]
+    [InlineData("n=3&w=5", "w=3", "1 to 3")]
+    [InlineData("n=3&down=-1", "down=0", "0 to 3")]
+    [InlineData("sloppy=perhaps", "sloppy=off", "so “no” is used")]
+    public async Task A_setting_outside_its_range_is_the_nearest_one_and_said(string query, string shown, string said)
+    {
+        var page = await _browser.Page($"/scenarios/quorum?{query}");
+
+        var (name, value) = (shown.Split('=')[0], shown.Split('=')[1]);
+        var notice = Assert.Single(page.QuerySelectorAll("#notices .callout[data-kind=warning]"));
+        Assert.Contains(said, notice.TextContent, StringComparison.Ordinal);
+        if (name != "sloppy")
+        {
+            Assert.Equal(value, page.QuerySelector($"form input[name={name}]")!.GetAttribute("value"));
+        }
+    }
+
+    [Fact]
+    public async Task A_page_stays_light_at_the_highest_rate()
+    {
+        var page = await _browser.Page("/scenarios/stampede?rate=10000&recompute=5000&policy=xfetch&beta=4");
+
+        Assert.InRange(page.Source.Text.Length, 1, 500_000);
+    }
+
+    [Fact]
+    public async Task A_full_queue_refuses_a_page_immediately_and_serves_it_once_there_is_room()
+    {
+        const string Url = "/scenarios/quorum?n=7&w=6";
+        var cancel = TestContext.Current.CancellationToken;
+        var scheduler = app.Services.GetRequiredService<ComputationScheduler>();
+        var crowd = Enumerable.Range(0, JobQueue.MaxJobs * JobQueue.SmallJobFactor)
+            .Select(number => scheduler.AcquireSlot(new Requester($"{number}"), cancel))
+            .ToList();
+
+        using var refused = await _browser.GetAsync(Url, cancel);
+        foreach (var slot in crowd)
+        {
+            (await slot).Dispose();
+        }
+
+        using var served = await _browser.GetAsync(Url, cancel);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, refused.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, served.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_setting_that_does_not_exist_is_said_as_text()
+    {
+        var page = await _browser.Page("/scenarios/quorum?%3Cb%3Eq=1");
+
+        Assert.Contains(
+            "<b>q", Assert.Single(page.QuerySelectorAll(".callout")).TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Each_scenario_opens_with_the_first_situation_of_its_story_and_no_circuit()
+    {
+        foreach (var scenario in ScenarioCatalog.All)
+        {
+            var page = await _browser.Page($"/scenarios/{scenario.Id}");
+
+            var first = page.QuerySelector("[data-preset]")!;
+            Assert.Equal("true", first.GetAttribute("aria-current"));
+            Assert.NotEmpty(page.QuerySelectorAll(".events .lane-heads .name"));
+            Assert.DoesNotContain("\"type\":\"server\"", page.Source.Text, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Every_setting_has_a_form_field_and_words_for_its_values()
+    {
+        foreach (var story in app.Services.GetRequiredService<QuestionBank>().Stories)
+        {
+            var parameters = ScenarioCatalog.Find(story.Slug)!.Parameters;
+            var keys = parameters.OfType<OneOf>()
+                .SelectMany(choice => choice.Values.Select(value => $"{choice.Name}={value}"))
+                .Concat(parameters.Select(parameter => parameter.Name));
+            var page = await _browser.Page($"/scenarios/{story.Slug}");
+
+            Assert.Empty(keys.Except(story.Words.Keys));
+            Assert.All(parameters, each => Assert.NotNull(page.QuerySelector($"form[method=get] [name={each.Name}]")));
+        }
+    }
+}

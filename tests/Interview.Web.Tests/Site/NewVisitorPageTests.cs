@@ -1,0 +1,97 @@
+using System.Net;
+using Interview.Questions;
+using Interview.Web.Tests.Hosting;
+using Microsoft.AspNetCore.OutputCaching;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Site;
+
+/// <summary>New visitors share whole pages, and nothing that's one visitor's own.</summary>
+public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task No_cached_page_has_a_form_that_needs_a_token()
+    {
+        var bank = app.Services.GetRequiredService<QuestionBank>();
+        var addresses = app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            .Where(endpoint => endpoint.Metadata.GetMetadata<OutputCacheAttribute>() is not null)
+            .SelectMany(endpoint => endpoint.RoutePattern.RawText switch
+            {
+                "/docs/{Slug}" => bank.Docs.Select(document => $"/docs/{document.Slug}"),
+                "/lookup/{Slug}" => bank.Lookups.Select(lookup => $"/lookup/{lookup.Slug}"),
+                var address => [address!],
+            })
+            .ToList();
+
+        Assert.Contains("/guides", addresses);
+        foreach (var address in addresses)
+        {
+            var page = await app.CreateClient().Page(address);
+            Assert.True(page.QuerySelector("[name=__RequestVerificationToken], form[method=post]") is null, address);
+        }
+    }
+
+    [Fact]
+    public async Task Each_browser_gets_a_cookie_of_its_own_with_a_cached_page_and_keeps_it()
+    {
+        var browser = app.CreateClient();
+        using var first = await Get(app.CreateClient(), "/sources");
+
+        using var second = await Get(browser, "/sources");
+        using var again = await Get(browser, "/sources");
+
+        Assert.True(IsCached(second) && IsCached(again));
+        Assert.NotEqual(Assert.Single(Cookies(first)), Assert.Single(Cookies(second)), StringComparer.Ordinal);
+        Assert.Empty(Cookies(again));
+        Assert.Equal(Header(first, "Content-Security-Policy"), Header(second, "Content-Security-Policy"));
+        await browser.StartQuiz();
+    }
+
+    [Fact]
+    public async Task A_learner_a_query_and_a_missing_page_get_no_cached_page()
+    {
+        var learner = app.CreateClient();
+        await learner.StartQuiz();
+        await app.CreateClient().Page("/glossary");
+        await app.CreateClient().Page("/docs/none", HttpStatusCode.NotFound);
+
+        using var own = await Get(learner, "/glossary");
+        using var found = await Get(app.CreateClient(), "/glossary?q=lease");
+        using var missing = await Get(app.CreateClient(), "/docs/none");
+
+        Assert.Equal((false, false, false), (IsCached(own), IsCached(found), IsCached(missing)));
+    }
+
+    [Theory]
+    [InlineData("Cookie", "__Host-interview-look=Dark%20System%20%20")]
+    [InlineData("Cookie", "__Host-interview-look=System%20System%20%20off")]
+    [InlineData("Accept-Language", "de-DE")]
+    [InlineData("Accept-Encoding", "gzip")]
+    public async Task A_page_is_cached_once_for_each_look_language_and_encoding(string header, string value)
+    {
+        var browser = app.CreateClient(new() { BaseAddress = app.ClientOptions.BaseAddress, HandleCookies = false });
+        await browser.Page("/guides");
+        browser.DefaultRequestHeaders.Add(header, value);
+
+        using var first = await Get(browser, "/guides");
+        using var second = await Get(browser, "/guides");
+
+        Assert.Equal((false, true), (IsCached(first), IsCached(second)));
+        Assert.Equal(first.Content.Headers.ContentEncoding, second.Content.Headers.ContentEncoding);
+        Assert.Equal(
+            await first.Content.ReadAsByteArrayAsync(Cancel), await second.Content.ReadAsByteArrayAsync(Cancel));
+    }
+
+    private static Task<HttpResponseMessage> Get(HttpClient browser, string address) =>
+        browser.GetAsync(new Uri(address, UriKind.Relative), Cancel);
+
+    private static bool IsCached(HttpResponseMessage answer) => answer.Headers.Age is not null;
+
+    private static string[] Cookies(HttpResponseMessage answer) => Header(answer, "Set-Cookie");
+
+    private static string[] Header(HttpResponseMessage answer, string name) =>
+        answer.Headers.TryGetValues(name, out var values) ? [.. values] : [];
+}

@@ -1,0 +1,152 @@
+using System.Net;
+using System.Text;
+using Interview.Data.Accounts;
+using Interview.Web.Site.Operating.Users;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Site.Operating;
+
+public sealed class UserPageTests(RecentSignInTests.LateApp app) : IClassFixture<RecentSignInTests.LateApp>
+{
+    private const string List = "/operating/users";
+
+    private readonly HttpClient _operator = app.CreateClient();
+    private readonly HttpClient _user = app.CreateClient();
+
+    [Fact]
+    public async Task A_blocked_user_is_out_and_is_told_so_only_after_proving_who_they_are()
+    {
+        var (email, page) = await Meet();
+        using var device = new PasskeyDevice();
+        using var added = await device.Fills(_user, "/account", "create");
+
+        using var blocked = await Press(page, UserAct.Block);
+        using var wrong = await _user.SignIn(email, "a wrong password");
+        using var right = await _user.SignIn(email);
+        using var passkey = await device.Fills(_user, "/account/sign-in", "get");
+
+        Assert.DoesNotContain("blocked", await wrong.Text(), StringComparison.Ordinal);
+        Assert.Equal("/account/sign-in?refused=blocked&returnUrl=%2Faccount", right.Target());
+        Assert.Equal(right.Target(), passkey.Target());
+        Assert.False(await RequiringApp.IsSignedIn(_user));
+        using var unblocked = await Press(page, UserAct.Unblock);
+        using var back = await _user.SignIn(email);
+        Assert.Equal("/account", back.Target());
+    }
+
+    [Fact]
+    public async Task An_operator_is_made_and_removed_without_a_restart()
+    {
+        var (_, page) = await Meet();
+
+        using var made = await Press(page, UserAct.MakeOperator);
+        await _user.Page(List);
+        using var removed = await Press(page, UserAct.RemoveOperator);
+
+        await _user.Page(List, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task An_operator_ends_all_sessions_of_an_account()
+    {
+        var (email, page) = await Meet();
+
+        using var ended = await Press(page, UserAct.SignOut);
+
+        var said = (await _operator.Page(ended.Target()!)).QuerySelector("main [role=status]")!.TextContent;
+        Assert.Contains($"{email} will be signed out everywhere", said, StringComparison.Ordinal);
+        Assert.False(await RequiringApp.IsSignedIn(_user));
+    }
+
+    [Fact]
+    public async Task An_operator_exports_and_deletes_a_user_and_the_log_stays_without_the_address()
+    {
+        var (email, page) = await Meet();
+        var run = await _user.StartQuiz();
+
+        using var file = await Press(page, UserAct.Export);
+        using var unsure = await Press(page, UserAct.Delete);
+        Assert.True(await RequiringApp.IsSignedIn(_user));
+        using var deleted = await _operator.Submit(page, "form:has([value=Delete])", ("sure", "on"));
+
+        var json = await file.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        var left = (await _operator.Page(deleted.Target()!)).QuerySelector("main")!;
+        Assert.Contains(run.Split('/')[^1], json, StringComparison.Ordinal);
+        Assert.False(await RequiringApp.IsSignedIn(_user));
+        Assert.DoesNotContain(email, left.TextContent, StringComparison.Ordinal);
+        Assert.Equal(2, left.QuerySelectorAll(".line").Length);
+    }
+
+    [Fact]
+    public async Task An_added_user_chooses_a_password_behind_a_link()
+    {
+        await Meet();
+        var email = Owner.NewAddress();
+
+        using var added = await _operator.Submit($"{List}/new", "main form", ("email", email));
+        using var twice = await _operator.Submit($"{List}/new", "main form", ("email", email));
+        var link = new Uri((await added.Page()).QuerySelector("[name=link]")!.GetAttribute("value")!);
+        using var chosen = await _user.Submit(link.PathAndQuery, "main form", ("password", Owner.Password));
+        using var signedIn = await _user.SignIn(email);
+
+        Assert.Contains("already has an account", await twice.Text(), StringComparison.Ordinal);
+        Assert.Equal("/account", signedIn.Target());
+    }
+
+    [Fact]
+    public async Task It_takes_an_operator_who_has_signed_in_recently()
+    {
+        var (_, page) = await Meet();
+        foreach (var address in new[] { List, page, $"{List}/new" })
+        {
+            await _user.Page(address, HttpStatusCode.NotFound);
+        }
+
+        var token = (await _user.Page("/account")).QuerySelector("[name=__RequestVerificationToken]")!;
+        using var own = await _user.Post(
+            $"{page}/act", ("__RequestVerificationToken", token.GetAttribute("value")!), ("act", "MakeOperator"));
+        app.Late += TimeSpan.FromMinutes(16);
+        using var late = await Press(page, UserAct.MakeOperator);
+
+        Assert.Equal(HttpStatusCode.NotFound, own.StatusCode);
+        Assert.Equal($"/account/sign-in?returnUrl={page}", late.Target());
+        await _user.Page(List, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task The_commands_do_the_same()
+    {
+        var email = Owner.NewAddress();
+
+        Assert.Contains("/account/reset", await Command("add-user", email), StringComparison.Ordinal);
+        await Command("block-user", email);
+        var listed = (await Command("users", email)).Split('\n')[1].TrimEnd().Split('\t');
+        Assert.Equal([email, "-", "No way to sign in yet", "blocked"], listed[1..]);
+        Assert.Contains(email, await Command("export-user", listed[0]), StringComparison.Ordinal);
+        await Command("delete-user", email);
+        Assert.DoesNotContain(email, await Command("users", ""), StringComparison.Ordinal);
+    }
+
+    private Task<HttpResponseMessage> Press(string page, UserAct act) =>
+        _operator.Submit(page, $"form:has([value={act}])");
+
+    /// <summary>Makes an operator and a user, and finds the user's page.</summary>
+    private async Task<(string Email, string Page)> Meet()
+    {
+        await Command("make-operator", await _operator.Register());
+        var email = await _user.Register();
+        var found = (await _operator.Page($"{List}?q={email[..20]}")).QuerySelectorAll("tbody a");
+        return (email, Assert.Single(found).GetAttribute("href")!);
+    }
+
+    private async Task<string> Command(string name, string word)
+    {
+        await using var scope = app.Services.CreateAsyncScope();
+        using var output = new MemoryStream();
+        var console = ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, TextWriter.Null);
+        Assert.Equal(0, await UserCommand.All.Single(command => command.Name == name).Work(console, word));
+        return Encoding.UTF8.GetString(output.ToArray());
+    }
+}

@@ -1,0 +1,120 @@
+using System.Net;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Study;
+
+/// <summary>Adaptive practice and progress in a bank of four questions on one topic.</summary>
+public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
+{
+    private const string Form = "form[action='/practice/start']";
+
+    [Fact]
+    public async Task A_click_leads_to_the_first_question_which_says_why_it_comes_and_not_the_answer()
+    {
+        var browser = app.CreateClient();
+
+        using var start = await browser.Submit("/practice", Form, ("length", "3"));
+
+        Assert.Equal(HttpStatusCode.Redirect, start.StatusCode);
+        var page = await browser.Page(start.Headers.Location!.OriginalString);
+        Assert.StartsWith(
+            "Question 1 of 3", page.QuerySelector("main h2")!.TextContent.Trim(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "A new topic: Quorums.", page.QuerySelector(".reason")!.TextContent, StringComparison.Ordinal);
+        Assert.Null(page.QuerySelector(".feedback"));
+    }
+
+    [Theory]
+    [InlineData("module", "nowhere", "Best", "No question matches your choices.")]
+    [InlineData("wish", "OnlyDue", "OnlyDue", "Nothing that matches is due now.")]
+    public async Task Where_nothing_fits_no_session_starts_and_the_page_says_what_to_do(
+        string field, string value, string wish, string said)
+    {
+        var browser = app.CreateClient();
+        var sessions = await app.Count("sessions");
+
+        using var start = await browser.Submit("/practice", Form, (field, value));
+
+        Assert.Equal($"/practice?nothing={wish}", start.Headers.Location!.OriginalString);
+        Assert.Equal(sessions, await app.Count("sessions"));
+        var page = await browser.Page(start.Headers.Location!.OriginalString);
+        Assert.StartsWith(said, page.QuerySelector("[role=status] p")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Names_that_the_bank_does_not_know_are_not_kept()
+    {
+        var madeUp = new string('x', 100_000);
+
+        using var start = await app.CreateClient().Submit(
+            "/practice", Form, ("module", "replication"), ("module", madeUp), ("kind", "numeric"), ("kind", madeUp));
+
+        Assert.StartsWith("/quiz/practice/", start.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        Assert.InRange((long)(await app.Query("SELECT max(length(wishes)) FROM sessions"))!, 1, 1000);
+    }
+
+    [Theory]
+    [InlineData("length", "1000000")]
+    [InlineData("length", "-1")]
+    [InlineData("length", "ten")]
+    [InlineData("wish", "17")]
+    public async Task What_no_form_sends_is_taken_for_the_nearest_that_makes_sense(string field, string value)
+    {
+        using var start = await app.CreateClient().Submit("/practice", Form, (field, value));
+
+        Assert.StartsWith("/quiz/practice/", start.Headers.Location!.OriginalString, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Progress_begins_with_a_first_step_and_shows_no_empty_card()
+    {
+        var browser = app.CreateClient();
+        Assert.Single((await browser.Page("/progress")).QuerySelectorAll("main .primary"));
+        await browser.Answer("replication/claim", ("answer", "false"));
+        await browser.Answer("replication/number", ("answer", "12"));
+
+        var page = await browser.Page("/progress");
+
+        Assert.Equal("1 of 2", page.QuerySelector(".known summary > span")!.TextContent);
+        Assert.Equal("1 of 2", page.QuerySelector(".known details div > span")!.TextContent);
+        Assert.Single(page.QuerySelectorAll("main .card"));
+        Assert.Null(page.QuerySelector(".known [open]"));
+        Assert.NotNull((await browser.Page("/progress?show=topics&sort=-seen&page=2")).QuerySelector(".known [open]"));
+    }
+
+    [Theory, InlineData(""), InlineData("?quiz=a%26b&mode=exam&sort=-score&page=2")]
+    public async Task The_earlier_history_URL_redirects_with_its_parameters(string query)
+    {
+        using var response = await app.CreateClient().GetAsync(
+            new Uri($"/history{query}", UriKind.Relative), TestContext.Current.CancellationToken);
+
+        Assert.EndsWith(
+            $"/progress{query}#history", response.Headers.Location!.OriginalString, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "Best 10")]
+    [InlineData("?length=2&module=replication&module=nowhere&wish=Cram", "Cram 2 replication")]
+    [InlineData("?wish=OnlyDue", "OnlyDue 10")]
+    [InlineData("?kind=numeric&length=-5&wish=17", "Best 1 numeric")]
+    public async Task The_URL_fills_in_the_form(string query, string values)
+    {
+        var form = (await app.CreateClient().Page($"/practice{query}")).QuerySelector(Form)!;
+
+        Assert.Equal(
+            values.Split(' '),
+            form.QuerySelectorAll("[name=wish], [checked]").Select(input => input.GetAttribute("value")));
+    }
+
+    [Fact]
+    public async Task The_history_counts_the_questions_that_running_practice_will_have()
+    {
+        var browser = app.CreateClient();
+        using var start = await browser.Submit("/practice", Form, ("length", "3"));
+
+        var row = (await browser.Page("/progress")).QuerySelector(".runs tbody tr")!;
+
+        Assert.Equal(
+            ["Practice", "In progress, 0 of 3 answered"], row.Children.TakeLast(2).Select(cell => cell.TextContent));
+    }
+}

@@ -1,0 +1,71 @@
+using System.Globalization;
+using Interview.Questions;
+using Interview.Web.Study.Reminders;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hiring;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Progress.Agreement;
+
+/// <summary>Plays random histories, and checks every page after each step. Set FUZZ_SEED for other histories.</summary>
+[Trait("Category", "Slow")]
+public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output) : IClassFixture<MailingApp>
+{
+    private const int StudyDays = 5;
+
+    private readonly LearnerModel _model = new();
+
+    private static int Seed => int.Parse(Environment.GetEnvironmentVariable("FUZZ_SEED") ?? "1", provider: null);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory, InlineData(null), InlineData(12), InlineData(30)]
+    public async Task All_pages_agree_on_correct_missed_due_read_and_done(int? daysToInterview)
+    {
+        var random = new Random((Seed * 100) + (daysToInterview ?? 0));
+        var (member, email) = await app.Register();
+        await SetUp(member.Browser, daysToInterview);
+        var learner = new RandomLearner(app, member.Browser, member.Id, random, _model);
+        var pages = new PageAssertions(member.Browser, app.Services.GetRequiredService<QuestionBank>(), _model);
+        Func<Task>[] steps =
+            [.. learner.FreeSteps, .. Enumerable.Repeat(learner.FollowList, daysToInterview is null ? 0 : 4)];
+
+        for (var day = 1; day <= StudyDays; day++)
+        {
+            _model.StartDay((await app.Services.GetRequiredService<DayReader>().Load(member.Id, Cancel))!.List);
+            await CheckReminder(email);
+            foreach (var step in steps)
+            {
+                await step();
+                output.WriteLine($"Day {day}, {step.Method.Name}: {_model.Correct.Count()} correct, "
+                    + $"{_model.Missed.Count()} missed, {_model.Due.Count()} due, {_model.Marks.Count()} marks, done: "
+                    + string.Join(' ', _model.MorningList.Items.Where(_model.IsDone).Select(item => item.Key)));
+                await pages.CheckAll();
+            }
+
+            random.Shuffle(steps);
+            app.Pass(days: random.Next(1, 3));
+        }
+    }
+
+    private async Task SetUp(HttpClient browser, int? daysToInterview)
+    {
+        using var saved = await browser.Submit("/settings", "main form", ("emails", "on"), ("zone", "UTC"));
+        if (daysToInterview is { } days)
+        {
+            var date = app.Today.AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+            using var started = await browser.Submit(
+                "/plans/interview", "form[action='/plans/interview/start']", ("date", date), ("minutes", "120"));
+        }
+    }
+
+    private async Task CheckReminder(string address)
+    {
+        await ActivatorUtilities.CreateInstance<ReviewEmailSender>(app.Services)
+            .SendDue(app.Services.GetRequiredService<DaySummaryCache>(), Cancel);
+
+        var reminder = (await app.Emails()).SingleOrDefault(email => email.Address == address);
+        Assert.Equal($"{_model.Due.Count()}", reminder?.Subject.Split(' ')[0] ?? "0");
+    }
+}

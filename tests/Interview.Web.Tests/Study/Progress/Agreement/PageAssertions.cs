@@ -1,0 +1,155 @@
+using System.Globalization;
+using AngleSharp.Dom;
+using Interview.Playback.Formatting;
+using Interview.Practice.Coaching;
+using Interview.Questions;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Study.Progress.Agreement;
+
+/// <summary>Compares the figures on each page with the model, and so with those on every other page.</summary>
+internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, LearnerModel model)
+{
+    public async Task CheckAll()
+    {
+        await CheckQuestionsAndSearch();
+        await CheckPractice();
+        await CheckProgress();
+        await CheckGuidesAndScenarios();
+        await CheckToday();
+        await CheckLatestResult();
+    }
+
+    private static string ReadText(IElement? element) => string.Join(
+        ' ', (element?.TextContent ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Reads the first number in an element. Pages omit some counts of zero.</summary>
+    private static int ReadCount(IParentNode parent, string selector) => ReadText(parent.QuerySelector(selector))
+        .Split(' ')
+        .Where(word => word is [>= '0' and <= '9', ..])
+        .Select(word => int.Parse(word, NumberStyles.AllowThousands, CultureInfo.InvariantCulture))
+        .FirstOrDefault();
+
+    private static string FormatScore(ExpectedSession session) =>
+        $"{ScoreFormatter.Format(session.Questions.Sum(question => question.Points))} of {session.Questions.Count}";
+
+    private async Task CheckQuestionsAndSearch()
+    {
+        var page = await browser.Page("/questions");
+        (string Status, int Count)[] expected =
+        [
+            ("solved", model.Correct.Count()),
+            ("missed", model.Missed.Count()),
+            ("due", model.Due.Count()),
+            ("new", bank.Questions.Length - model.Correct.Count() - model.Missed.Count()),
+        ];
+        foreach (var (status, count) in expected)
+        {
+            Assert.Equal((status, count), (status, ReadCount(page, $".chip[href$='status={status}']")));
+            var search = await browser.Page($"/search?status={status}");
+            Assert.Equal((status, count), (status, ReadCount(search, "#results .count")));
+        }
+
+        Assert.Equal(model.Due.Count(), ReadCount(page, "header .due"));
+    }
+
+    private async Task CheckPractice()
+    {
+        var page = await browser.Page("/practice");
+        Assert.Equal(model.Due.Count(), ReadCount(page, ".lead a"));
+        Assert.Equal(model.Due.Count(), ReadCount(await browser.Page("/practice/due"), ".due"));
+        foreach (var quiz in bank.Quizzes)
+        {
+            var ids = quiz.Questions.Select(question => question.Id).ToHashSet(StringComparer.Ordinal);
+            Assert.Equal(
+                $"{model.Correct.Count(ids.Contains)} correct, {model.Missed.Count(ids.Contains)} missed",
+                page.QuerySelector($"a[href='/quiz/{quiz.Slug}'] .how-far")?.TextContent ?? "0 correct, 0 missed");
+        }
+    }
+
+    private async Task CheckProgress()
+    {
+        var page = await browser.Page("/progress");
+        Assert.Equal(model.Correct.Count(), ReadCount(page, ".lead a[href$=solved]"));
+        Assert.Equal(model.Missed.Count(), ReadCount(page, ".lead a[href$=missed]"));
+        Assert.Equal(model.Correct.Count(), page.QuerySelectorAll(".known summary").Sum(row => ReadCount(row, "span")));
+        foreach (var topic in model.Correct.Concat(model.Missed).GroupBy(GetTopic, StringComparer.Ordinal))
+        {
+            Assert.Equal(
+                (topic.Key, $"{topic.Intersect(model.Correct, StringComparer.Ordinal).Count()} of {topic.Count()}"),
+                (topic.Key, ReadText(page.QuerySelector($".known a[href$='={topic.Key}'] ~ span:last-child"))));
+        }
+
+        Assert.Equal(model.DoneExercises.Count, ReadCount(page, ".hands-on p:contains('Coding')"));
+        Assert.All(model.Sessions.TakeLast(10), session => Assert.Equal(
+            FormatScore(session),
+            ReadText(page.QuerySelector($".runs a[href='{session.Url}/result']")?.Closest("tr")?.LastElementChild)));
+    }
+
+    private async Task CheckGuidesAndScenarios()
+    {
+        foreach (var kind in new[] { "guide", "scenario" })
+        {
+            var marks = model.Marks.Count(item => item.StartsWith(kind, StringComparison.Ordinal));
+            Assert.Equal(marks, ReadCount(await browser.Page($"/{kind}s"), ".chip[href$='kept=done']"));
+        }
+
+        foreach (var item in model.Marks.Where(item => item.StartsWith("guide", StringComparison.Ordinal)).TakeLast(1))
+        {
+            var slug = item.Split('/', 2)[1];
+            var search = await browser.Page($"/search?in=guides&topic={slug}");
+            Assert.Equal("Read", ReadText(search.QuerySelector($"a[href='/guides/{slug}'] ~ .kept")));
+        }
+
+        var module = bank.FindTopic(GetTopic(model.Missed.LastOrDefault(bank.Questions[0].Id)))!.Module;
+        var page = await browser.Page($"/guides/{module.Slug}");
+        foreach (var topic in bank.Topics.Where(topic => topic.Module == module))
+        {
+            var item = $"guide/{topic.Slug}";
+            var link = page.QuerySelector($".with-summaries [data-item='{item}']")!;
+            Assert.Equal(model.Marks.Contains(item, StringComparer.Ordinal), link.HasAttribute("data-read"));
+            Assert.Equal(
+                model.Missed.Count(id => GetTopic(id) == topic.Slug), ReadCount(link.ParentElement!, ".missed"));
+        }
+    }
+
+    private async Task CheckToday()
+    {
+        var page = await browser.Page("/");
+        var items = model.MorningList.Items;
+        if (items.All(model.IsDone))
+        {
+            Assert.NotNull(page.QuerySelector(".end"));
+            return;
+        }
+
+        var rows = page.QuerySelectorAll(".day li");
+        Assert.Equal(items.Length, rows.Length);
+        foreach (var (item, row) in items.Zip(rows))
+        {
+            Assert.Equal((item.Key, model.IsDone(item)), (item.Key, row.GetAttribute("data-state") == "done"));
+            if (item.Activity == Activity.Reviews)
+            {
+                var isStarted = model.Due.Count() < item.Subjects.Length;
+                Assert.Equal(model.Due.Count(), ReadCount(row, isStarted ? "p" : ".mark + *"));
+            }
+        }
+    }
+
+    private async Task CheckLatestResult()
+    {
+        if (model.Sessions is not [.., var session])
+        {
+            return;
+        }
+
+        var page = await browser.Page($"{session.Url}/result");
+        var counts = session.Questions.CountBy(question => question.Status, StringComparer.Ordinal)
+            .OrderBy(status => status.Key, StringComparer.Ordinal)
+            .Select(status => $"{status.Value} {status.Key}");
+        Assert.Equal(string.Join(", ", counts), ReadText(page.QuerySelector(".result-counts")).Split('.')[0]);
+        Assert.Contains(FormatScore(session), ReadText(page.QuerySelector(".result-head")), StringComparison.Ordinal);
+    }
+
+    private string GetTopic(string question) => bank.Find(question)!.Topic;
+}

@@ -1,0 +1,118 @@
+using Interview.Practice.Coaching;
+using Interview.Questions;
+using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Library.Answering;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Study.Today;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Progress.Agreement;
+
+/// <summary>Studies at random through the app's forms, and records each step in the model.</summary>
+internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Random random, LearnerModel model)
+{
+    private readonly QuestionBank _bank = app.Services.GetRequiredService<QuestionBank>();
+    private readonly RandomSessionPlayer _player = new(app.Services, user, random, model);
+
+    /// <summary>What a learner can do without opening today's list, which would start a plan.</summary>
+    public Func<Task>[] FreeSteps => [TakeQuiz, Practice, AnswerStandalone, Mark, Unmark, SolveExercise];
+
+    /// <summary>Opens the next item that has guides, questions, or a scenario, and works through it.</summary>
+    public async Task FollowList()
+    {
+        var item = model.MorningList.Items.FirstOrDefault(candidate => !model.IsDone(candidate) && candidate.Activity
+            is Activity.Reviews or Activity.CatchUp or Activity.NewTopics or Activity.Reading or Activity.Run);
+        if (item is null)
+        {
+            return;
+        }
+
+        var url = await Submit("/", "form[action='/today/open']", ("item", item.Key));
+        while (url.Split('?')[0].Split('/', 3) is [_, ("guides" or "scenarios") and var area, var slug])
+        {
+            url = await Submit(url, ".day-bar form");
+            model.Mark($"{area.TrimEnd('s')}/{slug}");
+        }
+
+        if (url.StartsWith("/quiz/practice/", StringComparison.Ordinal))
+        {
+            await _player.Play(url);
+        }
+    }
+
+    private async Task TakeQuiz() =>
+        await _player.Play(await browser.StartQuiz(Pick(_bank.Quizzes).Slug, Pick(["exam", "practice"])));
+
+    private async Task Practice() => await _player.Play(await Submit(
+        "/practice",
+        "form[action='/practice/start']",
+        ("length", "5"),
+        ("wish", Pick(["Best", "Best", "Cram"])),
+        ("kind", Pick(["single-choice", "multiple-choice", "order", "match"]))));
+
+    /// <summary>Answers on a question's own page, preferring a review that's due.</summary>
+    private async Task AnswerStandalone()
+    {
+        var question = model.Due.Select(_bank.Find).FirstOrDefault(IsFixedChoice)
+            ?? Pick(_bank.Questions.Where(IsFixedChoice));
+        var isRight = random.Next(3) > 0;
+        var hints = random.Next(3);
+        var position = OptionPositions.FromResponse(
+            question, QuestionCardState.CreateItem(question).OptionOrder, Student.Response(question, isRight));
+
+        var page = await browser.Answer(question.Id, ("answer", position), ("hints", $"{hints}"));
+
+        var verdict = model.Answer(question.Id, isRight && hints < 2 ? 1 : 0) ? "Correct" : "Missed";
+        Assert.StartsWith(verdict, page.QuerySelector(".verdict")!.TextContent.Trim(), StringComparison.Ordinal);
+
+        static bool IsFixedChoice(Question? candidate) => candidate is SingleChoiceQuestion { Family: null };
+    }
+
+    private async Task SolveExercise()
+    {
+        var exercise = _bank.FindExercise(
+            model.MorningList[Activity.Code]?.Subjects[0] ?? Pick(_bank.Exercises).Name)!;
+        await new Student(app.Services, user).Solve(exercise.Name);
+        model.Solve(exercise);
+    }
+
+    /// <summary>Marks a guide and a scenario with their buttons, preferring those on today's list.</summary>
+    private async Task Mark()
+    {
+        var guide = model.MorningList[Activity.CatchUp]?.Subjects[0] ?? Pick(_bank.Guides).Topic;
+        var scenario = model.MorningList[Activity.Run]?.Subjects[0] ?? Pick(_bank.Scenarios).Slug;
+        foreach (var item in new[] { $"guide/{guide}", $"scenario/{scenario}" })
+        {
+            await SetMark(item, "on");
+            model.Mark(item);
+        }
+    }
+
+    private async Task Unmark()
+    {
+        var item = Pick(model.Marks.DefaultIfEmpty("scenario/quorum"));
+        await SetMark(item, "off");
+        model.Unmark(item);
+
+        // Removing an earlier day's mark can put its guide back on the list, so plan the morning again.
+        var day = await app.Services.GetRequiredService<DayReader>().Load(user, TestContext.Current.CancellationToken);
+        var history = day!.History with
+        {
+            Answers = [.. day.History.Answers.Where(answer => answer.Day < day.Date)],
+            Deeds = [.. day.History.Deeds.Where(deed => deed.Day < day.Date)],
+        };
+        model.MorningList = Coach.Plan(day.Syllabus, day.Goal, history, day.Date).List;
+    }
+
+    private Task<string> SetMark(string item, string value) =>
+        Submit("/guides/replication/quorum", "article form.keep", ("item", item), ("read", value));
+
+    private async Task<string> Submit(string page, string form, params (string Name, string Value)[] fields)
+    {
+        using var response = await browser.Submit(page, form, fields);
+        return response.Headers.Location!.OriginalString;
+    }
+
+    private T Pick<T>(IEnumerable<T> options) => random.GetItems(options.ToArray(), 1)[0];
+}

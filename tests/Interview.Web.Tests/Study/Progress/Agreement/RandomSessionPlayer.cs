@@ -1,0 +1,123 @@
+using Interview.Data.Sessions;
+using Interview.Questions;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Match;
+using Interview.Questions.Kinds.MultipleChoice;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Order;
+using Interview.Questions.Kinds.TrueFalse;
+using Interview.Web.Study.Practice;
+using Interview.Web.Tests.Study.Today;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Progress.Agreement;
+
+/// <summary>Plays a session through the services that its page calls, and records it in the model.</summary>
+internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, Random random, LearnerModel model)
+{
+    private readonly QuizSessions _sessions = services.GetRequiredService<QuizSessions>();
+    private readonly PracticeSessions _practice = services.GetRequiredService<PracticeSessions>();
+    private readonly Student _student = new(services, user);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Plays to the end, or sometimes stops early.</summary>
+    public async Task Play(string url)
+    {
+        var session = await _student.Sees(url);
+        var expected = new ExpectedSession(url, model.MorningList.Day, session.Mode == QuizMode.Exam);
+        var stopAt = random.Next(4) == 0 ? random.Next(1, 6) : int.MaxValue;
+        var asked = new HashSet<string>(StringComparer.Ordinal);
+        for (var index = 0; index < session.Items.Length; index++)
+        {
+            var item = session.Items[index];
+            var outcome = ("unanswered", 0.0);
+            if (index < stopAt && (!expected.IsExam || HasResponses(item.Question)))
+            {
+                var (first, last) = await (expected.IsExam ? AnswerInExam(session, item) : Practice(session, item));
+                outcome = (model.Answer(item.Question.Id, first) ? "correct" : "missed", last);
+                await services.GetRequiredService<QuestionPicker>().AskNext(user, await _student.Sees(url));
+                session = await _student.Sees(url);
+            }
+
+            if (asked.Add(item.Question.Id))
+            {
+                expected.Questions.Add(outcome);
+            }
+        }
+
+        await _sessions.Finish(user, session.Id, Cancel);
+        model.Sessions.Add(expected);
+    }
+
+    private static bool HasResponses(Question question) => question
+        is ChoiceQuestion or TrueFalseQuestion or NumericQuestion or OrderQuestion or MatchQuestion or ClozeQuestion;
+
+    /// <summary>Answers, and sometimes changes the answer. Only the final one counts.</summary>
+    private async Task<(double First, double Last)> AnswerInExam(Session session, SessionItem item)
+    {
+        var credit = await Submit(session, item, attempt: 1, DrawResponse(item.Question));
+        if (random.Next(3) == 0)
+        {
+            credit = await Submit(session, item, attempt: 2, DrawResponse(item.Question));
+        }
+
+        return (credit, credit);
+    }
+
+    /// <summary>Takes hints, tries, and reveals at random. Returns the credit of the first and the last try.</summary>
+    private async Task<(double First, double Last)> Practice(Session session, SessionItem item)
+    {
+        if (!HasResponses(item.Question) || random.Next(8) == 0)
+        {
+            Assert.True(await _practice.Show(user, session.Id, item.Index, Cancel));
+            return (0, 0);
+        }
+
+        var hints = random.GetItems([0, 0, 0, 1, 2], 1)[0];
+        for (var hint = 0; hint < hints; hint++)
+        {
+            Assert.True(await _practice.RecordHint(user, session.Id, item.Index, Cancel));
+        }
+
+        var penalty = hints == 2 ? 1.0 / 3 : 0;
+        var grade = await Submit(session, item, attempt: 1, DrawResponse(item.Question));
+        var first = Math.Max(0, grade - penalty);
+        if (grade >= 1 || first >= 0.8 || item.Question.MostTries == 1)
+        {
+            return (first, first);
+        }
+
+        if (random.Next(3) == 0)
+        {
+            Assert.True(await _practice.Show(user, session.Id, item.Index, Cancel));
+            return (first, first);
+        }
+
+        grade = await Submit(session, item, attempt: 2, Student.Response(item.Question, isRight: true));
+        return (first, grade - penalty - (1.0 / 3));
+    }
+
+    /// <summary>Draws a right, wrong, or partly right response.</summary>
+    private string DrawResponse(Question question)
+    {
+        var right = Student.Response(question, isRight: true);
+        return (random.Next(3), question, right.Split(',')) switch
+        {
+            (0, _, _) => Student.Response(question, isRight: false),
+            (1, MultipleChoiceQuestion, [_, _, ..] parts) => string.Join(',', parts[1..]),
+            (1, OrderQuestion or MatchQuestion, var parts) => string.Join(',', [parts[1], parts[0], .. parts[2..]]),
+            _ => right,
+        };
+    }
+
+    /// <summary>Returns the response's grade, before any penalty.</summary>
+    private async Task<double> Submit(Session session, SessionItem item, int attempt, string response)
+    {
+        var result = await _sessions.Answer(
+            new Submission(user, session.Id, item.Index, attempt, response, Certainty: null), Cancel);
+        Assert.True(result.Outcome == AnswerOutcome.Saved, $"{item.Question.Id}: {result.Outcome}. {result.Problem}");
+        return item.Question.Mark(result.Answer!.Response).Score;
+    }
+}

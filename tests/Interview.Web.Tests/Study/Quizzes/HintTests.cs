@@ -1,0 +1,66 @@
+using Interview.Data.Sessions;
+using Interview.Data.Visitors;
+using Interview.Practice.Choosing;
+using Interview.Questions;
+using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Library.Answering;
+using Interview.Web.Study.Practice;
+using Interview.Web.Study.Quizzes;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Quizzes;
+
+[Collection(nameof(SharedApp))]
+public sealed class HintTests(App app)
+{
+    [Theory]
+    [InlineData(1, 1.0)]
+    [InlineData(2, 2.0 / 3)]
+    public async Task The_first_written_hint_is_free_and_the_second_costs_a_third(int hints, double score)
+    {
+        var run = await Ask(question => question.Hints.Length == 2);
+        for (var hint = 0; hint < hints; hint++)
+        {
+            await run.TakeHint(0);
+        }
+
+        Assert.Equal(run.Item.Question.Hints.Take(hints), QuizHints.ListRevealed(run.Item));
+        Assert.Equal(hints == 1, run.Card.HasHint);
+        await run.SetDraft(0, $"{RightPlace(run)}");
+        await run.Proceed(0, revealed: false);
+        Assert.Equal(score, run.Item.Answer!.Score, 9);
+        Assert.Equal(hints == 1 ? "Correct." : "Missed: right after the second hint.", run.Notice?.Text);
+    }
+
+    [Fact]
+    public async Task Where_none_is_written_a_wrong_option_is_crossed_out_and_stays_so()
+    {
+        var run = await Ask(question => question is { Hints.IsEmpty: true, OptionCount: 4 });
+
+        await run.TakeHint(0);
+
+        var struck = Assert.Single(run.Card.RuledOut);
+        Assert.NotEqual(RightPlace(run), struck);
+        await run.Reload();
+        Assert.Equal((struck, false), (Assert.Single(run.Card.RuledOut), run.Card.HasHint));
+    }
+
+    private static int RightPlace(QuizRun run) => run.Item.OptionOrder.Index()
+        .Single(shown => ((SingleChoiceQuestion)run.Item.Question).Options[shown.Item].IsRight).Index;
+
+    private async Task<QuizRun> Ask(Func<Question, bool> fits)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var question = Of<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().First(question => fits(question));
+        var user = await Of<VisitorAccounts>().Create(cancel);
+        var wishes = new PracticeWishes(Wish.Best, 1, [], []) { Questions = [question.Id] };
+        var id = await Of<QuestionPicker>().Start(user, wishes, asksCertainty: false);
+        var session = await Of<QuizSessions>().Find(user, id!.Value, cancel);
+        return new QuizRun(
+            Of<QuizSessions>(), Of<TypedAnswers>(), Of<PracticeSessions>(), TimeProvider.System, user, session!);
+    }
+
+    private T Of<T>()
+        where T : notnull => app.Services.GetRequiredService<T>();
+}

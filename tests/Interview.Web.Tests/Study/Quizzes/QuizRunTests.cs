@@ -1,0 +1,217 @@
+using System.Globalization;
+using Interview.Data.Sessions;
+using Interview.Data.Visitors;
+using Interview.Practice.Choosing;
+using Interview.Questions;
+using Interview.Web.Library.Answering;
+using Interview.Web.Study.Practice;
+using Interview.Web.Study.Quizzes;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Quizzes;
+
+/// <summary>A run takes what a page sends, however fast it comes; question 2 has several right options.</summary>
+public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_pick_for_a_question_that_was_left_meanwhile_is_dropped()
+    {
+        var run = await Start(QuizMode.Exam);
+
+        var next = run.Proceed(0, revealed: false);
+        var late = run.SetDraft(0, "1");
+        await Task.WhenAll(next, late);
+
+        Assert.Equal((1, "", 0), (run.Index, run.Draft, run.Answered));
+    }
+
+    [Fact]
+    public async Task Boxes_that_are_ticked_faster_than_they_are_saved_are_all_ticked()
+    {
+        var run = await Start(QuizMode.Exam);
+        await run.GoTo(1);
+
+        await Task.WhenAll(run.ToggleOption(1, 0), run.ToggleOption(1, 1), run.ToggleOption(1, 2));
+
+        Assert.Equal("0,1,2", run.Draft);
+        Assert.Equal(3, run.Item.Answer!.Try);
+    }
+
+    [Fact]
+    public async Task An_answer_that_finds_the_disk_full_is_saved_once_there_is_room()
+    {
+        await app.Query(
+            "CREATE TRIGGER refusal BEFORE INSERT ON attempts BEGIN SELECT RAISE(ABORT, 'no room is left'); END");
+        var run = await Start(QuizMode.Exam, new RepairClock(() => app.Query("DROP TRIGGER IF EXISTS refusal")));
+
+        await run.SetDraft(0, "1");
+
+        Assert.Equal((1, 1), (run.Answered, run.Item.Answer!.Try));
+    }
+
+    [Fact]
+    public async Task An_exam_that_ends_while_the_database_refuses_is_finished_once_it_is_back()
+    {
+        var run = await Start(QuizMode.Exam, new RepairClock(() => app.Query("DROP TRIGGER IF EXISTS refusal")));
+        await app.Query(
+            "CREATE TRIGGER refusal BEFORE UPDATE ON sessions BEGIN SELECT RAISE(ABORT, 'no room is left'); END");
+
+        await run.Finish();
+
+        Assert.True(run.IsFinished);
+    }
+
+    [Fact]
+    public async Task While_the_database_refuses_an_answer_the_page_says_that_it_is_not_saved_yet()
+    {
+        await app.Query(
+            "CREATE TRIGGER refusal BEFORE INSERT ON attempts BEGIN SELECT RAISE(ABORT, 'no room is left'); END");
+        var run = await Start(QuizMode.Practice);
+        var slowed = new TaskCompletionSource();
+        run.Slowed = slowed.SetResult;
+        await run.SetDraft(0, Shown(run, option: 0));
+
+        var check = run.Proceed(0, revealed: false);
+        await slowed.Task;
+        var meanwhile = run.Notice;
+        await app.Query("DROP TRIGGER refusal");
+        await check;
+
+        Assert.Equal(("Not saved yet. We'll keep trying.", true), (meanwhile?.Text, run.IsRevealed));
+    }
+
+    [Fact]
+    public async Task A_double_click_on_check_stays_at_the_feedback()
+    {
+        var run = await Start(QuizMode.Practice);
+        await run.SetDraft(0, Shown(run, option: 0));
+
+        await Task.WhenAll(run.Proceed(0, revealed: false), run.Proceed(0, revealed: false));
+
+        Assert.Equal((0, true), (run.Index, run.IsRevealed));
+    }
+
+    [Fact]
+    public async Task An_emptied_answer_of_an_exam_says_that_the_earlier_one_stands()
+    {
+        var run = await Start(QuizMode.Exam);
+        await run.SetDraft(0, "1");
+        var saved = run.Item.Answer;
+
+        await run.SetDraft(0, "");
+
+        Assert.Equal(QuizNotice.EarlierAnswerKept, run.Notice);
+        Assert.Equal(saved, run.Item.Answer);
+    }
+
+    [Fact]
+    public async Task A_practice_answer_that_is_missing_is_asked_for()
+    {
+        var run = await Start(QuizMode.Practice);
+
+        await run.Proceed(0, revealed: false);
+
+        Assert.Equal(("Choose an answer first.", 0), (run.Notice?.Text, run.Answered));
+    }
+
+    [Fact]
+    public async Task After_a_wrong_try_it_says_how_much_was_right_and_says_so_again_after_a_reload()
+    {
+        var (user, session) = await Practice("replication/several");
+        var run = await Open(user, session);
+        await run.SetDraft(0, Shown(run, option: 0)); // one of the two that are right
+
+        await run.Proceed(0, revealed: false);
+
+        Assert.Equal("50% of it is right. Each new try is worth a third less.", run.Notice?.Text);
+        Assert.Equal(run.Notice, (await Open(user, session)).Notice);
+    }
+
+    [Fact]
+    public async Task A_wrong_try_rules_out_its_option_and_a_reload_remembers_which()
+    {
+        var (user, session) = await Practice("replication/overlap");
+        var run = await Open(user, session);
+        var wrong = Shown(run, option: 1); // the first is right
+
+        await run.SetDraft(0, wrong);
+        await run.Proceed(0, revealed: false);
+
+        Assert.Equal(("", wrong), (run.Draft, string.Join(',', run.Card.RuledOut)));
+        Assert.Equal(run.Card.RuledOut, (await Open(user, session)).Card.RuledOut);
+    }
+
+    [Fact]
+    public async Task A_named_quiz_has_a_hint_and_a_second_try_that_counts_as_missed()
+    {
+        var run = await Start(QuizMode.Practice);
+        Assert.True(run.Card.HasHint);
+
+        await run.SetDraft(0, Shown(run, option: 1));
+        await run.Proceed(0, revealed: false);
+        await run.SetDraft(0, Shown(run, option: 0));
+        await run.Proceed(0, revealed: false);
+
+        Assert.Equal("Missed: right on try 2.", run.Notice?.Text);
+        Assert.Equal(2.0 / 3, run.Item.Answer!.Score, 9);
+    }
+
+    private static string Shown(QuizRun run, int option) =>
+        run.Item.OptionOrder.IndexOf(option).ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>A practice session of one question, by its id.</summary>
+    private async Task<(Guid User, Guid Session)> Practice(string question)
+    {
+        var user = await app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel);
+        var session = await app.Services.GetRequiredService<PracticeSessions>().Start(
+            user,
+            new PracticeWishes(Wish.Best, Length: 1, [], []),
+            asksCertainty: false,
+            new ChosenQuestion(
+                app.Services.GetRequiredService<QuestionBank>().Find(question)!,
+                new Module("replication", "Replication"),
+                "Because."),
+            Cancel);
+        return (user, session);
+    }
+
+    private async Task<QuizRun> Start(QuizMode mode, TimeProvider? time = null)
+    {
+        var sessions = app.Services.GetRequiredService<QuizSessions>();
+        var quiz = app.Services.GetRequiredService<QuestionBank>().FindQuiz("first")!;
+        var user = await app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel);
+        return await Open(user, await sessions.Start(user, quiz, mode, asksCertainty: false, Cancel), time);
+    }
+
+    private async Task<QuizRun> Open(Guid user, Guid session, TimeProvider? time = null)
+    {
+        var sessions = app.Services.GetRequiredService<QuizSessions>();
+        var picker = app.Services.GetRequiredService<QuestionPicker>();
+        var typed = app.Services.GetRequiredService<TypedAnswers>();
+        var practice = app.Services.GetRequiredService<PracticeSessions>();
+        var found = await sessions.Find(user, session, Cancel);
+        return new QuizRun(sessions, typed, practice, time ?? TimeProvider.System, user, found!)
+        {
+            AskNext = sofar => picker.AskNext(user, sofar),
+        };
+    }
+
+    /// <summary>Waits until something is repaired, however long that is.</summary>
+    private sealed class RepairClock(Func<Task> repair) : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            _ = Repair();
+            return base.CreateTimer(_ => { }, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+
+            async Task Repair()
+            {
+                await repair();
+                callback(state);
+            }
+        }
+    }
+}

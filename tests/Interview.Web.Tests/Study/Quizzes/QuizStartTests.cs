@@ -1,0 +1,122 @@
+using System.Net;
+using Interview.Questions;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Quizzes;
+
+public sealed class QuizStartTests(App app) : IClassFixture<App>
+{
+    private const string Quiz = "/quiz/distributed-systems-30";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(Quiz, "form.way", "of 30")]
+    [InlineData("/practice", "form[action='/practice/start']", "of 10")]
+    [InlineData("/quiz/exam", "form.way", "of 30")]
+    [InlineData("/", "form[action='/practice/start']", "of 10")]
+    public async Task A_click_leads_to_the_first_question(string from, string form, string length)
+    {
+        var browser = app.CreateClient();
+        var before = await app.Count("sessions");
+
+        using var start = await browser.Submit(from, form, ("mode", "practice"));
+
+        Assert.Equal(HttpStatusCode.Redirect, start.StatusCode);
+        Assert.Equal(before + 1, await app.Count("sessions"));
+        var page = await browser.Page(start.Headers.Location!.OriginalString);
+        var heading = page.QuerySelector("main h2")!.TextContent.Trim();
+        Assert.StartsWith($"Question 1 {length}", heading, StringComparison.Ordinal);
+        Assert.NotEmpty(page.QuerySelector(".prompt")!.TextContent.Trim());
+        Assert.NotEmpty(page.QuerySelectorAll(".answer :is(input, select, textarea, button)"));
+    }
+
+    [Theory]
+    [InlineData(Quiz, "form.way")]
+    [InlineData("/quiz/exam", "form.way")]
+    [InlineData("/practice", "form[action='/practice/start']")]
+    public async Task Continue_is_the_first_button_and_the_only_filled_one(string address, string form)
+    {
+        var browser = app.CreateClient();
+        using var start = await browser.Submit(address, form, ("mode", "practice"));
+
+        var page = await browser.Page(address);
+
+        var first = page.QuerySelector("main :is(button, .button)")!;
+        Assert.Equal("Continue", first.TextContent);
+        Assert.Equal(start.Headers.Location!.OriginalString, first.GetAttribute("href"));
+        Assert.Same(first, Assert.Single(page.QuerySelectorAll("main .primary")));
+    }
+
+    [Fact]
+    public async Task The_old_list_leads_to_practice_which_says_how_far_a_quiz_is_and_continues_it()
+    {
+        var browser = app.CreateClient();
+        const string Question = "replication/quorum-overlap";
+        var right = (await browser.Page($"/questions/{Question}")).QuerySelectorAll(".choice")
+            .Single(option => option.TextContent.Contains("higher version", StringComparison.Ordinal))
+            .QuerySelector("input")!.GetAttribute("value")!;
+        await browser.Answer(Question, ("answer", right));
+        var session = await browser.StartQuiz();
+
+        using var old = await browser.GetAsync(new Uri("/quizzes", UriKind.Relative), Cancel);
+        var page = await browser.Page("/practice");
+
+        Assert.EndsWith("/practice#quizzes", old.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        Assert.Equal("1 correct, 0 missed", page.QuerySelector($"a[href='{Quiz}'] .how-far")!.TextContent);
+        Assert.Equal(session, page.QuerySelector(".continue a")!.GetAttribute("href"));
+        Assert.Equal(
+            app.Services.GetRequiredService<QuestionBank>().Quizzes.Length + 1, // and the drawn exam
+            page.QuerySelectorAll("a.line[href^='/quiz/']").Length);
+    }
+
+    [Theory]
+    [InlineData("exam", "Exam")]
+    [InlineData("practice", "Practice")]
+    [InlineData("anything", "Practice")]
+    public async Task The_way_that_was_chosen_stands_in_the_history(string mode, string way)
+    {
+        var browser = app.CreateClient();
+        var session = await browser.StartQuiz(mode: mode);
+
+        var history = await browser.Page("/progress");
+
+        var run = Assert.Single(history.QuerySelectorAll(".runs tbody tr"));
+        Assert.Contains(way, run.TextContent, StringComparison.Ordinal);
+        Assert.Equal(session, run.QuerySelector("a")!.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task A_form_without_our_token_starts_nothing()
+    {
+        var browser = app.CreateClient();
+        await browser.Page(Quiz);
+        var (users, sessions) = (await app.Count("users"), await app.Count("sessions"));
+
+        using var answer = await browser.Post($"{Quiz}/start", ("mode", "practice"));
+
+        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Equal((users, sessions), (await app.Count("users"), await app.Count("sessions")));
+    }
+
+    [Theory]
+    [InlineData("/")]
+    [InlineData("/questions")]
+    [InlineData("/questions/replication/quorum-overlap")]
+    [InlineData("/questions/replication/quorum-overlap?answer=0&_handler=practice")]
+    [InlineData("/scenarios/quorum?said=both")]
+    [InlineData(Quiz)]
+    [InlineData($"{Quiz}/start?mode=exam")]
+    [InlineData("/progress")]
+    public async Task Reading_makes_no_visitor_and_no_session(string address)
+    {
+        var (users, sessions) = (await app.Count("users"), await app.Count("sessions"));
+
+        using var answer = await app.CreateClient().GetAsync(new Uri(address, UriKind.Relative), Cancel);
+
+        Assert.Equal((users, sessions), (await app.Count("users"), await app.Count("sessions")));
+        var cookies = answer.Headers.TryGetValues("Set-Cookie", out var set) ? set : [];
+        Assert.DoesNotContain(cookies, cookie => cookie.StartsWith("__Host-interview=", StringComparison.Ordinal));
+    }
+}

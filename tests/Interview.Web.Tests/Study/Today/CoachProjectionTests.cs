@@ -1,0 +1,90 @@
+using Interview.Data.Learning;
+using Interview.Data.Preferences;
+using Interview.Data.Sessions;
+using Interview.Data.Visitors;
+using Interview.Practice.Coaching;
+using Interview.Questions;
+using Interview.Questions.Kinds.SingleChoice;
+using Interview.Web.Library.Speaking;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWithClock>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task It_equals_a_full_replay_as_answers_content_and_the_plan_change(int seed)
+    {
+        var random = new Random(seed);
+        var user = await Get<VisitorAccounts>().Create(Cancel);
+        var all = Get<QuestionBank>().Questions;
+        var spoken = all.Where(question => Get<SpokenQuestions>().IsSpoken(question.Id)).Take(3);
+        Question[] questions = [.. all.OfType<SingleChoiceQuestion>().Take(8), .. spoken];
+        Question[] removed = [];
+        DateOnly? firstDay = null;
+        for (var step = 0; step < 100; step++)
+        {
+            await Answer(user, questions[random.Next(questions.Length)].Draw(1), random);
+            app.Pass(days: random.Next(2));
+            if (random.Next(12) == 0)
+            {
+                removed = random.GetItems(questions, 2);
+            }
+
+            if (random.Next(15) == 0)
+            {
+                firstDay = app.Today;
+            }
+
+            var goal = new Goal(firstDay ?? app.Today, [], 3, Goal.UsualDay);
+            await AssertMatchesReplay(user, goal, [.. questions.Except(removed)]);
+        }
+    }
+
+    private async Task Answer(Guid user, Question question, Random random)
+    {
+        var response = question is SingleChoiceQuestion ? Student.Response(question, random.Next(2) == 0) : null;
+        var age = TimeSpan.FromDays(random.Next(10) == 0 ? random.Next(10) : 0);
+        await Get<PracticeCards>().AnswerOffline(user, question, new(response), new(Guid.NewGuid(), null, age), Cancel);
+    }
+
+    private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)
+    {
+        var whole = Get<BankSyllabus>().WithOwnQuestions([]);
+        var syllabus = whole with
+        {
+            TopicOf = id => existing.Any(question => question.Id == id) ? whole.TopicOf(id) : null,
+        };
+        var empty = new AnswerSummary(LearnerSettings.Default, LearnerDays.Unknown, TimeZoneInfo.Utc);
+        var answers = (await Get<AnswerLog>().ListForUser(user, Cancel))
+            .Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown))
+            .ToList();
+        var replay = new StudyHistory(answers, [.. Get<SpokenQuestions>().ListActivities(answers)], []);
+
+        var (summary, history) = await Get<CoachProjection>()
+            .Read(user, empty, new Standing(syllabus, goal), planMadeAt: null, existing, Cancel);
+
+        var expected = Standing.Of(syllabus, goal, replay, day => day < app.Today);
+        var actual = Standing.Of(syllabus, goal, history, day => day < app.Today);
+        Assert.NotEmpty(answers);
+        Assert.Equal(answers.Count, summary.Count);
+        Assert.Equal(expected.Cards, actual.Cards);
+        Assert.Equal(expected.Gaps, actual.Gaps);
+        Assert.Equal(expected.StudiedOn, actual.StudiedOn);
+        Assert.All(replay.Deeds, deed =>
+            Assert.Equal(expected.DidOn(deed.Kind, deed.Subject), actual.DidOn(deed.Kind, deed.Subject)));
+        Assert.Equal(ListItems(replay), ListItems(history));
+
+        IEnumerable<string> ListItems(StudyHistory source) => Coach.Plan(syllabus, goal, source, app.Today).List.Items
+            .Select(item => $"{item.Key} {string.Join(' ', item.Subjects)} {item.Minutes} {item.Progress}");
+    }
+
+    private T Get<T>()
+        where T : notnull => app.Services.GetRequiredService<T>();
+}

@@ -1,0 +1,110 @@
+using Interview.Practice.Choosing;
+using Interview.Web.Library.Search;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
+{
+    private const string Debrief = "form.debrief";
+
+    [Fact]
+    public async Task On_the_day_home_is_the_sheet_with_what_is_still_open_and_no_badge()
+    {
+        var student = await Start(2);
+        await student.Practice(await Open());
+
+        App.Pass(2);
+
+        var home = await Home();
+        Assert.Equal("Your interview is today", Text(home.QuerySelector("h1")));
+        Assert.Equal(
+            ["Your answer, in six steps", "Ten numbers", "Say", "Still open", "Your notes"],
+            home.QuerySelectorAll(".sheet h2").Select(Text));
+        Assert.Equal(10, home.QuerySelectorAll(".sheet tbody tr").Length);
+        Assert.Null(home.QuerySelector("header .due"));
+        var warmUp = await student.Sees(await Send("/", "form[action$='warm-up']"));
+        Assert.Equal(Wish.Cram, warmUp.Wishes!.Wish);
+    }
+
+    [Fact]
+    public async Task What_they_asked_becomes_own_questions_that_open_the_next_round()
+    {
+        const string Marked = "# Why *not* [a](javascript:x) <b>'cache': {= 1}? 🙂";
+        await CoverCore(await Start(1));
+        App.Pass(3);
+        Assert.Equal("How did it go?", Text((await Home()).QuerySelector("h1")));
+
+        await Send(
+            "/", Debrief, ("asked", $"- Design a rate limiter\r\n\r\n{Marked}"), ("date", In(6)), ("then", "plan"));
+
+        var list = await List();
+        Assert.Equal(["now: Design a rate limiter", $"later: {Marked}"], list[..2]);
+        Assert.Equal("Today, day 1 of 6", Text((await Home()).QuerySelector(".day header span")));
+        var said = await Say(await Open());
+        Assert.NotNull(said.QuerySelector(".comparison a[href='/designs/rate-limiter']"));
+        Assert.Equal(Marked, Text((await Browser.Page(await Open())).QuerySelector(".prompt")));
+        Assert.StartsWith("done", (await List())[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_a_next_round_reviews_go_on_or_pause()
+    {
+        var student = await Start(2);
+        await student.Practice(await Open());
+        App.Pass(5);
+
+        await Send("/", Debrief, ("went", "well"), ("then", "pause"));
+
+        var paused = await Home();
+        Assert.Equal("Reviews are paused", Text(paused.QuerySelector("h1")));
+        Assert.Null(paused.QuerySelector("header .due"));
+        await Send("/", "form[action$='pause']", ("paused", "no"));
+        Assert.StartsWith("now: Review", (await List())[0], StringComparison.Ordinal);
+        Assert.DoesNotContain(await List(), line => line.Contains("new topic", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(1, "plan", "from tomorrow on")]
+    [InlineData(31, "review", "up to 30 questions")]
+    public async Task A_debrief_that_cannot_be_used_keeps_nothing_and_says_why(int lines, string then, string allowed)
+    {
+        var before = await App.Count("own_questions");
+        var asked = string.Join('\n', Enumerable.Range(0, lines).Select(line => $"Why {line}?"));
+
+        var page = await Browser.Page(await Send("/interview-day/after", Debrief, ("asked", asked), ("then", then)));
+
+        Assert.Contains(allowed, Text(page.QuerySelector(".callout")), StringComparison.Ordinal);
+        Assert.Equal(before, await App.Count("own_questions"));
+    }
+
+    [Theory]
+    [InlineData("redis", "redis")]
+    [InlineData("Kafka", "kafka")]
+    [InlineData("postgres", "postgresql")]
+    [InlineData("SQL vs NoSQL", "sql-or-nosql")]
+    [InlineData("websocket vs polling", "websocket-sse-or-polling")]
+    [InlineData("latency numbers", "numbers-to-know")]
+    [InlineData("bloom filter", "bloom-filters")]
+    public async Task What_candidates_look_up_comes_first_with_its_questions_runs_and_designs(string words, string slug)
+    {
+        App.Services.GetRequiredService<BankSearch>().Build();
+
+        var found = await Browser.Page($"/search?q={Uri.EscapeDataString(words)}");
+
+        Assert.Equal($"/lookup/{slug}", found.QuerySelector(".data-list td > a")!.GetAttribute("href"));
+        var page = await Browser.Page($"/lookup/{slug}");
+        Assert.All(page.QuerySelectorAll(".lists .card"), list => Assert.NotNull(list.QuerySelector("a")));
+    }
+
+    [Fact]
+    public async Task Each_quote_is_labeled_with_its_topic()
+    {
+        var quotes = (await Browser.Page("/interview-day")).QuerySelectorAll(".quote");
+
+        Assert.Equal("The shape of an answer", Text(quotes[0].QuerySelector("b")));
+        Assert.Contains("One thing has to work", Text(quotes[0]), StringComparison.Ordinal);
+        Assert.Distinct(quotes.Select(quote => Text(quote.QuerySelector("b"))));
+    }
+}

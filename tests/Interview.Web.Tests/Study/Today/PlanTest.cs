@@ -1,0 +1,69 @@
+using System.Globalization;
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
+using Interview.Data.Plans;
+using Interview.Questions;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+/// <summary>A learner without scripts who follows an interview plan.</summary>
+public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
+{
+    protected const string Plan = "/plans/interview";
+
+    protected AppWithClock App => app;
+
+    protected HttpClient Browser { get; } = app.CreateClient();
+
+    protected static string Text(IElement? element) =>
+        string.Join(' ', element!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    protected string In(int days) => app.Today.AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+
+    protected Task<IHtmlDocument> Home() => Browser.Page("/");
+
+    /// <summary>Sends a form, and gives the address that it leads to.</summary>
+    protected async Task<string> Send(string page, string form, params (string Name, string Value)[] fields)
+    {
+        using var answer = await Browser.Submit(page, form, fields);
+        return answer.Headers.Location!.OriginalString;
+    }
+
+    private protected async Task<Student> Start(int days, params (string Name, string Value)[] more)
+    {
+        Assert.Equal("/", await Send(Plan, $"form[action='{Plan}/start']", [("date", In(days)), .. more]));
+        return await Student.Of(app);
+    }
+
+    /// <summary>Takes the core out of the way, as if it had been checked off yesterday.</summary>
+    private protected Task CoverCore(
+        Student student) => app.Services.GetRequiredService<FollowedPlans>().UpdateCompleted(
+        student.User,
+        [.. app.Services.GetRequiredService<QuestionBank>().CoreTopics.Select(topic => $"Closed {In(-1)} {topic}")],
+        _ => false,
+        TestContext.Current.CancellationToken);
+
+    /// <summary>Opens an item of today's list; without a key, the next one.</summary>
+    protected Task<string> Open(string item = "") => Send("/", "form[action='/today/open']", ("item", item));
+
+    protected Task<string> Next(string page) => Send(page, "form[action='/today/next']");
+
+    /// <summary>The items of today's list, each after its state.</summary>
+    protected async Task<string[]> List() =>
+    [
+        .. (await Home()).QuerySelectorAll(".day li")
+            .Select(item => $"{item.GetAttribute("data-state")}: {Text(item.Children[1])}"),
+    ];
+
+    /// <summary>Says an open question on its page, with some of its points.</summary>
+    protected async Task<IHtmlDocument> Say(string page, params string[] points)
+    {
+        using var answer = await Browser.Submit(
+            page,
+            "main form",
+            [("answer", "My words."), ("compared", "yes"), .. points.Select(point => ("points", point))]);
+        return await answer.Page();
+    }
+}

@@ -1,0 +1,117 @@
+using System.Net;
+using Interview.Data.Plans;
+using Interview.Practice.Planning;
+using Interview.Questions;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+public sealed class PresetTests(AppWithClock app) : PlanTest(app)
+{
+    private const string StartForm = $"form[action='{Plan}/start']";
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
+
+    [Fact]
+    public void The_core_has_every_topic_of_the_main_quiz_plus_clocks_and_idempotency()
+    {
+        var required = Bank.FindQuiz("distributed-systems-30")!.Questions.Select(question => question.Topic)
+            .Concat(["ordering/vector-clock", "messaging/idempotency-key"]);
+
+        Assert.Empty(required.Except(Bank.CoreTopics));
+        Assert.InRange(Bank.CoreTopics.Length, 25, 35);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("one-week")]
+    [InlineData("four-weeks")]
+    public void Every_syllabus_starts_with_the_whole_core_and_can_test_it_at_mid_level(string? preset)
+    {
+        var first = new BankSyllabus(Bank).WithOwnQuestions([], Bank.FindPreset(preset)).Topics
+            .TakeWhile(topic => topic.IsCore && topic.QuestionsFor(2).Any());
+
+        Assert.Equal(Bank.CoreTopics.Order(), first.Select(topic => topic.Slug).Order());
+    }
+
+    [Fact]
+    public async Task A_preset_suggests_its_length_and_orders_the_topics_its_own_way()
+    {
+        var form = await Browser.Page("/plans/one-week");
+        Assert.Equal(In(7), form.QuerySelector("[name=date]")!.GetAttribute("value"));
+
+        await Send("/plans/one-week", StartForm, ("date", In(7)), ("preset", "one-week"));
+
+        Assert.Equal(
+            ["/guides/technique/answer-shape", "/guides/replication/single-leader", "/guides/replication/quorum"],
+            (await ListPlannedGuides()).Take(3));
+    }
+
+    [Fact]
+    public async Task A_follower_of_a_released_fixed_plan_keeps_their_progress()
+    {
+        await Send(Plan, StartForm, ("date", ""), ("preset", "one-week"));
+        var user = (await Student.Of(App)).User;
+        var plans = App.Services.GetRequiredService<FollowedPlans>();
+        await plans.Follow(user, "one-week", new StudyDates(App.Today, Weekdays.All), null, "UTC", Cancel);
+        await plans.UpdateCompleted(
+            user, ["read replication/quorum", "day Partitioning", "do Replication"], _ => false, Cancel);
+        App.Pass(1);
+
+        var home = await Home();
+
+        // Quorums, and the three core topics of the day on partitioning.
+        Assert.StartsWith("4 of ", Text(home.QuerySelector("#core-heading")), StringComparison.Ordinal);
+        Assert.Contains("90 minutes a day", Text(home.QuerySelector(".when")), StringComparison.Ordinal);
+        var planned = await ListPlannedGuides();
+        Assert.Contains("/guides/replication/lag", planned);
+        Assert.Empty(planned.Intersect(["/guides/replication/quorum", "/guides/partitioning/range"]));
+        Assert.NotNull((await Browser.Page("/guides?kept=done")).QuerySelector("a[href='/guides/replication/quorum']"));
+    }
+
+    [Fact]
+    public async Task A_short_plan_names_the_core_topics_that_will_not_fit()
+    {
+        await Start(2, ("minutes", "45"));
+
+        var omitted = (await Browser.Page(Plan)).QuerySelectorAll("#omitted > p a").Select(a => a.GetAttribute("href"));
+
+        Assert.Equal(Bank.CoreTopics.Select(topic => $"/guides/{topic}"), (await ListPlannedGuides()).Concat(omitted));
+        Assert.Contains($"{omitted.Count()} core topics won't", Text((await Home()).Body), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_calendar_app_reads_the_plan_without_signing_in_until_the_address_is_replaced()
+    {
+        Browser.BaseAddress = new Uri("https://interview.example.org");
+        await Start(7);
+        var calendar = await GetCalendarUrl();
+        using var reader = App.CreateClient();
+        Assert.Equal(7, (await reader.GetStringAsync(calendar, Cancel)).Split("BEGIN:VEVENT").Length - 1);
+        Assert.Contains("every few hours", Text((await Browser.Page(Plan)).Body), StringComparison.Ordinal);
+
+        await Send(Plan, ".plan-calendar form");
+
+        using var old = await reader.GetAsync(calendar, Cancel);
+        using var renewed = await reader.GetAsync(await GetCalendarUrl(), Cancel);
+        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.OK), (old.StatusCode, renewed.StatusCode));
+    }
+
+    [Fact]
+    public async Task On_localhost_the_calendar_can_only_be_downloaded()
+    {
+        await Start(7);
+
+        Assert.Equal("Download", Text(Assert.Single((await Browser.Page(Plan)).QuerySelectorAll(".plan-calendar a"))));
+    }
+
+    private async Task<string?[]> ListPlannedGuides() =>
+        [.. (await Browser.Page(Plan)).QuerySelectorAll(".interview-days a").Select(a => a.GetAttribute("href"))];
+
+    private async Task<Uri> GetCalendarUrl() =>
+        new((await Browser.Page(Plan)).QuerySelector("a[download]")!.GetAttribute("href")!);
+}

@@ -1,0 +1,90 @@
+using Interview.Practice.Coaching;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Library.Speaking;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
+{
+    [Fact]
+    public void The_public_API_converts_every_guide_to_a_question()
+    {
+        var bank = App.Services.GetRequiredService<QuestionBank>();
+
+        Assert.DoesNotContain(
+            bank.Guides.Select(guide => guide.Topic),
+            topic => bank.GuideAsQuestion(topic) is not OpenQuestion { Rubric.Length: >= 3 });
+    }
+
+    [Fact]
+    public async Task A_heard_point_is_checked_and_quotes_its_passage()
+    {
+        const string Page = "/speak/guide/replication/lag";
+        const string Words = "I'd compare <b>log positions</b>.";
+        Assert.NotNull((await Browser.Page(Page)).QuerySelector("say-aloud[seconds='120']"));
+
+        using var answer = await Browser.Submit(Page, "main form", ("answer", Words));
+
+        var page = await answer.Page();
+        Assert.Equal(Words, Text(page.QuerySelector(".comparison .typed")));
+        Assert.Equal($"You said: “{Words}”", Text(page.QuerySelector(".comparison .hint")));
+        Assert.Equal("0", Assert.Single(page.QuerySelectorAll("[name=points][checked]")).GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task An_unheard_point_of_a_design_shows_the_closest_words_and_a_model_sentence()
+    {
+        const string Page = "/speak/design/url-shortener/deep-dive";
+
+        using var answer = await Browser.Submit(Page, "main form", ("answer", "We don't need a unique key here."));
+
+        var page = await answer.Page();
+        Assert.Empty(page.QuerySelectorAll("[name=points][checked]"));
+        var hints = page.QuerySelectorAll(".comparison .choice")[1].QuerySelectorAll(".hint").Select(Text).ToList();
+        Assert.Equal("I didn't hear this. Your closest words: “We don't need a unique key here.”", hints[0]);
+        Assert.StartsWith("One way to say it:", hints[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_topic_with_an_open_question_shows_its_prompt_and_its_written_answer()
+    {
+        var question = App.Services.GetRequiredService<QuestionBank>().Questions.OfType<OpenQuestion>()
+            .Single(open => open.Topic == "streams/cqrs");
+
+        var page = await Say("/speak/guide/streams/cqrs", "0");
+
+        Assert.StartsWith(question.Prompt.Plain[..30], Text(page.QuerySelector(".prompt")), StringComparison.Ordinal);
+        Assert.Contains("eight seconds go", Text(page.QuerySelector(".comparison .prose")), StringComparison.Ordinal);
+        Assert.Equal(question.Rubric.Length, page.QuerySelectorAll("[name=points]").Length);
+    }
+
+    [Fact]
+    public async Task A_topic_without_a_rubric_is_not_scored_and_counts_as_said()
+    {
+        const string url = "/speak/guide/replication/quorum-limits";
+        var student = await Start(10);
+        Assert.Null((await Browser.Page(url)).QuerySelector("#explanation"));
+
+        using var response = await Browser.Submit(url, "main form");
+
+        var page = await response.Page();
+        Assert.Equal("How the guide explains it", Text(page.QuerySelector("#explanation h2")));
+        Assert.Empty(page.QuerySelectorAll("[name=points], .verdict"));
+        var day = await App.Services.GetRequiredService<DayReader>()
+            .Load(student.User, TestContext.Current.CancellationToken);
+        Assert.Contains(new Deed(App.Today, DeedKind.Said, "replication/quorum-limits"), day!.History.Deeds);
+    }
+
+    [Fact]
+    public void An_answer_stored_under_a_guide_id_still_counts_as_spoken()
+    {
+        var activities = App.Services.GetRequiredService<SpokenQuestions>()
+            .ListActivities([new DayAnswer(App.Today, "guides/replication-lag", true)]);
+
+        Assert.Equal([new Deed(App.Today, DeedKind.Said, "replication/lag")], activities);
+    }
+}

@@ -1,0 +1,107 @@
+using System.Globalization;
+using Interview.Data.Code;
+using Interview.Data.Mocks;
+using Interview.Data.Sessions;
+using Interview.Mocks.Rounds;
+using Interview.Practice;
+using Interview.Questions;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Match;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Order;
+using Interview.Questions.Kinds.TrueFalse;
+using Interview.Web.Study.Practice;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+/// <summary>Answers the questions of sessions for a learner, by the services: a plan asks hundreds.</summary>
+internal sealed class Student(IServiceProvider services, Guid user)
+{
+    private readonly QuizSessions _sessions = services.GetRequiredService<QuizSessions>();
+    private int _asked;
+
+    public Guid User => user;
+
+    /// <summary>Whether the learner misses their nth new question.</summary>
+    public Predicate<int> Misses { get; set; } = number => number % 3 == 0;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>The learner whose plan was started last.</summary>
+    public static async Task<Student> Of(App app) => new(
+        app.Services, Guid.Parse((string)(await app.Query("SELECT user_id FROM study_plans ORDER BY rowid DESC"))!));
+
+    /// <summary>A response that is right, or one that is worth less than four fifths.</summary>
+    public static string Response(Question question, bool isRight) => question switch
+    {
+        ChoiceQuestion choice => string.Join(',', choice.Options.Index()
+            .Where(option => option.Item.IsRight == isRight).Take(isRight ? 9 : 1).Select(option => option.Index)),
+        TrueFalseQuestion claim => claim.Answer == isRight ? "true" : "false",
+        NumericQuestion number => isRight ? number.Answer.Value.ToString(CultureInfo.InvariantCulture) : "987654321",
+        OrderQuestion order => string.Join(
+            ',', Enumerable.Range(1, order.Steps.Length).OrderBy(place => isRight ? place : -place)),
+        MatchQuestion match => string.Join(
+            ',', match.Rows.Select(row => (row.Partner + (isRight ? 0 : 1)) % match.Partners.Length)),
+        ClozeQuestion cloze => string.Join('|', cloze.Gaps.Select(gap =>
+            isRight ? gap.Answers[0] : cloze.Words.FirstOrDefault(word => !gap.Takes(word), "x"))),
+        _ => throw new ArgumentException($"{question.Id} is of another kind.", nameof(question)),
+    };
+
+    public async Task<Session> Sees(string address) => (await _sessions.Find(user, IdOf(address), Cancel))!;
+
+    /// <summary>Goes through a practice session to its end, and reveals the answers that it misses.</summary>
+    public async Task<Session> Practice(string address)
+    {
+        var picker = services.GetRequiredService<QuestionPicker>();
+        do
+        {
+            var session = await Sees(address);
+            var item = session.Items[^1];
+            var isNew = session.Items.Count(other => other.Question.Id == item.Question.Id) == 1;
+            await (item.IsSettled ? Task.CompletedTask
+                : isNew && Misses(++_asked)
+                    ? services.GetRequiredService<PracticeSessions>().Show(user, session.Id, item.Index, Cancel)
+                    : Answer(session, item, isRight: true));
+        }
+        while (await picker.AskNext(user, await Sees(address)));
+
+        await _sessions.Finish(user, IdOf(address), Cancel);
+        return await Sees(address);
+    }
+
+    /// <summary>Answers an exam: the first ones wrong, and the very first with high confidence.</summary>
+    public async Task TakeExam(string address, int wrong)
+    {
+        var session = await Sees(address);
+        foreach (var item in session.Items)
+        {
+            await Answer(session, item, item.Index >= wrong, item.Index == 0 ? Certainty.High : Certainty.Low);
+        }
+
+        await _sessions.Finish(user, session.Id, Cancel);
+    }
+
+    /// <summary>Has code hold for the exercise of a page.</summary>
+    public Task Solve(string address) => services.GetRequiredService<CodeAttempts>().Record(
+        user,
+        services.GetRequiredService<QuestionBank>().FindExercise(address.Split('/')[^1])!,
+        "pass",
+        Interview.Judge.Verdict.Holds,
+        Cancel);
+
+    public Task EndMock(string address) => services.GetRequiredService<MockSessions>().Add(
+        user, IdOf(address), _ => [new(MockRole.Candidate, MockEventKind.Ended)], Cancel);
+
+    private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
+
+    private async Task Answer(Session session, SessionItem item, bool isRight, Certainty? certainty = null)
+    {
+        var attempt = (item.Answer?.Try ?? 0) + 1;
+        var result = await _sessions.Answer(
+            new Submission(user, session.Id, item.Index, attempt, Response(item.Question, isRight), certainty), Cancel);
+        Assert.True(result.Answer?.Score > (isRight ? 0 : -1), $"{item.Question.Id}: {result.Problem}");
+    }
+}

@@ -1,0 +1,311 @@
+using Interview.Data.Plans;
+using Interview.Practice.Planning;
+using Interview.Questions;
+using Interview.Web.Study.Today;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Study.Today;
+
+public sealed class TodayTests(AppWithClock app) : PlanTest(app)
+{
+    [Fact]
+    public async Task The_bar_leads_through_a_first_day_and_nothing_vanishes_on_the_way()
+    {
+        var student = await Start(10);
+        var morning = await List();
+        Assert.Equal(["now: Try 15 new topics", "later: Read what you missed"], [morning[0], morning[1]]);
+
+        var session = await Open();
+        Assert.Equal(session, await Open());
+        Assert.Equal(15, (await student.Practice(session)).Items.Length); // misses come back after the reading
+        var result = await Browser.Page($"{session}/result");
+        Assert.Equal("10 of 15", Text(result.QuerySelector("h1")));
+        Assert.Equal("Try 15 new topics", Text(result.QuerySelector(".day-bar p")));
+        Assert.Null(result.QuerySelector("nav[aria-label=Main]"));
+
+        var (page, guides) = (await Next($"{session}/result"), 0);
+        for (; page.StartsWith("/guides/", StringComparison.Ordinal); guides++)
+        {
+            page = await Next(page);
+        }
+
+        Assert.Equal(6, guides); // the five misses, and "The shape of an answer"
+        await student.Practice(page);
+        page = await Next(await Next($"{page}/result"));
+        Assert.Equal(morning.Select(Title), (await List()).Select(Title));
+        await Say(page);
+        Assert.Equal("/", await Next(page));
+        var evening = await Home();
+        Assert.Equal("Done for today", Text(evening.QuerySelector("h1")));
+        Assert.Contains("and read 6 guides", Text(evening.QuerySelector(".end")), StringComparison.Ordinal);
+        Assert.Null(evening.QuerySelector("header .due"));
+
+        static string Title(string line) => line.Split(": ", 2)[1];
+    }
+
+    [Fact]
+    public async Task The_badge_shows_todays_reviews_and_what_was_right_is_not_among_them()
+    {
+        var student = await Start(10);
+        await student.Practice(await Open());
+
+        App.Pass(1);
+
+        Assert.Equal("5 reviews due", Text((await Browser.Page("/guides")).QuerySelector("header .due")));
+        Assert.Contains("later: Review 5 questions", await List());
+    }
+
+    [Fact]
+    public async Task A_guide_ends_with_what_the_list_has_next()
+    {
+        var student = await Start(20);
+        var session = await Open();
+        Assert.Equal(session, await Send("/guides/fundamentals/middleware", ".after-guide form"));
+        await student.Practice(session);
+        var guide = await Next($"{session}/result");
+
+        var title = Text((await Browser.Page(guide)).QuerySelector(".after-guide button"));
+        var next = await Send(guide, ".after-guide form");
+
+        Assert.NotEqual(guide, next);
+        Assert.Equal(title, Text((await Browser.Page(next)).QuerySelector("h1")));
+    }
+
+    [Fact]
+    public async Task A_guided_design_is_done_with_its_last_stage_and_a_timed_one_adds_what_to_do_next()
+    {
+        var student = await Start(3);
+        await CoverCore(student);
+        for (var stage = 0; stage < 5; stage++)
+        {
+            var said = await Say(await Open("GuidedDesign"), "0");
+            Assert.Matches(@"^Missed: 1 of \d points$", Text(said.QuerySelector(".verdict")));
+        }
+
+        Assert.Contains("done: Design a URL shortener", await List());
+        App.Pass(1);
+        var room = await Open();
+        await student.EndMock(room);
+        Assert.Equal($"{room}/report", await Open());
+        await Send($"{room}/report", "#next form", ("value", "on"));
+
+        Assert.Equal("Mock interview: a news feed", Text((await Home()).QuerySelector(".end li")));
+        App.Pass(1);
+        Assert.Contains("later: High-level design: a news feed", await List());
+        await Say(await Open("StillOpen:mocks/news-feed-high-level-design"));
+        Assert.Contains("done: High-level design: a news feed", await List());
+    }
+
+    [Fact]
+    public async Task Less_time_moves_items_for_today_only_and_a_day_can_be_ended_and_taken_up_again()
+    {
+        await Start(10);
+        var whole = await List();
+
+        await Send("/", "form.less", ("minutes", "20"));
+
+        Assert.Equal("17 minutes", Text((await Home()).QuerySelector(".day header span + span"))); // four topics
+        Assert.Equal(whole.Length, (await List()).Length);
+        Assert.StartsWith("moves", (await List())[^1], StringComparison.Ordinal);
+        await Send("/", "[formaction='/today/end']");
+        Assert.Equal("Done for today", Text((await Home()).QuerySelector("h1")));
+        await Send("/", "[formaction='/today/end']", ("ended", "no"));
+        Assert.NotEmpty(await List());
+        App.Pass(1);
+        Assert.DoesNotContain(await List(), line => line.StartsWith("moves", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Less_time_also_shortens_an_item_that_was_begun()
+    {
+        await Start(10);
+        var begun = await Open();
+        Assert.Equal(begun, await Open());
+
+        await Send("/", "form.less", ("minutes", "20"));
+
+        var heading = Text((await Browser.Page(await Open())).QuerySelector("#question-heading"));
+        Assert.StartsWith("Question 1 of 4", heading, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task After_missed_days_there_is_no_blame_and_a_link_to_what_dropped_out()
+    {
+        var student = await Start(10);
+        await student.Practice(await Open());
+
+        App.Pass(4);
+
+        Assert.Matches(
+            @"^Good to see you\. 6 days left, and we've adjusted your plan\. Your plan$",
+            Text((await Home()).QuerySelector(".when")));
+        Assert.NotEmpty((await Browser.Page(Plan)).QuerySelectorAll("#omitted a"));
+    }
+
+    [Fact]
+    public async Task An_exam_shows_one_number_the_goal_and_what_it_adds_to_the_plan_with_undo()
+    {
+        var student = await Start(10);
+        Assert.NotNull((await Browser.Page("/quiz/exam")).QuerySelector("[name=certainty]:checked"));
+        var exam = await Send("/quiz/exam", "form.way", ("certainty", "on"));
+        await student.TakeExam(exam, wrong: 8);
+
+        var result = await Browser.Page($"{exam}/result");
+
+        Assert.Matches(@"^2[23](\.\d+)? of 30$", Text(result.QuerySelector("h1")));
+        Assert.StartsWith("Our goal for senior is 23 ", Text(result.QuerySelector(".lead")), StringComparison.Ordinal);
+        Assert.Equal("Sure, but missed", Text(result.QuerySelector("main h2")));
+        const string Added = "form[action='/today/topics']";
+        var topics = result.QuerySelectorAll($"{Added} p:not(.aside)").Select(Text).ToList();
+        Assert.NotEmpty(topics);
+        await Send($"{exam}/result", Added, ("change", "close"));
+        Assert.Empty((await Browser.Page($"{exam}/result")).QuerySelectorAll($"{Added} p:not(.aside)"));
+        await Send($"{exam}/result", Added, ("change", "open"));
+        Assert.Equal(
+            topics, (await Browser.Page($"{exam}/result")).QuerySelectorAll($"{Added} p:not(.aside)").Select(Text));
+    }
+
+    [Theory]
+    [InlineData("", "90", "from tomorrow on, within a year")]
+    [InlineData("soon", "90", "from tomorrow on, within a year")]
+    [InlineData("2020-01-01", "90", "from tomorrow on, within a year")]
+    [InlineData("9999-12-31", "90", "from tomorrow on, within a year")]
+    [InlineData(null, "5", "45, 90, or 120 minutes")]
+    [InlineData(null, "1e9", "45, 90, or 120 minutes")]
+    public async Task A_date_or_minutes_that_cannot_be_used_make_no_plan_and_get_a_sentence(
+        string? date, string minutes, string allowed)
+    {
+        var plans = await App.Count("study_plans");
+
+        var page = await Send("/", $"form[action='{Plan}/start']", ("date", date ?? In(9)), ("minutes", minutes));
+
+        Assert.Matches(allowed, Text((await Browser.Page(page)).QuerySelector("[role=alert]")));
+        Assert.Equal(plans, await App.Count("study_plans"));
+    }
+
+    [Fact]
+    public async Task The_nearest_of_several_interviews_leads()
+    {
+        await Start(20);
+
+        await Send(Plan, $"form[action='{Plan}/dates']", ("date", In(3)));
+
+        Assert.StartsWith("Interview in 3 days", Text((await Home()).QuerySelector(".when")), StringComparison.Ordinal);
+        App.Pass(4);
+        Assert.Matches("^Interview in 16 days", Text((await Home()).QuerySelector(".when")));
+    }
+
+    [Fact]
+    public async Task A_day_off_has_no_list_and_the_calendar_has_the_other_days()
+    {
+        await Start(5);
+
+        await Send(Plan, ".interview-days", ("date", In(0)));
+
+        Assert.Equal("You have today off", Text((await Home()).QuerySelector("h1")));
+        var calendar = (await Browser.Page(Plan)).QuerySelector("a[download]")!.GetAttribute("href")!;
+        var text = await Browser.GetStringAsync(new Uri(calendar), TestContext.Current.CancellationToken);
+        Assert.Equal(4, text.Split("BEGIN:VEVENT").Length - 1);
+        await Send(Plan, "#days-back", ("date", In(0)));
+        Assert.NotEmpty(await List());
+    }
+
+    [Fact]
+    public async Task A_plan_of_the_last_release_goes_on_with_the_topics_that_were_ticked()
+    {
+        var student = await Start(10);
+        var plans = App.Services.GetRequiredService<FollowedPlans>();
+        var cancel = TestContext.Current.CancellationToken;
+        await plans.Follow(student.User, "interview", new StudyDates(App.Today, Weekdays.All), null, "UTC", cancel);
+        await plans.SetCompleted(student.User, "topic technique/answer-shape", isDone: true, cancel);
+        App.Pass(1);
+
+        var first = await student.Sees(await Open("NewTopics"));
+
+        Assert.Equal("Today, day 2 of 10", Text((await Home()).QuerySelector(".day header span")));
+        Assert.DoesNotContain(
+            first.Wishes!.Questions.Select(Bank.Find), question => question!.Topic == "technique/answer-shape");
+    }
+
+    [Fact]
+    public async Task Without_a_date_a_learner_who_comes_back_gets_a_short_list_and_is_asked_for_one()
+    {
+        await Browser.Answer("replication/quorum-overlap", ("answer", "0"));
+
+        var home = await Home();
+
+        Assert.Equal("When is your interview?", Text(home.QuerySelector("main aside label")));
+        Assert.Matches("^4[0-5] minutes$", Text(home.QuerySelector(".day header span + span")));
+        Assert.StartsWith("/quiz/practice/", await Open(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Practice_takes_its_new_questions_from_todays_topics()
+    {
+        var student = await Start(10);
+        var listed = (await student.Sees(await Open())).Wishes!.Questions.Select(id => Bank.Find(id)!.Topic);
+
+        var session = await student.Sees(await Send("/practice", "form[action='/practice/start']"));
+
+        Assert.Empty(session.Items.Select(item => item.Question.Topic).Except(listed));
+    }
+
+    [Fact]
+    public void The_300_questions_that_plans_ask_first_have_hints_and_none_is_background()
+    {
+        // A topic's second and third question are asked after one miss in three.
+        var asked = (
+            from level in new[] { 2, 3, 4 }
+            from topic in new BankSyllabus(Bank).WithOwnQuestions([]).Topics.Index()
+            from question in topic.Item.QuestionsFor(level).Take(3).Index()
+            orderby (topic.Index + 1) * (question.Index == 0 ? 1 : 3)
+            select Bank.Find(question.Item)!).Distinct().ToList();
+
+        Assert.Empty(asked.Take(300).Where(question => question.Hints.Length < 2).Select(question => question.Id));
+        Assert.DoesNotContain(asked, question => question.IsBackground);
+    }
+
+    [Fact]
+    public async Task Missed_topics_share_one_row_that_counts_partial_work_and_ends_after_one_retry()
+    {
+        var student = await Start(20);
+        await student.Practice(await Open());
+        App.Pass(2);
+        Assert.Equal("now: Catch up on 5 missed topics", (await List())[0]);
+
+        await Send(await Open(), "form.keep", ("read", "on"));
+        var page = await Next(await Open());
+
+        var row = (await Home()).QuerySelector(".day li")!;
+        Assert.Equal("3 guides and 5 questions left.", Text(row.QuerySelector("p")));
+        Assert.Equal("20 min", Text(row.QuerySelector(".minutes"))); // 8 of 10 steps of 25 minutes
+
+        student.Misses = _ => true;
+        Assert.Equal(5, (await student.Practice(await Next(await Next(await Next(page))))).Items.Length);
+        Assert.Equal("done: Catch up on 5 missed topics", (await List())[0]);
+    }
+
+    [Fact]
+    public async Task Mocks_and_coding_suggest_what_is_on_todays_list()
+    {
+        await CoverCore(await Start(10));
+
+        var exercise = (await Browser.Page("/code")).QuerySelector(".code-onward a")!;
+
+        Assert.Equal(await Open("Code"), exercise.GetAttribute("href"));
+        Assert.Equal(
+            "ReadDesign", (await Browser.Page("/mock")).QuerySelector(".mock-next button")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Other_pages_defer_to_a_plan_whose_core_is_not_covered()
+    {
+        await Start(10);
+
+        Assert.Equal("After your core topics", Text((await Browser.Page("/mock")).QuerySelector(".mock-next .aside")));
+        Assert.Equal("/", (await Browser.Page("/progress")).QuerySelector("main .primary")!.GetAttribute("href"));
+    }
+
+    private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
+}
