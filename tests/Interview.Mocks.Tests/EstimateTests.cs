@@ -87,7 +87,8 @@ public sealed class EstimateTests
     public void The_model_sentence_of_each_estimate_is_correct() =>
         Assert.All(Sweep.Sample(PlayedRound.Bank.Mocks), mock =>
         {
-            foreach (var point in PlayedRound.Bank.Scripts.GetScript(mock).Points.Where(point => !point.Numbers.IsEmpty))
+            foreach (var point in PlayedRound.Bank.Scripts.GetScript(mock).Points.Where(
+                point => !point.Numbers.IsEmpty))
             {
                 var round = StartSizing(mock.Slug);
                 round.Hear(point.Model!);

@@ -39,7 +39,9 @@ internal static class MatchBooking
     {
         var isNow = match.Kind == MatchOrigin.Now;
         (match.State, match.StartsAt, match.Minutes) = (MatchState.Proposed, slot.Start, slot.Minutes);
-        match.AnswerBy = isNow ? work.Now + WaitingLine.AcceptTimeout : Deadlines.AnswerBy(work.Now, slot.Start, isEmailed);
+        match.AnswerBy = isNow
+            ? work.Now + WaitingLine.AcceptTimeout
+            : Deadlines.AnswerBy(work.Now, slot.Start, isEmailed);
         foreach (var seat in match.Seats)
         {
             (seat.HasAgreed, seat.RemindAt, seat.IsReminded) = (seat.UserId == wantedBy, null, false);

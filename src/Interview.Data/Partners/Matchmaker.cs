@@ -111,7 +111,8 @@ public sealed class Matchmaker
             user => IsDueForInvitations(user, now) && AskingAround.IsAlone(user.Seeker, waiting, now))
             .Select(user => user.Seeker);
         var questions =
-            AskingAround.CreateInvitations(alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
+            AskingAround.CreateInvitations(
+                alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
         return (pairs, questions);
     }
 

@@ -44,7 +44,8 @@ internal sealed class Album(string module)
     public string? ImportEmbedded(string address) => ImportPicture(address, _ => null);
 
     /// <summary>Returns the images for the given URLs, keyed by file name.</summary>
-    public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> GetPictures(IEnumerable<string> addresses) => addresses
+    public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> GetPictures(
+        IEnumerable<string> addresses) => addresses
         .Distinct(StringComparer.Ordinal)
         .Where(_pictures.ContainsKey)
         .Select(address => _pictures[address])

@@ -58,7 +58,10 @@ internal sealed class Fitting(FormatCapabilities holding)
             Prompt = ReplacePictures(item.Prompt),
             Explanation = ReplacePictures(item.Explanation),
             Parts = [.. item.Parts.Select(part => new ItemPart(
-                ReplacePictures(part.Text), part.IsRight, ReplacePictures(part.Feedback), ReplacePictures(part.Partner)))],
+                ReplacePictures(part.Text),
+                part.IsRight,
+                ReplacePictures(part.Feedback),
+                ReplacePictures(part.Partner)))],
         };
         var isSame = replaced.Prompt == item.Prompt && replaced.Explanation == item.Explanation
             && replaced.Parts.SequenceEqual(item.Parts);

@@ -15,7 +15,8 @@ internal static partial class PictureLinks
     /// <summary>Replaces excluded images with their alt text.</summary>
     /// <param name="text">The text as Markdown.</param>
     /// <param name="isIncluded">Determines whether the image at a URL is included.</param>
-    public static string ReplaceWithAltText(string text, Predicate<string> isIncluded) => Picture().Replace(text, picture =>
+    public static string ReplaceWithAltText(
+        string text, Predicate<string> isIncluded) => Picture().Replace(text, picture =>
     {
         var words = picture.Groups["words"].Value;
         return isIncluded(picture.Groups["address"].Value) ? picture.Value

@@ -41,7 +41,8 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
         var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = JoinFeedback(why) };
         var question = WithAnswers(item, [.. root.Elements("presentation").Descendants().Where(Qti1Text.IsResponse)]);
-        if (_feedback.Any(feedback => !_usedFeedback.Contains(feedback.Key) && !string.IsNullOrWhiteSpace(feedback.First().Value)))
+        if (_feedback.Any(
+            feedback => !_usedFeedback.Contains(feedback.Key) && !string.IsNullOrWhiteSpace(feedback.First().Value)))
         {
             Warn("Feedback that isn't tied to an option was skipped.");
         }
@@ -193,7 +194,9 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         var html = Qti1Text.Html(_feedback[name].FirstOrDefault());
         _usedFeedback.Add(name);
         _feedbackLength += html.Length;
-        return _feedbackLength > MaxFeedbackLength ? throw new UnreadableException(Markdown.TooLargeMessage) : Text(html);
+        return _feedbackLength > MaxFeedbackLength
+            ? throw new UnreadableException(Markdown.TooLargeMessage)
+            : Text(html);
     }
 
     private string Html(Func<XElement, string>? gap = null) =>

@@ -109,7 +109,8 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             [{ Name.LocalName: "qti-extended-text-interaction" }] => Open(item),
             [{ Name.LocalName: "qti-text-entry-interaction" } entry] when isNumber => Number(item, entry),
             [_, ..] when interactions.All(each =>
-                each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") => ReadCloze(item),
+                each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") =>
+                    ReadCloze(item),
             _ => null,
         };
     }
@@ -137,7 +138,8 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return item with
         {
             Kind = ItemKind.Order,
-            Parts = [.. _answers.RequireAnswers(order).Where(texts.ContainsKey).Select(name => new ItemPart(texts[name]))],
+            Parts =
+                [.. _answers.RequireAnswers(order).Where(texts.ContainsKey).Select(name => new ItemPart(texts[name]))],
         };
     }
 

@@ -146,7 +146,8 @@ internal static partial class QuestionResponder
     }
 
     /// <summary>Determines whether another answer contains numbers, all of which the first answer includes.</summary>
-    private static bool Covers(Intent first, Intent other) => StatedNumber.FindAll(other.Says) is { IsEmpty: false } numbers
+    private static bool Covers(
+        Intent first, Intent other) => StatedNumber.FindAll(other.Says) is { IsEmpty: false } numbers
         && numbers.All(number => StatedNumber.FindAll(first.Says).Any(number.IsSame));
 
     private static string JoinIds(ImmutableArray<Intent> intents) =>

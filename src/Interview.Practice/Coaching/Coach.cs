@@ -26,7 +26,9 @@ internal static class Coach
         list = list with { Items = [.. list.Items.Select(marks.Mark)] };
         return new CoachedDay(list, countdown, standing)
         {
-            Number = countdown.Interview is null ? studied + 1 : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
+            Number = countdown.Interview is null
+                ? studied + 1
+                : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
             IsEnded = standing.DidOn(DeedKind.Ended) == today,
             IsBack = studied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
             Gaps = [.. MorningList.ListGaps(standing)],

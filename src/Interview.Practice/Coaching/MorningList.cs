@@ -68,7 +68,8 @@ internal sealed class MorningList
         AddReviews();
         if (!isOver)
         {
-            _items.AddRange(large is null && _left > 1 && _core.IsComplete ? CodingDays.Plan(_day, Free, _standing) : []);
+            _items.AddRange(
+                large is null && _left > 1 && _core.IsComplete ? CodingDays.Plan(_day, Free, _standing) : []);
             AddTopics(large);
         }
 
@@ -126,7 +127,8 @@ internal sealed class MorningList
     {
         var minutes = Math.Min(Free, _minutes / _left switch { 1 => 1, <= DueReviews.LastDays => 2, _ => 3 });
         var each = _standing.Pace.ReviewMinutes;
-        if (DueReviews.ListForDay(_day, _standing, _countdown).Take((int)(minutes / each)).ToList() is { Count: > 0 } due)
+        if (DueReviews.ListForDay(_day, _standing, _countdown).Take((int)(minutes / each))
+            .ToList() is { Count: > 0 } due)
         {
             _items.Add(new DayItem(Activity.Reviews, [.. due], due.Count * each));
         }

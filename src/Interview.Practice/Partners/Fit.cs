@@ -31,7 +31,8 @@ internal static class Fit
     /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
     public static Offer? Offer(Seeker one, Seeker other, DateTimeOffset now)
     {
-        if (Rounds(one, other) is not (> 0 and var rounds) || one.Free.Intersect(other.Free) is not { Periods: [_, ..] } both)
+        if (Rounds(one, other) is not (> 0 and var rounds)
+            || one.Free.Intersect(other.Free) is not { Periods: [_, ..] } both)
         {
             return null;
         }

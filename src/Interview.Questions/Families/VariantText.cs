@@ -57,7 +57,9 @@ internal sealed partial record VariantText(
             }
 
             owed += place.ValueSpan.Count('\n');
-            return text is null ? "?" : RunningText.IsProse(Template, place.Index) ? RunningText.GroupThousands(text) : text;
+            return text is null
+                ? "?"
+                : RunningText.IsProse(Template, place.Index) ? RunningText.GroupThousands(text) : text;
         });
     }
 

@@ -18,7 +18,8 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
 
     /// <summary>The folders that have a file, in order.</summary>
     /// <param name="path">Its path within a content folder.</param>
-    public IEnumerable<string> FindFolders(string path) => _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
+    public IEnumerable<string> FindFolders(string path) =>
+        _folders.Where(folder => File.Exists(Path.Combine(folder, path)));
 
     /// <summary>Whether one of the folders has a file.</summary>
     public bool Has(string path) => FindFolders(path).Any();

@@ -18,7 +18,8 @@ internal static class GuideHeadings
 
     private static readonly ImmutableArray<string> ShortHeadings = ["Why it matters", TradeOff, Say, "Don't say"];
     private static readonly ImmutableArray<string> LongOnlyHeadings = [Incident, PushBack, Numbers];
-    private static readonly ImmutableArray<string> LongHeadings = [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
+    private static readonly ImmutableArray<string> LongHeadings =
+        [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
 
     private static readonly string Advice =
         $"The headings of a guide are {Listed(ShortHeadings)}, in this order. The last may also be \"## {AvoidInFull}\". "

@@ -18,7 +18,8 @@ internal sealed class ScriptReader
 
     public ScriptReader(ReadMock mock, BankFile file, Registers registers)
     {
-        (_mock, _stated, _registers, _faults) = (mock.Mock!, StatedNumber.FindAll(mock.File.Text), registers, file.Faults);
+        (_mock, _stated, _registers, _faults) =
+            (mock.Mock!, StatedNumber.FindAll(mock.File.Text), registers, file.Faults);
         _map = (file.IsReadable ? YamlReader.Read(file.Text, 0, _faults) : null) ?? new YamlMap(1, []);
         _fields = new Fields(
             _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);

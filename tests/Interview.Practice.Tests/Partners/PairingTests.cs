@@ -48,7 +48,8 @@ public sealed class PairingTests
             var left = all.Except(paired).ToList();
             Assert.NotEmpty(paired);
             Assert.Distinct(paired);
-            Assert.All(pairs, pair => Assert.True(pair.Seeker.Free.Intersect(pair.Partner.Free).Contains(pair.Slot.Period)));
+            Assert.All(
+                pairs, pair => Assert.True(pair.Seeker.Free.Intersect(pair.Partner.Free).Contains(pair.Slot.Period)));
             Assert.All(
                 left, seeker => Assert.DoesNotContain(Fit.Offers(seeker, left, Monday), offer => offer.Gap == 0));
         }

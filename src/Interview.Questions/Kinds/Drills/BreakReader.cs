@@ -101,7 +101,12 @@ internal static class BreakReader
 
         var fields = new Fields(map, file.Faults, Faults);
         return new DrillLimits(
-            new FaultBudget(ReadLimit("drop"), ReadLimit("duplicate"), ReadLimit("crash"), ReadLimit("partition"), ReadLimit("pause")), steps);
+            new FaultBudget(
+                ReadLimit("drop"),
+                ReadLimit("duplicate"),
+                ReadLimit("crash"),
+                ReadLimit("partition"),
+                ReadLimit("pause")), steps);
 
         int ReadLimit(string fault) => fields.Has(fault) ? fields.Integer(fault, 0, 99) : 0;
     }

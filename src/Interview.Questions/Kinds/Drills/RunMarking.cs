@@ -40,7 +40,8 @@ internal static class RunMarking
         ? RunWords.FormatCount(drill.Search.Tried, "state", "states")
         : RunWords.FormatCount(drill.Search.Tried, "setting", "settings");
 
-    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged) => (drill, drill.Search.Least) switch
+    private static string CompareWithMinimum(
+        BreakDrill drill, BreakJudgement judged) => (drill, drill.Search.Least) switch
     {
         (_, null) => "The minimum is unknown: the search reached its limit.",
         (RunDrill, { } least) when judged.Length > least =>

@@ -84,7 +84,8 @@ public sealed record PredictQuestion : DrillQuestion
         new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
 
     /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
-    private IEnumerable<string> Meanings(string prediction) => Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number
+    private IEnumerable<string> Meanings(
+        string prediction) => Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number
         ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Meanings(number).Select(value => value.ToString(
             number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture))
         : [];

@@ -49,7 +49,8 @@ internal sealed class IntentFinder
     }
 
     /// <summary>Returns a text's distinct stems, excluding stop words.</summary>
-    public string[] GetContentStems(string text) => [.. _vocabulary.Read(text).Except(Stems.StopWords, StringComparer.Ordinal)];
+    public string[] GetContentStems(string text) =>
+        [.. _vocabulary.Read(text).Except(Stems.StopWords, StringComparer.Ordinal)];
 
     /// <summary>Returns each intent's probability, highest first. A null intent means no match.</summary>
     public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)

@@ -34,7 +34,8 @@ internal sealed class Vocabulary
                 // Words in -ing count as written: "ordering" is about the order, and "orders" aren't.
                 var key = Stems.Words(phrase)
                     .Select(word => word.EndsWith("ing", StringComparison.Ordinal) ? word : Stems.Stem(word));
-                _synonyms[string.Intern(string.Join(' ', key))] = string.Intern(string.Join('-', Stems.Words(group[0])));
+                _synonyms[string.Intern(string.Join(' ', key))] =
+                    string.Intern(string.Join('-', Stems.Words(group[0])));
             }
         }
 
