@@ -4,7 +4,7 @@ using Interview.Questions.Kinds;
 
 namespace Interview.Architecture.Tests;
 
-/// <summary>What the content of this repository promises, beyond what lint asks of any content.</summary>
+/// <summary>Checks the shipped content against rules that are stricter than lint's.</summary>
 public class ContentTests
 {
     private static readonly QuestionBank Bank = ShippedContent.Bank;
@@ -17,7 +17,7 @@ public class ContentTests
     public void A_drill_uses_the_terms_of_its_scenario_but_keeps_code(string id, string expected) =>
         Assert.Contains(expected, Bank.Find(id)!.RightAnswer.Plain, StringComparison.Ordinal);
 
-    /// <summary>An empty response stands for somebody who had the answer shown.</summary>
+    /// <summary>An empty response is reserved for a user who revealed the answer.</summary>
     [Fact]
     public void No_question_takes_an_empty_answer() =>
         Assert.Empty(

@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace Interview.Architecture.Tests;
 
-/// <summary>Which project may know which, checked on the built assemblies.</summary>
+/// <summary>Checks the allowed project references against the built assemblies.</summary>
 public class DependencyTests
 {
     [Theory]

@@ -1,12 +1,12 @@
 namespace Interview.Architecture.Tests;
 
-/// <summary>Pages and endpoints bind the fields of a form; nobody looks them up by hand.</summary>
+/// <summary>Pages and endpoints use model binding instead of reading form fields directly.</summary>
 public class FormTests
 {
     private static readonly string[] WaysToAWholeForm =
         ["ReadFormAsync", "Request.Form", "IFormCollection", "IFormFeature"];
 
-    /// <summary>They look at all forms as these pass, whichever page or endpoint takes them.</summary>
+    /// <summary>Middleware that inspects every form, regardless of its page or endpoint.</summary>
     private static readonly string[] Middleware = ["DraftCleanupMiddleware.cs", "LegacyTeamRoutes.cs"];
 
     /// <summary>Some of their fields are named after data: a scenario's parameters, an answer's place.</summary>

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Architecture.Tests;
 
-/// <summary>Each piece of a page exists once, in Shared/Controls.</summary>
+/// <summary>Each UI control is defined once, in Shared/Controls.</summary>
 public class KitTests
 {
     private const string Web = "src/Interview.Web";

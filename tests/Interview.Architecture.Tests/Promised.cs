@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Architecture.Tests;
 
-/// <summary>What people may rely on since a release: a text file beside a test, one entry a line.</summary>
+/// <summary>The compatibility lists of released features: text files next to a test, one entry per line.</summary>
 /// <remarks>
 /// Adding is free. At a release, a run of the tests with the variable WRITE_PROMISES set to 1 adds what is new to the
 /// lists; it never removes an entry.
@@ -18,7 +18,7 @@ internal static class Promised
         return File.Exists(file) ? File.ReadAllLines(file) : [];
     }
 
-    /// <summary>Fails with every entry that no longer works, and says what to do.</summary>
+    /// <summary>Fails with instructions if any listed entry no longer works.</summary>
     /// <param name="list">The name of the file beside the calling test.</param>
     /// <param name="offered">What the program offers today, written as in the list.</param>
     /// <param name="works">Whether an entry of the list works.</param>
@@ -42,7 +42,7 @@ internal static class Promised
             + $"A release adds what is new to the list: run the tests with {Variable}=1.");
     }
 
-    /// <summary>The same for entries that work where they are offered.</summary>
+    /// <summary>Asserts that the program still offers every listed entry.</summary>
     public static void IsStillOffered(
         string list, IEnumerable<string> offered, [CallerFilePath] string test = "")
     {

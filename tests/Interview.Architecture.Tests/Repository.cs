@@ -15,7 +15,7 @@ internal static class Repository
 
     public static string Relative(string file) => Path.GetRelativePath(Root, file).Replace('\\', '/');
 
-    /// <summary>Fails and lists every offence, one a line.</summary>
+    /// <summary>Fails if there are any violations, and lists one per line.</summary>
     public static void AssertNone(IEnumerable<string> offences)
     {
         var list = offences.ToArray();

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Architecture.Tests;
 
-/// <summary>The checklist in src/docs/security.md names the tests that hold its items.</summary>
+/// <summary>The checklist in src/docs/security.md names the tests that cover its items.</summary>
 public sealed partial class SecurityPageTests
 {
     private static readonly string[] Rows =

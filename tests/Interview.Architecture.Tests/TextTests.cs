@@ -1,6 +1,6 @@
 namespace Interview.Architecture.Tests;
 
-/// <summary>What the formatter leaves alone: Razor, styles, scripts, Markdown, and the shape of the tree.</summary>
+/// <summary>Checks what the formatter doesn't: Razor, styles, scripts, Markdown, and the folder layout.</summary>
 public class TextTests
 {
     private const int MaxColumns = 120;

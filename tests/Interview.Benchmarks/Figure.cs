@@ -2,16 +2,15 @@ using System.Collections.Immutable;
 
 namespace Interview.Benchmarks;
 
-/// <summary>A line of the table.</summary>
-/// <param name="Name">What was measured.</param>
+/// <summary>A row of the results table.</summary>
 /// <param name="Value">The value with its unit.</param>
-/// <param name="Goals">What it should be; empty where it is there to compare with.</param>
+/// <param name="Goals">The targets, or empty if the row is only for comparison.</param>
 internal sealed record Figure(string Name, string Value, params ImmutableArray<Goal> Goals)
 {
     /// <summary>The first two lines of the table.</summary>
     public const string Head = "| what | empty template | this app | goal | met |\n|---|---|---|---|---|";
 
-    /// <summary>The value of the framework's empty template; empty where it has nothing like it.</summary>
+    /// <summary>The empty template's value, or empty if it has no equivalent.</summary>
     public string Template { get; init; } = "";
 
     private string Verdict => Goals switch

@@ -1,27 +1,23 @@
 namespace Interview.Benchmarks;
 
-/// <summary>What a figure should be.</summary>
+/// <summary>The target for a measured value.</summary>
 /// <param name="Text">The goal with its unit.</param>
-/// <param name="IsMet">Whether the figure is; null where only a reader can say.</param>
+/// <param name="IsMet">Whether the goal is met, or null if that can't be checked automatically.</param>
 internal sealed record Goal(string Text, bool? IsMet = null)
 {
-    /// <summary>A value that should not be exceeded.</summary>
-    /// <param name="value">What was measured.</param>
-    /// <param name="most">The limit.</param>
-    /// <param name="unit">The unit of both.</param>
-    /// <param name="of">Which one of several values it is, such as <c>p99</c>.</param>
+    /// <summary>Creates a goal with an upper bound.</summary>
+    /// <param name="unit">The unit of the value and the bound.</param>
+    /// <param name="of">The name of the statistic, such as <c>p99</c>.</param>
     public static Goal AtMost(double value, double most, string unit, string of = "") =>
         new($"{of} ≤ {most:#,0.##} {unit}".Trim(), value <= most);
 
-    /// <summary>Something that should not happen.</summary>
-    /// <param name="count">How often it did.</param>
-    /// <param name="what">What it is, in the plural.</param>
+    /// <summary>Creates a goal of zero occurrences.</summary>
+    /// <param name="count">The number of occurrences.</param>
+    /// <param name="what">The plural name of the event.</param>
     public static Goal None(int count, string what) => new($"no {what}", count == 0);
 
-    /// <summary>A value that should be reached.</summary>
-    /// <param name="value">What was measured.</param>
-    /// <param name="least">The limit.</param>
-    /// <param name="unit">The unit of both.</param>
+    /// <summary>Creates a goal with a lower bound.</summary>
+    /// <param name="unit">The unit of the value and the bound.</param>
     public static Goal AtLeast(double value, double least, string unit) =>
         new($"≥ {least:#,0.##} {unit}", value >= least);
 }

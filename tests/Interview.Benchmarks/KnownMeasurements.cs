@@ -3,13 +3,13 @@ using Interview.Benchmarks.Measurements;
 
 namespace Interview.Benchmarks;
 
-/// <summary>What can be measured, by the names that the command line takes.</summary>
+/// <summary>The available measurements, by command-line name.</summary>
 internal static class KnownMeasurements
 {
     /// <summary>Stands for all of <see cref="OfLoad"/>.</summary>
     public const string Load = "load";
 
-    /// <summary>How the app bears many people, beside the empty template.</summary>
+    /// <summary>The load tests, which compare the app with the empty template.</summary>
     public static ImmutableArray<(string Name, Measurement Measure)> OfLoad { get; } =
     [
         ("pages", PageRate.Measure),

@@ -2,7 +2,7 @@ using Interview.Benchmarks.Apps;
 
 namespace Interview.Benchmarks;
 
-/// <summary>Measures something, and gives each figure as soon as there is one.</summary>
-/// <param name="apps">The apps to start.</param>
-/// <param name="cancel">Stops it; what it started ends.</param>
+/// <summary>
+/// Runs a measurement and yields each result when it's ready. Canceling stops any processes that it started.
+/// </summary>
 internal delegate IAsyncEnumerable<Figure> Measurement(PublishedApps apps, CancellationToken cancel);

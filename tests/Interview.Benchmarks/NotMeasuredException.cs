@@ -1,4 +1,4 @@
 namespace Interview.Benchmarks;
 
-/// <summary>A measurement cannot be made here or went wrong; the message says why and what to do.</summary>
+/// <summary>Thrown when a measurement can't run or fails. The message gives the cause and the fix.</summary>
 internal class NotMeasuredException(string message) : Exception(message);

@@ -2,13 +2,13 @@ using System.Diagnostics;
 
 namespace Interview.Benchmarks;
 
-/// <summary>Has many people do things at the same time, and takes the time of each thing.</summary>
+/// <summary>Runs many users' actions concurrently, and times each action.</summary>
 internal static class Pace
 {
-    /// <summary>Each does one thing in a while; all of them are spread evenly over it.</summary>
-    /// <param name="seconds">From one thing to the next.</param>
-    /// <param name="people">What each does, by the number of the turn.</param>
-    /// <param name="turns">How many things.</param>
+    /// <summary>Runs each user's actions at a fixed interval, with users staggered evenly across it.</summary>
+    /// <param name="seconds">The interval between a user's actions.</param>
+    /// <param name="people">Each user's action, which takes the turn number.</param>
+    /// <param name="turns">The number of actions per user.</param>
     public static Task<Timed> Every(
         int seconds, IReadOnlyList<Func<int, Task>> people, int turns, CancellationToken cancel) =>
         All(people.Select(async (act, place) =>
@@ -19,9 +19,9 @@ internal static class Pace
             return await Act(act, turns, () => tick.WaitForNextTickAsync(cancel).AsTask());
         }));
 
-    /// <summary>Each does one thing right after the other.</summary>
-    /// <param name="people">What each does, by the number of the turn.</param>
-    /// <param name="turns">How many things.</param>
+    /// <summary>Runs each user's actions without pausing.</summary>
+    /// <param name="people">Each user's action, which takes the turn number.</param>
+    /// <param name="turns">The number of actions per user.</param>
     public static Task<Timed> Rush(IReadOnlyList<Func<int, Task>> people, int turns) =>
         All(people.Select(act => Act(act, turns, () => Task.CompletedTask)));
 
@@ -31,7 +31,7 @@ internal static class Pace
         return new Timed([.. each.SelectMany(item => item.Ms)], each.Sum(item => item.Errors));
     }
 
-    /// <summary>Who meets an error stops, as their page is lost.</summary>
+    /// <summary>Runs one user's actions. Stops at the first error, because the page is then unusable.</summary>
     private static async Task<Timed> Act(Func<int, Task> act, int turns, Func<Task> pause)
     {
         var times = new List<double>();
@@ -55,7 +55,7 @@ internal static class Pace
     }
 }
 
-/// <summary>How long things took.</summary>
-/// <param name="Ms">The milliseconds of each one that was done.</param>
-/// <param name="Errors">How many failed.</param>
+/// <summary>The timings of a set of actions.</summary>
+/// <param name="Ms">The duration of each completed action, in milliseconds.</param>
+/// <param name="Errors">The number of failed actions.</param>
 internal sealed record Timed(IReadOnlyList<double> Ms, int Errors);

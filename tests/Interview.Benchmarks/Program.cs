@@ -1,7 +1,7 @@
 using Interview.Benchmarks;
 using Interview.Benchmarks.Apps;
 
-// Measures the app as users meet it, and prints a table. Names on the command line choose what to measure.
+// Measures the app end to end and prints a table. The arguments select the measurements.
 const int MostMinutes = 30;
 var chosen = args
     .SelectMany(name => name == KnownMeasurements.Load ? KnownMeasurements.OfLoad.Select(item => item.Name) : [name])
@@ -17,7 +17,7 @@ if (chosen.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown
 using var stop = new CancellationTokenSource();
 Console.CancelKeyPress += (_, press) =>
 {
-    // The servers that were started end first.
+    // Stop the child servers before exiting.
     press.Cancel = true;
     stop.Cancel();
 };
@@ -44,7 +44,7 @@ foreach (var (name, measure) in KnownMeasurements.All.Where(item => chosen.Count
             break;
         }
 
-        // Whatever went wrong, the others can still be measured.
+        // One failure shouldn't prevent the remaining measurements.
         var why = enough.IsCancellationRequested ? $"over {MostMinutes} minutes" : reason.Message;
         Console.WriteLine(new Figure(name, $"not measured: {why.ReplaceLineEndings(" ")}"));
     }

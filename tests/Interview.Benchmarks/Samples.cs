@@ -1,9 +1,9 @@
 namespace Interview.Benchmarks;
 
-/// <summary>What many measured values come to.</summary>
+/// <summary>Statistics over measured values.</summary>
 internal static class Samples
 {
-    /// <summary>The value that a share of the others does not exceed: 0.5 is the median, 1 the worst.</summary>
+    /// <summary>Returns a quantile: 0.5 is the median, and 1 is the maximum.</summary>
     /// <param name="values">The values, at least one.</param>
     /// <param name="share">From 0 to 1.</param>
     public static double At(this IEnumerable<double> values, double share)

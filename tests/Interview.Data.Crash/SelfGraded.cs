@@ -17,7 +17,7 @@ public sealed record SelfGraded : Question
     /// <inheritdoc/>
     public override RichText RightAnswer => Say("1");
 
-    /// <summary>A question with an id and a wording; its source is both.</summary>
+    /// <summary>Creates a question whose source consists of its ID and wording.</summary>
     public static SelfGraded Ask(string id, string wording = "How much is it worth?") => new()
     {
         Id = id,

@@ -12,10 +12,10 @@ public sealed class SelfGradedBank : IQuestionSource
     public IEnumerable<Question> Questions =>
         _today.Values.OrderBy(question => question.Id, StringComparer.Ordinal);
 
-    /// <summary>Puts a question into the bank of today, in the place of the one with its id.</summary>
+    /// <summary>Adds a question to the current bank, replacing any with the same ID.</summary>
     public Question Put(Question question) => _today[question.Id] = question;
 
-    /// <summary>Takes a question out of the bank of today.</summary>
+    /// <summary>Removes a question from the current bank.</summary>
     public void Remove(string id) => _today.TryRemove(id, out _);
 
     /// <inheritdoc/>

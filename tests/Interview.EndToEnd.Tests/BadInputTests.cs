@@ -9,10 +9,10 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>Text that looks like something else stays text, in every field of every page.</summary>
+/// <summary>Input that looks like code or markup is treated as text in every field of every page.</summary>
 public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
-    /// <summary>The pages that anybody can open, except the one that says that something went wrong.</summary>
+    /// <summary>The public pages, except the error page.</summary>
     private static IEnumerable<string> PagesOfAnybody => PublicPages.Addresses
         .Where(page => page != "/error")
         .DistinctBy(page => page.Split('?', '#')[0], StringComparer.Ordinal);

@@ -5,14 +5,14 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>A coding exercise, from the first wrong try until it holds.</summary>
+/// <summary>Solves a coding exercise, starting from a wrong attempt.</summary>
 public sealed class CodingTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private const string Address = "/code/blocking-queue";
 
     private static readonly CodeQuestion Exercise = Repository.Bank.FindExercise("blocking-queue")!;
 
-    /// <summary>It waits after an <c>if</c>, in both methods.</summary>
+    /// <summary>A solution that guards its waits with <c>if</c>, in both methods.</summary>
     private static readonly string Wrong = Exercise.Mistakes[0].Code;
 
     [Fact]

@@ -4,7 +4,7 @@ using Interview.EndToEnd.Tests.App;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>What the real server, and no test's stand-in for it, makes of connections and requests.</summary>
+/// <summary>Tests connection and request handling on the real server instead of a test server.</summary>
 public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
 {
     private const int MaxCircuitsOfAnAddress = 1000;
@@ -29,7 +29,7 @@ public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
         var sockets = Enumerable.Range(0, MaxCircuitsOfAnAddress).Select(_ => new ClientWebSocket()).ToList();
         try
         {
-            // Side by side: a socket that says nothing is closed after a few seconds.
+            // Open them concurrently, because an idle socket is closed after a few seconds.
             await Task.WhenAll(sockets.Select(socket => Open(socket, Ours)));
 
             using var oneMore = new ClientWebSocket();

@@ -5,7 +5,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>A quiz while the server is killed, or its database refuses.</summary>
+/// <summary>Tests a quiz while the server is killed or the database fails.</summary>
 public sealed class CrashTests(Chromium chromium, AppProcess app) : CrashTest(chromium, app)
 {
     [Theory]

@@ -9,7 +9,7 @@ using Npgsql;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>The test has an app of its own, which it kills, once or as often as CRASH_ROUNDS says.</summary>
+/// <summary>Kills a dedicated app under load, CRASH_ROUNDS times (once by default).</summary>
 public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private const int Learners = 3;
@@ -46,7 +46,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         }
     }
 
-    /// <summary>The stored answers of a session: place from 0, and score.</summary>
+    /// <summary>Returns the zero-based position and score of each stored answer in a session.</summary>
     protected abstract Task<IReadOnlyList<(int Place, double Score)>> Answers(Guid session);
 
     private async Task CrashOnce()
@@ -74,7 +74,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         Assert.InRange(shown.Sum(seen => seen.Count), AnswersBeforeTheCrash, Learners * QuizPage.Questions);
     }
 
-    /// <summary>Kills the app in the middle of it all; what each page shows of its answers then.</summary>
+    /// <summary>Kills the app while visitors are answering, and returns the answers that each page shows.</summary>
     private async Task<HashSet<(int Place, bool IsRight)>[]> KillWhileAllAnswer(List<Visitor> visitors)
     {
         visitors.ForEach(visitor => visitor.ExpectLostServer());
@@ -103,7 +103,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         }
     }
 
-    /// <summary>What the page says of its answers: place, and whether it was right.</summary>
+    /// <summary>Returns the position and correctness of each answer that the page shows.</summary>
     private static async Task<HashSet<(int Place, bool IsRight)>> Shown(QuizPage page)
     {
         var labels = await page.Bar.Locator("button").EvaluateAllAsync<string[]>("all => all.map(b => b.ariaLabel)");

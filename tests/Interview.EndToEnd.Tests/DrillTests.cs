@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>One drill of each sort, from its page to the visitor's data.</summary>
+/// <summary>Tests one drill of each kind, from the page to the stored data.</summary>
 public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private ILocator Steps => Page.Locator(".step-choices button");
@@ -134,7 +134,7 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
     private Task Done(int step) => Expect(Page.Locator(".run-input .status")).ToContainTextAsync(
         FormattableString.Invariant($"Step {step}: "));
 
-    /// <summary>The answer is stored, and the page of the scenario tells this visitor so.</summary>
+    /// <summary>Asserts that the answer is stored and the scenario's page shows the drill as solved.</summary>
     private async Task IsSolved(string id, string scenario)
     {
         Assert.Equal(1, App.Database.Scores(id)[^1]);

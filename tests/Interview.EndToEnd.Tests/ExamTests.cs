@@ -62,14 +62,14 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
         Assert.DoesNotMatch("data-state=\"(right|wrong|missed|part)\"", before);
     }
 
-    /// <summary>A piece of every text that a learner reads only after the end.</summary>
+    /// <summary>An excerpt of every text that must stay hidden until the exam is submitted.</summary>
     private static IEnumerable<string> Secrets =>
         from question in Repository.MainQuiz.Questions
         from html in new[] { question.Explanation.Html, question.CommonAnswer?.Html }
         where html is not null
         select Piece(html);
 
-    /// <summary>The longest piece of a text without a mark in it, which stands in HTML exactly so.</summary>
+    /// <summary>Returns the longest substring without markup, which appears verbatim in the HTML.</summary>
     private static string Piece(string html) =>
         html.Split('<', '>', '&', '\n').MaxBy(piece => piece.Length)!;
 }

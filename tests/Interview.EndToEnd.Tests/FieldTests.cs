@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>What iPhones and Safari need of the fields in which people type.</summary>
+/// <summary>Tests text fields against the requirements of iPhones and Safari.</summary>
 public sealed class FieldTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private const string Fields = "input:not([type=hidden], [type=radio], [type=checkbox]), select, textarea";

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>What learners keep on static pages, without leaving them.</summary>
+/// <summary>Tests bookmarks, notes, and other data that static pages save without navigating.</summary>
 public sealed class KeepingTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private const string Question = "/questions/replication/quorum-overlap";

@@ -108,7 +108,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
         await Expect(Page.Locator(".data-list tbody tr").First).ToBeInViewportAsync();
     }
 
-    /// <summary>Keys, arrows and the space bar all pick; each question is answered in another way.</summary>
+    /// <summary>Selects an option, alternating among shortcut keys, arrow keys, and the space bar.</summary>
     private async Task PickOneOfFour(QuizPage quiz, int number)
     {
         switch (number % 3)

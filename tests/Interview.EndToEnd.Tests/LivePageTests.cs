@@ -36,7 +36,7 @@ public sealed class LivePageTests(Chromium chromium, AppProcess app) : BrowserTe
         }
     }
 
-    /// <summary>A server that is being stopped still takes a connection, and is gone a moment later.</summary>
+    /// <summary>A stopping server may accept a connection just before it exits.</summary>
     [Fact]
     public async Task A_page_that_is_connected_again_is_loaded_anew_only_once_the_server_is_ready()
     {
@@ -119,7 +119,7 @@ public sealed class LivePageTests(Chromium chromium, AppProcess app) : BrowserTe
         await Expect(text).ToBeFocusedAsync();
     }
 
-    /// <summary>A live page of the same browser; null where it is refused.</summary>
+    /// <summary>Opens a circuit's WebSocket with the given cookies. Returns null if it's rejected.</summary>
     private async Task<ClientWebSocket?> Open(string cookies)
     {
         var socket = new ClientWebSocket();

@@ -220,7 +220,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         return Visitor.Context.SetOfflineAsync(true);
     }
 
-    /// <summary>Waits until a page is saved, in a version with a certain text in it.</summary>
+    /// <summary>Waits until a cached copy of the page contains the given text.</summary>
     private async Task IsSaved(string page, string text = "") => await Page.WaitForFunctionAsync(
         """
         ({ page, text }) => {

@@ -132,7 +132,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
         return quiz;
     }
 
-    /// <summary>Fills one input after the other, from the first, which has the focus.</summary>
+    /// <summary>Fills the inputs in order. The first must already have focus.</summary>
     private async Task Fill(string kind)
     {
         var texts = await Page.Locator(".part-text").AllInnerTextsAsync();

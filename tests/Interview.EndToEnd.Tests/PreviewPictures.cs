@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>Draws the pictures that chats show with a link, into <c>wwwroot/images</c>.</summary>
+/// <summary>Generates the link preview images in <c>wwwroot/images</c>.</summary>
 [Trait("Category", "OptIn")]
 public sealed class PreviewPictures(Chromium chromium, AppProcess app)
 {

@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>Looking back on quizzes, and on what they say.</summary>
+/// <summary>Tests the quiz history and progress views.</summary>
 public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private ILocator Rows => Page.Locator(".data-list tbody tr");

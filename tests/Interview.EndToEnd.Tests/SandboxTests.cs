@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>The sandbox as one uses it. Visitors here want less motion, so time only moves when they say so.</summary>
+/// <summary>Tests the sandbox. Reduced motion is on, so time advances only on user input.</summary>
 public sealed class SandboxTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private ILocator Sentence => Page.Locator(".sb-told h2");

@@ -11,7 +11,7 @@ public sealed class SettingsTests(Chromium chromium, AppProcess app) : BrowserTe
     private const string LightPaper = "rgb(248, 248, 246)";
     private const string DarkPaper = "rgb(17, 20, 25)";
 
-    /// <summary>The answer to the form that saves the settings.</summary>
+    /// <summary>Matches the response to the settings form.</summary>
     private static readonly Func<IResponse, bool> Sent = answer => answer.Request.Method == "POST"
         && answer.Url.EndsWith("/settings", StringComparison.Ordinal);
 
@@ -21,7 +21,7 @@ public sealed class SettingsTests(Chromium chromium, AppProcess app) : BrowserTe
     [InlineData("System", LightPaper, DarkPaper)]
     public async Task The_chosen_theme_wins_over_that_of_the_system(string choice, string byDay, string byNight)
     {
-        // What is chosen already changes nothing, so something else comes first.
+        // Selecting the current theme does nothing, so select another one first.
         await Choose(() => Press(choice == "Light" ? "Dark" : "Light"));
         await Page.RunAndWaitForResponseAsync(() => Press(choice), Sent);
         await Page.GotoAsync("/");

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>A scenario as one meets it: its run plays without the server. Visitors here want less motion.</summary>
+/// <summary>Tests client-side scenario playback. Reduced motion is on.</summary>
 public sealed class StageTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     /// <summary>The deciding moment's sentence, and all that follow it.</summary>

@@ -115,7 +115,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.UntilReady();
     }
 
-    /// <summary>The choices are those of a step, and so are the buttons on the stage.</summary>
+    /// <summary>Waits until the choices and the stage's buttons both reflect the given step.</summary>
     private Task Ready(int step) =>
         Page.Locator($".desk:has(#choices[data-step='{step}']) .touches[data-step='{step}']").WaitForAsync();
 }

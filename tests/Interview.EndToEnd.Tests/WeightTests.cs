@@ -4,7 +4,7 @@ using Interview.EndToEnd.Tests.Pages;
 
 namespace Interview.EndToEnd.Tests;
 
-/// <summary>What the first view of a page costs over the wire, typeface included.</summary>
+/// <summary>Checks the transfer size of each page's first load, including fonts.</summary>
 public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     : BrowserTest(chromium, app), IClassFixture<PublishedAppProcess>
 {
@@ -53,7 +53,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
 
         await Page.GotoAsync(address, new() { WaitUntil = Microsoft.Playwright.WaitUntilState.NetworkIdle });
 
-        // Only a Chromium with windows asks for the tab's icon, and "data:" never goes over the wire.
+        // Only headed Chromium requests the favicon, and "data:" URLs don't use the network.
         var requests = asked.Count(url =>
             !url.Contains("/icon.", StringComparison.Ordinal) && !url.StartsWith("data:", StringComparison.Ordinal));
         Assert.InRange(requests, 4, maxRequests);

@@ -3,7 +3,7 @@ using Interview.Exchange.Items;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>A note becomes what its cards show.</summary>
+/// <summary>An Anki note is imported as its cards display it.</summary>
 public sealed class AnkiCardTests
 {
     [Theory]

@@ -7,7 +7,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>Makes questions of every kind, with words that mean something to some format.</summary>
+/// <summary>Generates questions of every kind, with text that's special in at least one format.</summary>
 internal static class AnyItem
 {
     private static readonly string[] Names = ["first", "second", "third"];
@@ -31,7 +31,7 @@ internal static class AnyItem
         Words.Two().Select(cells =>
             $"<table><tr><th>{Encoded(cells.Item1)}</th></tr><tr><td>{Encoded(cells.Item2)}</td></tr></table>"));
 
-    /// <summary>A text in the form of the bank.</summary>
+    /// <summary>Generates text in the bank's Markdown format.</summary>
     public static Gen<string> Text { get; } = Gen.Choose(1, 3)
         .SelectMany(count => Html.ListOf(count))
         .Select(parts => Markdown.OfHtml(string.Join(' ', parts)));
@@ -42,7 +42,6 @@ internal static class AnyItem
 
     private static readonly Gen<decimal> Number = Gen.Choose(-99_999, 99_999).Select(number => number / 100m);
 
-    /// <summary>A question.</summary>
     public static Gen<Item> Any { get; } =
         from kind in Gen.Elements(
             ItemKind.SingleChoice, ItemKind.MultipleChoice, ItemKind.TrueFalse, ItemKind.Numeric, ItemKind.Order,

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>Writes the parts of a quiz of QTI 1.2 the way Canvas does.</summary>
+/// <summary>Builds QTI 1.2 fragments as Canvas writes them.</summary>
 internal static class CanvasItem
 {
     public static string Quiz(string items) => $"""
@@ -20,7 +20,7 @@ internal static class CanvasItem
     public static string Field(string label, string entry) =>
         $"<qtimetadatafield><fieldlabel>{label}</fieldlabel><fieldentry>{entry}</fieldentry></qtimetadatafield>";
 
-    /// <summary>Options, each named like its words.</summary>
+    /// <summary>Builds options whose IDs match their text.</summary>
     public static string Options(string name, string cardinality, string row, params string[] words) =>
         $"<response_lid ident='{name}' rcardinality='{cardinality}'>{(row.Length > 0 ? Text(row) : "")}<render_choice>"
         + string.Concat(words.Select(word => $"<response_label ident='{word}'>{Text(word)}</response_label>"))

@@ -4,7 +4,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>What was read once does not change when it is written and read again.</summary>
+/// <summary>Exporting and reimporting an imported question doesn't change it.</summary>
 [Trait("Category", "Sampled")]
 public sealed class FixedPointProperties
 {

@@ -2,7 +2,7 @@ using Interview.Exchange.Markup;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>What editors write becomes what the bank can show, with the same meaning.</summary>
+/// <summary>HTML from other editors converts to the bank's format without changing its meaning.</summary>
 public sealed class ForeignHtmlTests
 {
     [Theory]

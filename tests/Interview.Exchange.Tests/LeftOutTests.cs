@@ -3,7 +3,7 @@ using Interview.Exchange.Anki;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>A question that the bank cannot hold is named and left out, and the others come in.</summary>
+/// <summary>An unsupported question is reported and skipped, and the rest are imported.</summary>
 public sealed class LeftOutTests
 {
     private const string Essay = """
@@ -76,7 +76,7 @@ public sealed class LeftOutTests
     {
         var text = Encoding.UTF8.GetBytes(start + string.Concat(Enumerable.Repeat(part, 100_000)));
 
-        // Seconds where time grows with the size, many minutes where it grows with its square.
+        // This takes seconds if parsing is linear, and many minutes if it's quadratic.
         await Task.Run(() => Reading.Of(format, text), TestContext.Current.CancellationToken)
             .WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
     }

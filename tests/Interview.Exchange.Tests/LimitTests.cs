@@ -1,6 +1,6 @@
 namespace Interview.Exchange.Tests;
 
-/// <summary>A small file does not become a large one, and a large one is not read.</summary>
+/// <summary>Tests the limits on input size and decompressed size.</summary>
 public sealed class LimitTests
 {
     [Fact]

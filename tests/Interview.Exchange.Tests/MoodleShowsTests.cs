@@ -5,7 +5,7 @@ using Interview.Exchange.MoodleXml;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>What Moodle shows of an export is what the bank shows.</summary>
+/// <summary>An exported question looks the same in Moodle as in the bank.</summary>
 public sealed class MoodleShowsTests
 {
     [Fact]

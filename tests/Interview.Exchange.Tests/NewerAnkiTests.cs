@@ -7,7 +7,7 @@ namespace Interview.Exchange.Tests;
 /// <summary>Packages of Anki since 2.1.50, and its export of notes as text.</summary>
 public sealed class NewerAnkiTests : IDisposable
 {
-    // The tables that hold notes and their sorts since schema 15, without what no import needs.
+    // The note and note type tables since schema 15, reduced to what an import needs.
     private const string Tables = """
         CREATE TABLE col (id integer PRIMARY KEY, models text NOT NULL);
         INSERT INTO col VALUES (1, '');
@@ -94,7 +94,7 @@ public sealed class NewerAnkiTests : IDisposable
         Reading.Of("anki", "Who leads?\n").Problem?.What,
         StringComparison.Ordinal);
 
-    // A list has each file as a message with its name.
+    // The media list has one protobuf message per file, containing its name.
     private static byte[] Entry(string name) =>
         [0x0A, (byte)(name.Length + 2), 0x0A, (byte)name.Length, .. Encoding.UTF8.GetBytes(name)];
 

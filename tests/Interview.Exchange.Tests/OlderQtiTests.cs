@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>QTI 2 has other names for the same things.</summary>
+/// <summary>Tests QTI 2, which uses different names for the same elements.</summary>
 public sealed class OlderQtiTests
 {
     private const string Entry = "<textEntryInteraction responseIdentifier='R'/>";

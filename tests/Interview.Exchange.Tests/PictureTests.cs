@@ -3,7 +3,7 @@ using Interview.Exchange.Items;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>A picture that comes with a question lies beside it, and the text shows it.</summary>
+/// <summary>An imported image is saved next to its question and referenced from the text.</summary>
 public sealed class PictureTests
 {
     private static readonly byte[] Ring = [0x89, .. "PNG: three nodes"u8];
@@ -96,7 +96,7 @@ public sealed class PictureTests
         };
     }
 
-    /// <summary>The only question shows the only picture, and nothing was left out.</summary>
+    /// <summary>Asserts that the import has one question, which shows its one image, and no losses.</summary>
     private static void AssertShown(string name, Import import)
     {
         Assert.Empty(import.Notes);

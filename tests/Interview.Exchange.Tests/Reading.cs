@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>Reads texts as files of a format.</summary>
+/// <summary>Imports test input in a given format.</summary>
 internal static class Reading
 {
     public static Import Of(string format, string text) => Of(format, Encoding.UTF8.GetBytes(text));
@@ -11,7 +11,7 @@ internal static class Reading
     public static Import Of(string format, byte[] bytes) =>
         Importing.Read(format, new MemoryStream(bytes), "replication", new ImportDefaults());
 
-    /// <summary>The only question of a file that leaves nothing out.</summary>
+    /// <summary>Returns a file's only question, and asserts that the import was lossless.</summary>
     public static string Question(string format, string text)
     {
         var import = Of(format, text);

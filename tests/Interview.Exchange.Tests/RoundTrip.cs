@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tests;
 /// <summary>Writes questions in a format and reads them again.</summary>
 internal static class RoundTrip
 {
-    /// <summary>What a format gives back of questions that were cut to what it holds.</summary>
+    /// <summary>Exports and reimports questions that have been reduced to what the format supports.</summary>
     public static IReadOnlyList<Item> Of(string format, IReadOnlyList<Item> items)
     {
         using var file = new MemoryStream();
@@ -18,11 +18,11 @@ internal static class RoundTrip
         return read;
     }
 
-    /// <summary>Questions cut to what a format holds.</summary>
+    /// <summary>Reduces questions to the features that a format supports.</summary>
     public static IReadOnlyList<Item> Fitting(string format, IEnumerable<Item> items) =>
         [.. items.Select(new Fitting(ExchangeFormats.Find(format).Capabilities).Fit).OfType<Item>()];
 
-    /// <summary>The file that a question becomes, which is what counts.</summary>
+    /// <summary>Returns a question's Markdown file, which is what the tests compare.</summary>
     public static string Text(Item item) =>
         item.File ?? BankText.Of(item, $"module/{new FileNames().Next(item)}", new ImportDefaults());
 }

@@ -1,6 +1,6 @@
 namespace Interview.Exchange.Tests;
 
-/// <summary>Texts that other programs and people write less strictly than their formats ask.</summary>
+/// <summary>Tests input that follows its format only loosely.</summary>
 public sealed class TypedFileTests
 {
     [Theory]

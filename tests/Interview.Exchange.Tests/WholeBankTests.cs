@@ -5,7 +5,7 @@ using Interview.Questions.Kinds.Code;
 
 namespace Interview.Exchange.Tests;
 
-/// <summary>Every question of this repository goes into every format and comes back.</summary>
+/// <summary>Round-trips every shipped question through every format.</summary>
 [Trait("Category", "Slow")]
 public sealed class WholeBankTests
 {

@@ -1,6 +1,6 @@
 namespace Interview.Judge.Tests;
 
-/// <summary>Text that isn't Python, and Python that never ends or wants too much.</summary>
+/// <summary>Tests invalid Python, infinite loops, and excessive resource use.</summary>
 public sealed class BadInputTests
 {
     [Theory]

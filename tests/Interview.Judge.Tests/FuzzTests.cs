@@ -3,7 +3,7 @@ using Interview.Judge.Searching;
 
 namespace Interview.Judge.Tests;
 
-/// <summary>Whatever goes in, a verdict comes out; a fault of the judge fails in <see cref="Judging"/>.</summary>
+/// <summary>Any input produces a verdict. <see cref="Judging"/> fails the test on an internal error.</summary>
 public sealed partial class FuzzTests
 {
     private const string Odd =
@@ -80,7 +80,7 @@ public sealed partial class FuzzTests
             limits: Tiny));
     }
 
-    /// <summary>All that the library offers; methods with an object that has them, and without.</summary>
+    /// <summary>Lists every library function and method. Methods appear both bound and unbound.</summary>
     private static List<string> Callables()
     {
         var machine = new Running.Machine(new(Limits.Standard.Work, CancellationToken.None), mergesSteps: true);
@@ -109,7 +109,7 @@ public sealed partial class FuzzTests
         var tokens = Token.Matches(code).Select(token => token.Value).ToList();
         for (var changes = random.Next(1, 3); changes > 0; changes--)
         {
-            // Mostly a word for a word, which keeps the syntax and reaches the machine.
+            // Usually swap similar tokens, so that the code still parses and reaches the interpreter.
             var at = random.Next(tokens.Count);
             var alike = tokens.FindAll(
                 other => char.IsLetter(other.FirstOrDefault()) == char.IsLetter(tokens[at].FirstOrDefault()));

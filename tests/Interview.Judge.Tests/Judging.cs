@@ -2,7 +2,7 @@ using Interview.Judge.Searching;
 
 namespace Interview.Judge.Tests;
 
-/// <summary>Short ways to judge.</summary>
+/// <summary>Shortcuts for running the judge.</summary>
 internal static class Judging
 {
     /// <summary>
@@ -23,7 +23,7 @@ internal static class Judging
     /// <summary>An eightieth of the usual work, for input that uses up any budget.</summary>
     public static Limits Tight { get; } = Limits.Standard with { Work = Limits.Standard.Work / 80 };
 
-    /// <summary>Judges code against a check, or without one, as a file; a fault of the judge fails the test.</summary>
+    /// <summary>Judges code against a check, or as a standalone file. An internal error fails the test.</summary>
     public static Judgment Judge(string code, string? check = null, Limits? limits = null) =>
         Judge(code, check is null ? null : new Exercise(check), limits ?? Limits.Standard);
 
@@ -34,7 +34,7 @@ internal static class Judging
         return judgment;
     }
 
-    /// <summary>A file whose <c>check</c> is made of some lines.</summary>
+    /// <summary>Wraps lines in a <c>check</c> function.</summary>
     public static string Checking(string lines) =>
         "def check():\n" + string.Concat(lines.Split('\n').Select(line => $"    {line}\n"));
 

@@ -2,7 +2,7 @@ using Interview.Judge.Searching;
 
 namespace Interview.Judge.Tests;
 
-/// <summary>Holds the merging of steps against a search in which every access is one.</summary>
+/// <summary>Compares step merging with a search in which every access is a separate step.</summary>
 public sealed class MergingTests
 {
     private static readonly Limits Unmerged = Limits.Standard with { MergesSteps = false };

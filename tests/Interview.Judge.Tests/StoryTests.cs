@@ -1,6 +1,6 @@
 namespace Interview.Judge.Tests;
 
-/// <summary>How a failing run is told.</summary>
+/// <summary>Tests the narration of a failing run.</summary>
 public sealed class StoryTests
 {
     private const string LostUpdate = """

@@ -1,6 +1,6 @@
 namespace Interview.Mocks.Tests;
 
-/// <summary>What candidates note in an interview, and the points of its rubric that the notes plainly cover.</summary>
+/// <summary>Sample candidate notes, and the rubric points that they clearly cover.</summary>
 internal static class CandidateNotes
 {
     public static TheoryData<string, string, string[]> All => new()

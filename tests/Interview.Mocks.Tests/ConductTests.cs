@@ -3,7 +3,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Tests;
 
-/// <summary>What the whole rounds don't show.</summary>
+/// <summary>Tests interviewer behavior that the full transcripts don't cover.</summary>
 public sealed class ConductTests
 {
     private const string Full = "Random codes can collide and a counter can be guessed, so I'd take random ones, "

@@ -7,7 +7,7 @@ using Interview.Questions;
 
 namespace Interview.Mocks.Tests;
 
-/// <summary>A round with the interviewer's rules, without an app, on a clock that the test moves.</summary>
+/// <summary>A round against the scripted interviewer, with a manual clock and no web host.</summary>
 internal sealed class PlayedRound
 {
     /// <summary>How often a page gives the interviewer a turn.</summary>
@@ -33,12 +33,12 @@ internal sealed class PlayedRound
 
     public TimeSpan Now { get; private set; }
 
-    /// <summary>The longest that the candidate sits still, before typing what they say next.</summary>
+    /// <summary>The maximum idle time before the candidate starts typing the next message.</summary>
     public TimeSpan LongestIdle { get; init; } = TimeSpan.MaxValue;
 
     public Round Round => Round.Of(Bank, Session, _papers)!;
 
-    /// <summary>The conversation, a turn a line: when, who, and for the interviewer its moves and words.</summary>
+    /// <summary>One line per turn: the time, the speaker, and the interviewer's moves and text.</summary>
     public List<string> Transcript { get; } = [];
 
     public static string[] ReadLines(string file) =>
@@ -65,14 +65,14 @@ internal sealed class PlayedRound
         return round;
     }
 
-    /// <summary>The candidate says something; this gives the reply.</summary>
+    /// <summary>Sends a candidate message and returns the reply.</summary>
     public string Say(string words)
     {
         Hear(words);
         return Add(Turn());
     }
 
-    /// <summary>The same without a reply yet.</summary>
+    /// <summary>Records a candidate message without generating a reply.</summary>
     public void Hear(string words)
     {
         Note(words);
@@ -90,18 +90,18 @@ internal sealed class PlayedRound
             + Add(Turn());
     }
 
-    /// <summary>What the rules would say now.</summary>
+    /// <summary>Returns the events for the interviewer's next turn.</summary>
     public NewMockEvent[] Turn() => ScriptedInterviewer.TakeTurn(
         Round, Start + Now, Now - _activeAt < LongestIdle ? Now - _activeAt : LongestIdle);
 
-    /// <summary>The candidate presses the button to the next stage.</summary>
+    /// <summary>Requests the next stage as the candidate.</summary>
     public string GoOn()
     {
         Note("(goes on)");
         return Add(RoundAgenda.RequestStage(Round, Session.Stage + 1));
     }
 
-    /// <summary>Begins a stage, whatever is open.</summary>
+    /// <summary>Begins a stage, ignoring any pending question.</summary>
     public string Skip(int stage) => Add(RoundAgenda.BeginStage(Round, stage));
 
     public void Write(MockPaper paper, string text) => (_papers[paper], _activeAt) = (new PaperText(text, 1), Now);
@@ -121,7 +121,7 @@ internal sealed class PlayedRound
         return "";
     }
 
-    /// <summary>Lets time pass; this gives what the interviewer says meanwhile.</summary>
+    /// <summary>Advances the clock and returns the interviewer's messages during that time.</summary>
     public List<string> Until(TimeSpan time)
     {
         var said = new List<string>();
@@ -135,7 +135,7 @@ internal sealed class PlayedRound
         return said.FindAll(words => words.Length > 0);
     }
 
-    /// <summary>Lets time pass up to the first turn in which the rules would speak.</summary>
+    /// <summary>Advances the clock until the interviewer has something to say.</summary>
     public void UntilDue()
     {
         while (Turn().Length == 0 && Now < TimeSpan.FromHours(1))
@@ -144,7 +144,7 @@ internal sealed class PlayedRound
         }
     }
 
-    /// <summary>Notes events; this gives the interviewer's words in them.</summary>
+    /// <summary>Records events and returns the interviewer's text from them.</summary>
     public string Add(NewMockEvent[] events)
     {
         var before = Session.Events.Length;

@@ -4,7 +4,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Tests;
 
-/// <summary>What the script tells a person who interviews.</summary>
+/// <summary>Tests the script's suggestions to a human interviewer.</summary>
 public sealed class PrompterTests
 {
     private static readonly DateTimeOffset Start = new(2027, 3, 1, 18, 0, 0, TimeSpan.Zero);

@@ -4,7 +4,7 @@ using Interview.Mocks.Whiteboards;
 
 namespace Interview.Mocks.Tests;
 
-/// <summary>What the whole rounds come to, once the candidate has reviewed them.</summary>
+/// <summary>Tests the verdicts of full rounds after the candidate's review.</summary>
 public sealed class VerdictTests
 {
     private const int None = GradedDive.None;

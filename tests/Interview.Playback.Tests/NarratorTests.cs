@@ -114,7 +114,7 @@ public sealed partial class NarratorTests
             select $"“{words}” is no sentence");
     }
 
-    /// <summary>A server can be down or overloaded for a while, although the promise is kept.</summary>
+    /// <summary>Keeps only the final load states, because a temporary outage or overload isn't a violation.</summary>
     private static StageScene AtItsEnd(StageScene picture) => picture is LoadScene load
         ? load with { Parts = [.. load.Parts.Select(part => part with { States = [part.States[^1]] })] }
         : picture;

@@ -28,7 +28,7 @@ public sealed class CalibrationLevelTests
         Assert.Equal(CalibrationVerdict.Calibrated, CalibrationLevel.Of(Certainty.High, 1000, share).Verdict);
     }
 
-    /// <summary>The limits of Moodle's summary: judged to half a millionth, and the lowest ends at 0.</summary>
+    /// <summary>Matches Moodle's bands: the tolerance is 0.0000005, and the lowest band starts at 0.</summary>
     [Theory]
     [InlineData(Certainty.Low, .6666667, CalibrationVerdict.Calibrated)]
     [InlineData(Certainty.Middle, .6666666, CalibrationVerdict.Calibrated)]

@@ -78,7 +78,7 @@ public sealed class CertaintyMarkingTests
     [Fact]
     public void A_summary_counts_averages_and_judges()
     {
-        // Right, fairly: 2. Right, very: 3. Wrong, very: -6. Half right, not very: 0.5. Together -0.5 of 4.
+        // Right/middle: 2. Right/high: 3. Wrong/high: -6. Half right/low: 0.5. The total is -0.5 out of 4.
         var summary = CertaintyMarking.Summarize(
             [(1, Certainty.Middle), (1, Certainty.High), (0, Certainty.High), (.5, Certainty.Low)]);
 

@@ -5,7 +5,7 @@ namespace Interview.Questions.Tests;
 
 public sealed class AnyFileProperties
 {
-    // Pieces of good files and of YAML and Markdown syntax in any order.
+    // Random fragments of valid files, YAML, and Markdown.
     private static readonly Gen<string> Parts = Gen.Elements(
         "---\n", "---\n", "id: replication/any\n", "title: T\n", "kind: ", "single-choice\n", "numeric\n",
         "true-false\n", "answer: ", "1 s\n", "level: 3\n", "sources: [gifford-1979]\n", "topic: replication/quorum\n",
@@ -14,7 +14,7 @@ public sealed class AnyFileProperties
         "#", "é", "mistakes:\n", "  - value: 1\n")
         .ArrayOf().Select(string.Concat);
 
-    // Most have front matter, so that what is behind it is reached.
+    // Most inputs have front matter, so that the body parser is reached too.
     private static readonly Gen<string> Texts = Gen.Zip(Parts, Parts).SelectMany(
         parts => Gen.Elements(
             $"---\n{parts.Item1}\n---\n{parts.Item2}",

@@ -52,7 +52,7 @@ public static class CodeSamples
 
     public const string Refused = "class Counter\n    pass\n";
 
-    /// <summary>It needs more memory than the judge has.</summary>
+    /// <summary>Code that exceeds the judge's memory limit.</summary>
     public const string Unknown = "text = 'a' * 10**10\n";
 
     public const string Exercise = $"""

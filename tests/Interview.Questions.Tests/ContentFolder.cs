@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Interview.Questions.Tests;
 
-/// <summary>A content folder of its own for a test, with one topic and one source.</summary>
+/// <summary>A temporary content folder with one topic and one source.</summary>
 public sealed class ContentFolder : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("interview-bank-").FullName;
@@ -25,7 +25,7 @@ public sealed class ContentFolder : IDisposable
             """);
     }
 
-    /// <summary>The folder; beside it is room for <c>wwwroot</c>.</summary>
+    /// <summary>The folder's path. Tests can create a sibling <c>wwwroot</c>.</summary>
     public string Path => System.IO.Path.Combine(_root, "content");
 
     public ContentFolder Write(string path, string text) => Write(path, Encoding.UTF8.GetBytes(text));

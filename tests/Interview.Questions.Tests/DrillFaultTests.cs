@@ -48,7 +48,7 @@ public sealed class DrillFaultTests
         Assert.StartsWith(problem, Assert.Single(bank.Faults).Problem, StringComparison.Ordinal);
     }
 
-    // The file is read without a run; lint runs it.
+    // Parsing doesn't run the drill, but lint does.
     [Theory]
     [InlineData(DrillSamples.Schedule, "lost-update", "lost-update?style=row-lock", "no run reaches the goal: ")]
     [InlineData(DrillSamples.Settable, "pause=5", "pause=15", "it's already true at the start")]

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 
 namespace Interview.Questions.Tests;
 
-/// <summary>Small drills that tests take as they are or spoil in one place.</summary>
+/// <summary>Small valid drills that tests use as is or with one error introduced.</summary>
 public static class DrillSamples
 {
     public const string Id = "replication/drill";

@@ -61,7 +61,7 @@ public sealed partial class EventNamesTests
         }
     }
 
-    /// <summary>The trace without its words, and with a new sentence before each event.</summary>
+    /// <summary>Returns the trace with its wording replaced, and an extra sentence before each event.</summary>
     private static Trace Retold(Trace trace) => trace with
     {
         Events =

@@ -3,7 +3,7 @@ using Interview.Questions.Kinds;
 
 namespace Interview.Questions.Tests;
 
-/// <summary>One file, many questions: the values are filled in before the file is read.</summary>
+/// <summary>Tests question families, whose values are substituted before the file is parsed.</summary>
 public sealed class FamilyTests
 {
     private const string Majority = """
@@ -127,7 +127,7 @@ public sealed class FamilyTests
         Assert.StartsWith(problem, faults[0].Problem, StringComparison.Ordinal);
     }
 
-    // 2 to the power of 50 has 16 digits: one more than a decimal takes over from a double.
+    // 2^50 has 16 digits, one more than a conversion from double to decimal preserves.
     [Theory]
     [InlineData("2 ** 50", "1,125,899,906,842,624")]
     [InlineData("pow(0.5, 2)", "0.25")]

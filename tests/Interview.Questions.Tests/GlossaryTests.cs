@@ -75,7 +75,7 @@ public sealed partial class GlossaryTests : IDisposable
         Assert.Contains("It counts.", body.Render(body.Blocks).Html, StringComparison.Ordinal);
     }
 
-    /// <summary>What stands around and within a marked term besides the term.</summary>
+    /// <summary>Matches the tooltip markup around a glossary term.</summary>
     [GeneratedRegex(
         "<span class=\"term\">|(?<=<dfn)[^>]+|<span role=\"tooltip\".*?</span></span>", RegexOptions.None, 1000)]
     private static partial Regex Explanation();

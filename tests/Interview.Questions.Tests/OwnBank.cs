@@ -3,10 +3,9 @@ namespace Interview.Questions.Tests;
 /// <summary>The content of this repository.</summary>
 internal static class OwnBank
 {
-    /// <summary>The content folder.</summary>
     public static string Content { get; } = Path.Combine(Root(), "content");
 
-    /// <summary>The bank in it, shared by all tests. Files are parsed on first use.</summary>
+    /// <summary>The question bank, shared by all tests. Files are parsed on first use.</summary>
     public static QuestionBank Bank { get; } = QuestionBank.Open([Content], manual: null);
 
     private static string Root()

@@ -52,7 +52,7 @@ public sealed partial class OwnBankTests
         Assert.True(all.Length == 0, all);
     }
 
-    /// <summary>The answer as the app shows it, and a number also without its unit.</summary>
+    /// <summary>Returns the answer as displayed, and for a number, also without its unit.</summary>
     private static IEnumerable<string> Shown(Question question) => question switch
     {
         NumericQuestion numeric => [numeric.RightAnswer.Plain, (numeric.Answer with { Unit = "" }).ToText()],
@@ -90,7 +90,7 @@ public sealed partial class OwnBankTests
     [GeneratedRegex(@".{0,20}[^.:?!;”)>]</p>\s*<[uo]l", RegexOptions.NonBacktracking)]
     private static partial Regex BrokenSentence();
 
-    /// <summary>Not where the 1 names something, as in "node 1 crashes".</summary>
+    /// <summary>Matches "1" before a plural, unless the 1 is an ID, as in "node 1 crashes".</summary>
     [GeneratedRegex(
         @"(?<![\w.,/:^-]|(?i:node|server|client|term|version|shard|replica|step|round|worker|thread|partition|any)\s)"
         + @"1\s+((more|other|new)\s+)?(?!(is|was|has|as|does|plus|minus|less|its|this|\w+ss)\b)[a-z]{2,}s\b",

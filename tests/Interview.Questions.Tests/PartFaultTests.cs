@@ -1,6 +1,6 @@
 namespace Interview.Questions.Tests;
 
-/// <summary>Each row spoils a good question in one place; then stand the line and the problem.</summary>
+/// <summary>Each case introduces one error into a valid question, and gives the expected line and message.</summary>
 public sealed class PartFaultTests
 {
     [Theory]

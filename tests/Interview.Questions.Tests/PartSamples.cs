@@ -1,6 +1,6 @@
 namespace Interview.Questions.Tests;
 
-/// <summary>Good files of the kinds that are answered in parts: steps, rows, gaps and points.</summary>
+/// <summary>Valid files for the multipart kinds: order, match, cloze, and open.</summary>
 public static class PartSamples
 {
     public const string Id = "replication/parts";

@@ -2,7 +2,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Questions.Tests;
 
-/// <summary>Pictures that are written in words, within any page of text.</summary>
+/// <summary>Tests diagrams that are defined as text within a page.</summary>
 public sealed class PictureTests : IDisposable
 {
     private readonly ContentFolder _folder = new();

@@ -1,6 +1,6 @@
 namespace Interview.Questions.Tests;
 
-/// <summary>Good files that tests take as they are or spoil in one place.</summary>
+/// <summary>Valid files that tests use as is or with one error introduced.</summary>
 public static class Samples
 {
     public const string SingleChoice = """
@@ -185,7 +185,7 @@ public static class Samples
 
         """;
 
-    /// <summary>A question read from a text that has no fault.</summary>
+    /// <summary>Parses a question that must be valid.</summary>
     public static Question Read(string text)
     {
         var id = text.Split('\n').Single(line => line.StartsWith("id: ", StringComparison.Ordinal))["id: ".Length..];
@@ -195,7 +195,7 @@ public static class Samples
         return bank.Find(id)!;
     }
 
-    /// <summary>The faults of a sample in which one text is replaced by another.</summary>
+    /// <summary>Returns a sample's errors after replacing one substring.</summary>
     public static IEnumerable<Fault> FaultsOf(string sample, string id, string good, string bad)
     {
         Assert.Contains(good, sample, StringComparison.Ordinal);

@@ -275,7 +275,7 @@ public sealed class StoryTests : IDisposable
         Assert.Contains(problem ?? "", problems, StringComparison.Ordinal);
     }
 
-    /// <summary>The faults, but for the other scenarios' files, which this small bank lacks.</summary>
+    /// <summary>Returns the lint errors, except those for other scenarios' missing files.</summary>
     private static IEnumerable<Fault> Lint(QuestionBank bank) =>
         AnswerProof.Lint(bank).Where(fault => !fault.Problem.EndsWith("has no text.", StringComparison.Ordinal));
 

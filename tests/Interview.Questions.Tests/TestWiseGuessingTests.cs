@@ -47,7 +47,7 @@ public sealed class TestWiseGuessingTests : IDisposable
         var results = TestWiseGuessing.Play(_folder.Load()).Where(result => result.Kind is null)
             .ToDictionary(result => result.Guesser, StringComparer.Ordinal);
 
-        // Of the first, the longest is right; of the second, it's wrong.
+        // The longest option is correct in the first question and wrong in the second.
         Assert.Equal(0.5, results["longest option"].Right, 6);
         Assert.Equal(1.0 / 3, results["longest option"].Chance, 6);
 

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Digests;
 
-/// <summary>Runs as texts that must be the same in every process and every configuration.</summary>
+/// <summary>Formats runs as text that must be identical across processes and build configurations.</summary>
 public static class RunReport
 {
     /// <summary>The digest line of a run: id, version, settings, seed, digest.</summary>
@@ -13,7 +13,7 @@ public static class RunReport
         CultureInfo.InvariantCulture,
         $"{run.Id.Scenario} {run.Id.Version} {run.Id.Parameters} {run.Id.Seed} {run.Digest:x16}");
 
-    /// <summary>A run in words: its facts, its verdicts and its trace.</summary>
+    /// <summary>Formats a run's facts, verdicts, and trace.</summary>
     public static string Words(ScenarioRun run)
     {
         var text = new StringBuilder();

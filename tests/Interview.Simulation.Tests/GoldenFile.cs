@@ -1,9 +1,9 @@
 namespace Interview.Simulation.Tests;
 
-/// <summary>A case in a text file: what goes in, a line of equals signs, and what is expected to come out.</summary>
+/// <summary>A test case in a text file: the input, a line of equals signs, and the expected output.</summary>
 /// <remarks>
-/// The files stand in the folder Golden; the part of the name before the first dash says which test reads them. With
-/// the variable REWRITE_EXPECTED set to 1 what comes out is written into the file instead of compared.
+/// The files are in the Golden folder. The prefix before the first dash selects the test. Set REWRITE_EXPECTED=1 to
+/// overwrite the expected output instead of comparing it.
 /// </remarks>
 internal static class GoldenFile
 {
@@ -18,7 +18,7 @@ internal static class GoldenFile
             .Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Runs the case of a file and compares.</summary>
+    /// <summary>Runs a file's input and compares the result with its expected output.</summary>
     public static void Check(string name, Func<string, string> run)
     {
         var file = Path.Combine(Folder, name);

@@ -6,9 +6,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests;
 
-/// <summary>A run without its words, so that a better word fails no test.</summary>
+/// <summary>Summarizes a run without its wording, so that rewording doesn't break tests.</summary>
 /// <remarks>
-/// Of a sentence, only what it states is kept: figures, names such as S2 or X, quotations, and which value is meant.
+/// Only a sentence's facts are kept: numbers, names such as S2 or X, quotations, and references to values.
 /// </remarks>
 internal static partial class Outline
 {
@@ -18,7 +18,7 @@ internal static partial class Outline
     /// <inheritdoc cref="Lines(Trace)"/>
     public static ImmutableArray<string> Lines(this ScenarioRun run) => run.Trace.Lines();
 
-    /// <summary>Who does what kind of thing, what its sentence states, and what changes.</summary>
+    /// <summary>Formats an event's actor, kind, facts, and state changes.</summary>
     public static string Line(this Trace trace, TraceEvent happened)
     {
         var lane = trace.Lanes[happened.Lane].Id;
@@ -31,7 +31,7 @@ internal static partial class Outline
             + (changes.Length == 0 ? "" : $" {{{changes}}}");
     }
 
-    /// <summary>What a sentence states, in its order.</summary>
+    /// <summary>Extracts a sentence's facts, in order.</summary>
     public static IEnumerable<string> Stated(string sentence) =>
         Statement().Matches(sentence).Select(match => match.Value);
 

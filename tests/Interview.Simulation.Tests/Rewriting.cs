@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Simulation.Tests;
 
-/// <summary>Files beside the tests that hold what is expected.</summary>
+/// <summary>Settings for regenerating the expected-output files.</summary>
 internal static class Rewriting
 {
-    /// <summary>The variable that, set to 1, makes the tests write these files anew instead of comparing.</summary>
+    /// <summary>The environment variable that, when 1, overwrites expected output instead of comparing it.</summary>
     public const string Variable = "REWRITE_EXPECTED";
 
     public static bool IsAsked => Environment.GetEnvironmentVariable(Variable) == "1";

@@ -3,21 +3,20 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
-// One test takes the tool away and brings it back.
+// One test uninstalls and reinstalls the tool.
 [assembly: CollectionBehavior(DisableTestParallelization = true)]
 [assembly: AssemblyFixture(typeof(Interview.Tool.Tests.EmptyMachine))]
 
 namespace Interview.Tool.Tests;
 
 /// <summary>
-/// A machine that has .NET and nothing else: an empty home, no package but those of this repository, and the tool
-/// installed from them.
+/// A clean environment with only .NET, an empty home folder, and the tool installed from this repository's packages.
 /// </summary>
 public sealed class EmptyMachine : IAsyncLifetime
 {
     private readonly string _root = Directory.CreateTempSubdirectory("interview-machine-").FullName;
 
-    /// <summary>Where people work; it holds nothing of the repository.</summary>
+    /// <summary>A working directory with no files from the repository.</summary>
     public string Desk => Folder("desk");
 
     public string Packages => Folder("packages");
@@ -49,18 +48,18 @@ public sealed class EmptyMachine : IAsyncLifetime
     public async Task Install() =>
         await Dotnet(Desk, "tool", "install", "interview", "--tool-path", Tools, "--add-source", Packages);
 
-    /// <summary>Removes the tool with all that lies beside it.</summary>
+    /// <summary>Uninstalls the tool and deletes the files next to it.</summary>
     public async Task Uninstall()
     {
         await Dotnet(Desk, "tool", "uninstall", "interview", "--tool-path", Tools);
         Assert.Empty(Directory.EnumerateFiles(Tools, "*", SearchOption.AllDirectories));
     }
 
-    /// <summary>Runs the installed tool to its end.</summary>
+    /// <summary>Runs the installed tool to completion.</summary>
     public Task<Ended> Interview(string folder, params string[] arguments) =>
         Ended.Of(Start(Path.Combine(Tools, "interview"), folder, arguments));
 
-    /// <summary>Runs the installed tool to its end, with one variable more in its environment.</summary>
+    /// <summary>Runs the installed tool to completion with an extra environment variable.</summary>
     public Task<Ended> InterviewWith(string variable, string value, params string[] arguments)
     {
         var start = Start(Path.Combine(Tools, "interview"), Desk, arguments);
@@ -72,7 +71,7 @@ public sealed class EmptyMachine : IAsyncLifetime
     public Process StartInterview(string folder, params string[] arguments) =>
         Process.Start(Start(Path.Combine(Tools, "interview"), folder, arguments))!;
 
-    /// <summary>Runs the SDK, which has to succeed, and gives what it printed.</summary>
+    /// <summary>Runs a dotnet command, asserts that it succeeds, and returns its output.</summary>
     public async Task<string> Dotnet(string folder, params string[] arguments)
     {
         var ended = await Ended.Of(Start("dotnet", folder, arguments));
@@ -80,7 +79,7 @@ public sealed class EmptyMachine : IAsyncLifetime
         return ended.Output;
     }
 
-    /// <summary>Packs what is built: the tests' own output was built from it.</summary>
+    /// <summary>Packs a project from the build output that these tests depend on.</summary>
     private async Task Pack(string project, [CallerFilePath] string thisFile = "")
     {
         var configuration =
@@ -92,7 +91,7 @@ public sealed class EmptyMachine : IAsyncLifetime
         Assert.True(ended.ExitCode == 0, ended.Output + ended.Error);
     }
 
-    /// <summary>A program that sees nothing of this process's own settings and folders.</summary>
+    /// <summary>Returns start settings that are isolated from this process's environment and folders.</summary>
     private ProcessStartInfo Start(string program, string folder, string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments)

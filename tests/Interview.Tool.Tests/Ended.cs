@@ -2,12 +2,12 @@ using System.Diagnostics;
 
 namespace Interview.Tool.Tests;
 
-/// <summary>What a program left when it ended.</summary>
+/// <summary>The exit code and output of a finished process.</summary>
 public sealed record Ended(int ExitCode, string Output, string Error)
 {
     private static readonly TimeSpan LongestRun = TimeSpan.FromMinutes(2);
 
-    /// <summary>Runs a program to its end; one that takes too long is stopped, and the test fails.</summary>
+    /// <summary>Runs a program to completion. On timeout, kills it and fails the test.</summary>
     public static async Task<Ended> Of(ProcessStartInfo start)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Interview.Tool.Tests;
 
 /// <summary>
-/// Reads the pages themselves: a line with a name in code and then a block of code is a file, and what the program
-/// prints is in the blocks of the language <c>text</c>.
+/// Runs the samples in the docs. A file name followed by a code block defines a file, and <c>text</c> blocks hold the
+/// expected output.
 /// </summary>
 public sealed partial class LibraryTests(EmptyMachine machine)
 {
@@ -49,7 +49,7 @@ public sealed partial class LibraryTests(EmptyMachine machine)
         Assert.Equal(text.Split("```csharp").Length, text.Split(".cs`\n\n```csharp").Length);
     }
 
-    /// <summary>NuGet takes a version that it knows from its cache, even if the package has changed.</summary>
+    /// <summary>NuGet reuses a cached version even if the package has changed.</summary>
     [Fact]
     public void A_package_has_the_time_of_its_build_in_its_version()
     {

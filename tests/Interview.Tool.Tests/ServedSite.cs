@@ -15,15 +15,14 @@ internal sealed class ServedSite : IAsyncDisposable
         _process = process;
     }
 
-    /// <summary>What was printed up to the address.</summary>
+    /// <summary>The output lines up to the site's URL.</summary>
     public List<string> Lines { get; } = [];
 
     /// <summary>A browser without scripts.</summary>
     public HttpClient Browser { get; private set; } = new();
 
     /// <summary>Starts the site on a free port and waits until it answers.</summary>
-    /// <param name="machine">Where the tool is installed.</param>
-    /// <param name="cookies">What the browser has kept from before.</param>
+    /// <param name="cookies">The cookies from earlier visits.</param>
     /// <param name="settings">More settings.</param>
     public static async Task<ServedSite> Start(EmptyMachine machine, CookieContainer cookies, params string[] settings)
     {

@@ -5,7 +5,7 @@ using System.Net.Sockets;
 
 namespace Interview.Benchmarks.Apps;
 
-/// <summary>A server of its own on a free port of the loopback address; ends when disposed.</summary>
+/// <summary>A server process on a free loopback port. Disposing stops the process.</summary>
 internal sealed class AppProcess : IAsyncDisposable
 {
     private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(60);
@@ -20,16 +20,14 @@ internal sealed class AppProcess : IAsyncDisposable
         StartTime = startTime;
     }
 
-    /// <summary>Where it listens.</summary>
     public Uri Address { get; }
 
-    /// <summary>From the start of the process to its first page.</summary>
+    /// <summary>The time from process start to the first page.</summary>
     public TimeSpan StartTime { get; }
 
-    /// <summary>The process.</summary>
     public int Id => _process.Id;
 
-    /// <summary>The memory that it holds, in bytes.</summary>
+    /// <summary>The resident memory, in bytes.</summary>
     public long ResidentBytes
     {
         get
@@ -39,7 +37,7 @@ internal sealed class AppProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>The work that it has done, on all cores together.</summary>
+    /// <summary>The total CPU time across all cores.</summary>
     public TimeSpan ProcessorTime
     {
         get
@@ -49,7 +47,7 @@ internal sealed class AppProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>The memory that it holds once its garbage is collected, in bytes.</summary>
+    /// <summary>Forces a garbage collection and returns the resident memory, in bytes.</summary>
     public async Task<long> Settled(CancellationToken cancel)
     {
         await ForcedCollection.Collect(Id, cancel);
@@ -74,7 +72,7 @@ internal sealed class AppProcess : IAsyncDisposable
             ? Tool.Start("taskset", ["-c", only.ToString(CultureInfo.InvariantCulture), "dotnet", assembly], settings)
             : Tool.Start("dotnet", [assembly], settings);
 
-        // Nobody reads what it prints, but a full pipe would stop it.
+        // Drain the output, because a full pipe would block the process.
         process.OutputDataReceived += (_, _) => { };
         process.ErrorDataReceived += (_, line) => Console.Error.Write(line.Data is { } text ? text + '\n' : "");
         process.BeginOutputReadLine();

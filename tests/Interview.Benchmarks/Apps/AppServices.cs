@@ -5,12 +5,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Benchmarks.Apps;
 
-/// <summary>What the pages of the app call, without the pages.</summary>
+/// <summary>The app's services, without the web host.</summary>
 internal static class AppServices
 {
-    /// <summary>Builds them on a database, which is brought up to date.</summary>
-    /// <param name="database">The database.</param>
-    /// <param name="bank">The questions.</param>
+    /// <summary>Builds the services and migrates the database.</summary>
     public static async Task<ServiceProvider> On(
         DatabaseOptions database, QuestionBank bank, CancellationToken cancel)
     {

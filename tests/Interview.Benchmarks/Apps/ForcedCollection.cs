@@ -5,8 +5,7 @@ using System.Text;
 namespace Interview.Benchmarks.Apps;
 
 /// <summary>
-/// Has another .NET process collect its garbage, so that its resident memory is what it needs and not what it has not
-/// yet given back.
+/// Forces a garbage collection in another .NET process, so that its resident memory excludes garbage.
 /// </summary>
 /// <remarks>
 /// Each process listens on a socket in the temporary folder for the diagnostic protocol of the runtime. A request has a

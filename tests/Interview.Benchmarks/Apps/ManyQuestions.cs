@@ -2,11 +2,10 @@ using System.Globalization;
 
 namespace Interview.Benchmarks.Apps;
 
-/// <summary>A content folder with many questions: those of the app, again and again under new ids.</summary>
+/// <summary>A large content folder, made by copying the app's questions under new IDs.</summary>
 internal static class ManyQuestions
 {
     /// <summary>Writes the folder.</summary>
-    /// <param name="folder">Where to.</param>
     /// <param name="count">How many questions in all.</param>
     public static string Write(string folder, int count)
     {

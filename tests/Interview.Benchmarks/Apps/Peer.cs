@@ -3,7 +3,9 @@ using System.Diagnostics;
 namespace Interview.Benchmarks.Apps;
 
 /// <summary>A program that does the same work with another library, named by an environment variable.</summary>
-/// <param name="variable">The variable with its path; without it there is nothing to compare with.</param>
+/// <param name="variable">
+/// The environment variable with the program's path. If unset, the comparison is skipped.
+/// </param>
 internal sealed class Peer(string variable)
 {
     private const long MaxBytes = 4_000_000_000;
@@ -11,11 +13,13 @@ internal sealed class Peer(string variable)
 
     private readonly string? _program = Environment.GetEnvironmentVariable(variable);
 
-    /// <summary>Why there is nothing to compare with.</summary>
+    /// <summary>The reason that the comparison has no result.</summary>
     public string Silence => _program is null ? $"{variable} names no program" : "over 1 minute or 4 GB";
 
-    /// <summary>The words that the program prints; null where there is none, or it takes a minute or 4 GB.</summary>
-    /// <exception cref="NotMeasuredException">It is missing or fails.</exception>
+    /// <summary>
+    /// Runs the program and returns its output as words, or null if it isn't configured or exceeds 1 minute or 4 GB.
+    /// </summary>
+    /// <exception cref="NotMeasuredException">The program is missing or fails.</exception>
     public async Task<string[]?> Run(IEnumerable<string> arguments, CancellationToken cancel)
     {
         if (_program is null)

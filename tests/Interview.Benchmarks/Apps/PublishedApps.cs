@@ -16,17 +16,17 @@ internal sealed class PublishedApps : IAsyncDisposable
     /// <summary>The content that comes with the app.</summary>
     public static string Content => Path.Combine(Root, "content");
 
-    /// <summary>A path of its own in the temporary folder.</summary>
+    /// <summary>Returns a unique path in the temporary folder.</summary>
     public string NewPath(string name) => Path.Combine(_folder.FullName, $"{Guid.NewGuid():N}-{name}");
 
-    /// <summary>A SQLite database that isn't there yet.</summary>
+    /// <summary>Returns options for a SQLite database that doesn't exist yet.</summary>
     public DatabaseOptions NewDatabase() =>
         new(DatabaseProvider.Sqlite, $"Data Source={NewPath("interview.db")}");
 
     /// <summary>Starts the app with an empty database.</summary>
-    /// <param name="content">The content folder; the app's own where it is left out.</param>
-    /// <param name="core">The only core to run on; any where it is left out.</param>
-    /// <param name="database">The database; a new one where it is left out.</param>
+    /// <param name="content">The content folder, or null for the shipped content.</param>
+    /// <param name="core">The core to pin the app to, or null for any core.</param>
+    /// <param name="database">The database, or null for a new one.</param>
     public async Task<AppProcess> Interview(
         CancellationToken cancel, string? content = null, int? core = null, DatabaseOptions? database = null)
     {
@@ -42,7 +42,7 @@ internal sealed class PublishedApps : IAsyncDisposable
         }, cancel);
     }
 
-    /// <summary>Starts the empty template: the floor of what the framework costs.</summary>
+    /// <summary>Starts the empty template, which is the baseline for the framework's overhead.</summary>
     public async Task<AppProcess> Template(CancellationToken cancel, int? core = null)
     {
         _template ??= PublishTemplate(cancel);

@@ -3,11 +3,11 @@ using System.Diagnostics;
 
 namespace Interview.Benchmarks.Apps;
 
-/// <summary>Programs that run to their end.</summary>
+/// <summary>Runs external programs.</summary>
 internal static class Tool
 {
-    /// <summary>Runs a program and gives what it printed.</summary>
-    /// <exception cref="NotMeasuredException">It is missing or fails.</exception>
+    /// <summary>Runs a program and returns its output.</summary>
+    /// <exception cref="NotMeasuredException">The program is missing or fails.</exception>
     public static async Task<string> Run(string program, IEnumerable<string> arguments, CancellationToken cancel)
     {
         using var process = Start(program, arguments, []);
@@ -26,7 +26,7 @@ internal static class Tool
         }
     }
 
-    /// <summary>Starts a program whose output is read here.</summary>
+    /// <summary>Starts a program with its output redirected.</summary>
     public static Process Start(
         string program, IEnumerable<string> arguments, Dictionary<string, string> environment)
     {
@@ -51,7 +51,7 @@ internal static class Tool
         }
     }
 
-    /// <summary>Ends a program with all that it started, if it still runs.</summary>
+    /// <summary>Kills a process and its children, if it's still running.</summary>
     public static void End(Process process)
     {
         if (!process.HasExited)

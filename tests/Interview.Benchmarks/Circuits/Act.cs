@@ -1,8 +1,8 @@
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>One thing that somebody does on a live page.</summary>
+/// <summary>A user action on an interactive page.</summary>
 /// <param name="Event">Such as <c>onclick</c>.</param>
-/// <param name="On">The name of what listens, as <see cref="Listener.Label"/>; empty for the first that does.</param>
+/// <param name="On">The target's <see cref="Listener.Label"/>, or empty for the first listener.</param>
 /// <param name="Details">The event's properties, as JSON.</param>
 internal sealed record Act(string Event, string On = "", string Details = "{}")
 {

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>A live page without a screen: opens its circuit, sends events and takes what the server renders.</summary>
+/// <summary>A headless Blazor client that opens a circuit, sends events, and receives render batches.</summary>
 /// <remarks>
 /// A message is a list that begins with its kind: 1 calls a method of the other side (headers, call id or null, method,
 /// arguments), 3 answers such a call, 6 says "still here", 7 closes. The client calls <c>StartCircuit</c>, then
@@ -38,15 +38,14 @@ internal sealed class Circuit : IAsyncDisposable
         _awaited = awaited;
     }
 
-    /// <summary>Ends with the connection, and tells why.</summary>
+    /// <summary>A task that ends when the connection closes, and reports the cause.</summary>
     public Task Ended => _reading;
 
     /// <summary>How many events have been sent.</summary>
     public int EventCount => _sent;
 
     /// <summary>Opens the circuit of a page.</summary>
-    /// <param name="page">The page.</param>
-    /// <param name="visitor">Who loaded it.</param>
+    /// <param name="visitor">The visitor who loaded the page.</param>
     /// <param name="awaited">The page is live when it listens to this event, such as <c>onclick</c>.</param>
     public static async Task<Circuit> Open(
         LivePage page, Visitor visitor, string awaited, CancellationToken cancel)
@@ -69,7 +68,7 @@ internal sealed class Circuit : IAsyncDisposable
     }
 
     /// <summary>Sends an event, and waits until the server is done with it and has sent all that it rendered.</summary>
-    /// <param name="act">The event, and who listens to it.</param>
+    /// <param name="act">The event and its target.</param>
     /// <returns>The texts that are new on the page.</returns>
     public async Task<IReadOnlyList<string>> Send(Act act, CancellationToken cancel)
     {
@@ -163,7 +162,7 @@ internal sealed class Circuit : IAsyncDisposable
         $$"""{"batchId":1,"operations":[{"type":"add","ssrComponentId":1,"marker":{{_page.Marker}}}]}""",
         _page.State);
 
-    /// <summary>Says that a script ran and gave nothing; the first one brings the target of events.</summary>
+    /// <summary>Acknowledges a JavaScript call with no result. The first call supplies the event target.</summary>
     private async Task RunScript(long id, string script, string json)
     {
         if (script.EndsWith("attachWebRendererInterop", StringComparison.Ordinal))

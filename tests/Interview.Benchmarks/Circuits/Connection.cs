@@ -5,7 +5,7 @@ using System.Text.Json;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>Messages to and from the circuits of a site.</summary>
+/// <summary>A SignalR connection to a site's Blazor hub.</summary>
 /// <remarks>
 /// A request to <c>/_blazor/negotiate</c> brings the token for a WebSocket to <c>/_blazor</c>. There, both sides
 /// first agree on the protocol: a line of JSON that ends with the byte 1E. After that each message is its length (see
@@ -23,8 +23,7 @@ internal sealed class Connection : IDisposable
     private int _filled;
 
     /// <summary>Connects for a visitor.</summary>
-    /// <param name="site">The site.</param>
-    /// <param name="visitor">Who comes, with their cookies and from their address.</param>
+    /// <param name="visitor">The visitor whose cookies and IP address to use.</param>
     public async Task Open(Uri site, Visitor visitor, CancellationToken cancel)
     {
         _socket.Options.SetRequestHeader("Origin", site.GetLeftPart(UriPartial.Authority));
@@ -57,7 +56,7 @@ internal sealed class Connection : IDisposable
         }
     }
 
-    /// <summary>The messages as they come.</summary>
+    /// <summary>Yields messages as they arrive.</summary>
     public async IAsyncEnumerable<object?[]> Messages(
         [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancel)
     {
@@ -109,7 +108,7 @@ internal sealed class Connection : IDisposable
     private Task Send(byte[] bytes, WebSocketMessageType type, CancellationToken cancel) =>
         UntilLost(() => _socket.SendAsync(bytes, type, endOfMessage: true, cancel), cancel);
 
-    /// <summary>Takes the first message off the buffer, or gives null where it is not complete.</summary>
+    /// <summary>Removes and returns the first buffered message, or null if it's incomplete.</summary>
     private object?[]? Next()
     {
         var length = VarInt.Read(_buffer.AsSpan(0, _filled), out var lengthBytes);

@@ -3,12 +3,10 @@ using System.Net;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>Many people at once, each with cookies, a page and a circuit of their own.</summary>
-/// <param name="site">Where they go.</param>
-/// <param name="walk">What they do.</param>
+/// <summary>A group of concurrent users, each with their own cookies, page, and circuit.</summary>
 internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
 {
-    /// <summary>Events of everybody before they are counted, so that each has answered.</summary>
+    /// <summary>The number of events per user before measuring starts, so that every user has answered.</summary>
     public const int EventsBefore = 12;
 
     private const int OpenedAtOnce = 8;
@@ -17,22 +15,22 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
     private readonly ConcurrentBag<Circuit> _circuits = [];
     private int _opened;
 
-    /// <summary>Lets some more in; each does a few things and stays.</summary>
+    /// <summary>Adds users, who each send a few events and stay connected.</summary>
     public Task Grow(int more, CancellationToken cancel) => Parallel.ForEachAsync(
         Enumerable.Range(0, more),
         new ParallelOptions { MaxDegreeOfParallelism = OpenedAtOnce, CancellationToken = cancel },
         async (_, stop) => await Open(stop));
 
-    /// <summary>Has each do one thing in a while.</summary>
-    /// <param name="seconds">From one thing to the next.</param>
-    /// <param name="turns">How many things.</param>
-    /// <returns>The time until the server was done with each event.</returns>
+    /// <summary>Sends events for every user at a fixed interval.</summary>
+    /// <param name="seconds">The interval between a user's actions.</param>
+    /// <param name="turns">The number of actions per user.</param>
+    /// <returns>The latency of each event.</returns>
     public Task<Timed> Act(int seconds, int turns, CancellationToken cancel) =>
         Pace.Every(seconds, Acts(cancel), turns, cancel);
 
-    /// <summary>Has each do one thing right after the other.</summary>
-    /// <param name="turns">How many things.</param>
-    /// <returns>The time until the server was done with each event.</returns>
+    /// <summary>Sends events for every user without pausing.</summary>
+    /// <param name="turns">The number of actions per user.</param>
+    /// <returns>The latency of each event.</returns>
     public Task<Timed> Rush(int turns, CancellationToken cancel) => Pace.Rush(Acts(cancel), turns);
 
     /// <inheritdoc/>

@@ -3,11 +3,11 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>The scenario whose page says and draws most once it has run.</summary>
+/// <summary>Finds the scenario with the largest rendered page.</summary>
 internal static class HeaviestScenario
 {
     /// <summary>The id of the scenario with the longest page, at the default settings.</summary>
-    /// <param name="site">Where the scenarios are.</param>
+    /// <param name="site">The site's base URL.</param>
     public static async Task<string> Find(Uri site, CancellationToken cancel)
     {
         using var visitor = new Visitor(site);

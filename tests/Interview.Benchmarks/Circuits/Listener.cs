@@ -1,7 +1,7 @@
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>An event that a page listens to, as it comes in a batch of changes.</summary>
+/// <summary>An event handler from a render batch.</summary>
 /// <param name="Name">Such as <c>onclick</c>.</param>
-/// <param name="Id">The number by which the server knows the listener.</param>
-/// <param name="Label">What a person knows the element by: its label, else its first text; may be empty.</param>
+/// <param name="Id">The server's event handler ID.</param>
+/// <param name="Label">The element's label, or else its first text. May be empty.</param>
 internal readonly record struct Listener(string Name, long Id, string Label);

@@ -2,18 +2,17 @@ using System.Collections.Concurrent;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>Who listens on a live page: of each event the first listener, and the first with each label.</summary>
-/// <remarks>The first of all is, for a quiz, its first option.</remarks>
+/// <summary>Tracks a page's first listener for each event, and for each event and label.</summary>
+/// <remarks>In a quiz, the first listener is the first option.</remarks>
 internal sealed class Listeners
 {
     private readonly ConcurrentDictionary<(string Event, string Label), long> _first = new();
 
     /// <summary>The id of the listener to an event such as <c>onclick</c>, or null.</summary>
-    /// <param name="name">The event.</param>
-    /// <param name="label">The label of the element; empty for the first that listens.</param>
+    /// <param name="label">The element's label, or empty for the first listener.</param>
     public long? Find(string name, string label = "") => _first.TryGetValue((name, label), out var id) ? id : null;
 
-    /// <summary>Takes the changes of a batch.</summary>
+    /// <summary>Applies the changes in a render batch.</summary>
     public void Follow(RenderBatch batch)
     {
         var gone = batch.GoneListeners();

@@ -2,19 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>A page as it came over HTTP, with what a circuit needs to make it live.</summary>
-/// <param name="Address">Where it is, after redirections.</param>
-/// <param name="Html">Its text.</param>
+/// <summary>A prerendered page, with the data needed to start its circuit.</summary>
+/// <param name="Address">The URL after redirects.</param>
 /// <remarks>
-/// A comment <c>Blazor:{...}</c> with the type "server" marks each live component and carries what the server has to
-/// know of it, sealed. Another comment carries the state that was kept from the first rendering.
+/// A <c>Blazor:{...}</c> comment of type "server" marks each interactive component and holds its protected descriptor.
+/// Another comment holds the state persisted during prerendering.
 /// </remarks>
 internal sealed partial record LivePage(Uri Address, string Html)
 {
-    /// <summary>Whether a circuit makes a part of it live.</summary>
+    /// <summary>Whether the page has an interactive component.</summary>
     public bool IsLive => MarkerComment.IsMatch(Html);
 
-    /// <summary>The mark of the only live component.</summary>
+    /// <summary>The marker of the only interactive component.</summary>
     public string Marker => MarkerComment.Match(Html) is { Success: true } found
         ? found.Groups["it"].Value
         : throw new NotMeasuredException($"{Address} has no live component.");
@@ -22,7 +21,7 @@ internal sealed partial record LivePage(Uri Address, string Html)
     /// <summary>The state that goes back to the server.</summary>
     public string State => StateComment.Match(Html).Groups["it"].Value;
 
-    /// <summary>The sealed value that each form must bring.</summary>
+    /// <summary>The antiforgery token.</summary>
     public string FormToken => TokenField.Match(Html) is { Success: true } found
         ? found.Groups["it"].Value
         : throw new NotMeasuredException($"{Address} has no form.");

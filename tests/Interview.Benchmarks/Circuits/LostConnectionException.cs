@@ -1,4 +1,4 @@
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>The connection of a live page has ended: a browser would now load the page anew.</summary>
+/// <summary>Thrown when a circuit's connection is lost. A browser would reload the page.</summary>
 internal sealed class LostConnectionException(string message) : NotMeasuredException(message);

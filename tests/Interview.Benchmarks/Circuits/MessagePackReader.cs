@@ -4,8 +4,8 @@ using System.Text;
 namespace Interview.Benchmarks.Circuits;
 
 /// <summary>
-/// Reads the values that a circuit's messages are made of: null, bool, whole numbers (as long), text, bytes, lists and
-/// maps (as a list of keys and values in turns).
+/// Reads the MessagePack values that circuits use: null, Booleans, integers (as long), strings, bytes, arrays, and maps
+/// (as a list of alternating keys and values).
 /// </summary>
 internal ref struct MessagePackReader(ReadOnlySpan<byte> bytes)
 {

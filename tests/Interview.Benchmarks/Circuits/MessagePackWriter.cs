@@ -6,8 +6,8 @@ namespace Interview.Benchmarks.Circuits;
 
 /// <summary>Writes the values that a circuit's messages are made of: null, bool, numbers, text, lists.</summary>
 /// <remarks>
-/// A first byte says what follows. Small numbers and short lengths are in that byte; here the 32-bit forms serve for
-/// all but the smallest, as any reader takes them.
+/// The first byte gives the type, and also holds small numbers and short lengths. All other values use the 32-bit
+/// formats, which every reader accepts.
 /// </remarks>
 internal sealed class MessagePackWriter
 {
@@ -16,7 +16,7 @@ internal sealed class MessagePackWriter
     /// <summary>A map without entries: the headers of a message.</summary>
     public static object NoHeaders { get; } = new();
 
-    /// <summary>A value as bytes.</summary>
+    /// <summary>Serializes a value.</summary>
     public static byte[] Bytes(object? value)
     {
         var writer = new MessagePackWriter();

@@ -3,14 +3,14 @@ using System.Text;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>The texts and listeners in a batch of changes to the page: what a client without a screen needs.</summary>
+/// <summary>Reads the text and listeners that a headless client needs from a Blazor render batch.</summary>
 /// <remarks>
-/// The last 20 bytes say where five parts begin: changed components, frames, ids of components that are gone, ids of
-/// listeners that are gone, texts. The frames (new elements, attributes, texts) have 20 bytes each: a kind and what
-/// belongs to it. For an attribute, kind 3, that is the number of its name, the number of its value, and the id of the
-/// listener or 0; for a text, kind 2, or finished markup, kind 8, its number. After an element come its attributes,
-/// then what stands in it. A part starts with its count, but for the texts: a table, up to the last 20 bytes, of where
-/// each one begins, with its length in 7-bit groups before it. All numbers are little-endian.
+/// The last 20 bytes hold the offsets of five sections: updated components, frames, disposed component IDs, disposed
+/// listener IDs, and strings. Each frame (a new element, attribute, or text) is 20 bytes: a type and its data. An
+/// attribute (type 3) has the string indexes of its name and value, and a listener ID or 0. Text (type 2) and markup
+/// (type 8) have a string index. An element is followed by its attributes, then its children. Each section starts with
+/// a count, except the strings: that section is a table of offsets that runs up to the last 20 bytes, and each string
+/// has a varint length prefix. All numbers are little-endian.
 /// </remarks>
 internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
 {
@@ -42,7 +42,7 @@ internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
                 continue;
             }
 
-            // The attributes of an element are all there: now its listeners can be named.
+            // All of the element's attributes have been read, so its listeners can be labeled.
             label = label.Length == 0 && Int(frame) is TextKind or MarkupKind ? Text(Int(frame + 4)).Trim() : label;
             for (; ofElement < found.Count; ofElement++)
             {
@@ -71,7 +71,7 @@ internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
         return texts;
     }
 
-    /// <summary>The ids of listeners that are gone.</summary>
+    /// <summary>Returns the IDs of the disposed listeners.</summary>
     public List<long> GoneListeners()
     {
         var gone = new List<long>();

@@ -7,7 +7,7 @@ internal static class VarInt
 
     /// <summary>Reads a length.</summary>
     /// <param name="bytes">Begins with the length.</param>
-    /// <param name="used">How many bytes it takes; 0 where it is not complete.</param>
+    /// <param name="used">The number of bytes read, or 0 if the value is incomplete.</param>
     public static int Read(ReadOnlySpan<byte> bytes, out int used)
     {
         var value = 0;

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>Somebody with cookies of their own.</summary>
+/// <summary>A simulated user with their own cookies.</summary>
 internal sealed class Visitor : IDisposable
 {
     private const string Quiz = "/quiz/distributed-systems-30";
@@ -11,12 +11,12 @@ internal sealed class Visitor : IDisposable
     private readonly CookieContainer _jar = new();
     private readonly Uri _site;
 
-    /// <summary>Somebody who comes from 127.0.0.1.</summary>
+    /// <summary>Creates a visitor who connects from 127.0.0.1.</summary>
     public Visitor(Uri site) : this(site, IPAddress.Loopback)
     {
     }
 
-    /// <summary>Somebody who comes from an address of this machine, such as 127.0.0.2.</summary>
+    /// <summary>Creates a visitor who connects from a local address, such as 127.0.0.2.</summary>
     public Visitor(Uri site, IPAddress from)
     {
         _site = site;
@@ -33,10 +33,10 @@ internal sealed class Visitor : IDisposable
     /// <summary>Sends requests with the visitor's cookies, from their address.</summary>
     public HttpClient Client { get; }
 
-    /// <summary>What the site has set.</summary>
+    /// <summary>The cookies that the site has set.</summary>
     public IEnumerable<Cookie> Cookies => _jar.GetCookies(_site);
 
-    /// <summary>The same, for a request header.</summary>
+    /// <summary>The value of the Cookie request header.</summary>
     public string CookieHeader => _jar.GetCookieHeader(_site);
 
     /// <summary>Loads a page.</summary>
@@ -46,7 +46,7 @@ internal sealed class Visitor : IDisposable
         return await Page(response, cancel);
     }
 
-    /// <summary>Starts a quiz as its form does, and gives the page of the first question.</summary>
+    /// <summary>Submits the form that starts a quiz, and returns the first question's page.</summary>
     /// <param name="mode">Such as <c>practice</c> or <c>exam</c>.</param>
     public async Task<LivePage> StartQuiz(string mode, CancellationToken cancel)
     {
@@ -54,10 +54,10 @@ internal sealed class Visitor : IDisposable
         return await Submit(form, $"{Quiz}/start", new() { ["mode"] = mode }, cancel);
     }
 
-    /// <summary>Sends a form, and gives the page that it leads to.</summary>
+    /// <summary>Submits a form and returns the resulting page.</summary>
     /// <param name="page">The page with the form.</param>
-    /// <param name="action">Where the form goes.</param>
-    /// <param name="fields">What is filled in.</param>
+    /// <param name="action">The URL to post to.</param>
+    /// <param name="fields">The form values.</param>
     public async Task<LivePage> Submit(
         LivePage page, string action, Dictionary<string, string> fields, CancellationToken cancel)
     {

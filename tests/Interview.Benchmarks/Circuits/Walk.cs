@@ -1,12 +1,11 @@
 namespace Interview.Benchmarks.Circuits;
 
-/// <summary>What somebody does on a live page.</summary>
-/// <param name="Name">What it is.</param>
-/// <param name="Load">Loads the page, with all that comes before it.</param>
-/// <param name="Acts">What is done there in turn, again and again.</param>
+/// <summary>A script of user actions on an interactive page.</summary>
+/// <param name="Load">Performs any setup and loads the page.</param>
+/// <param name="Acts">The actions to repeat, in order.</param>
 internal sealed record Walk(string Name, Func<Visitor, CancellationToken, Task<LivePage>> Load, params Act[] Acts)
 {
-    /// <summary>Picks the first option, checks it, reveals the answer if it was wrong, and goes on.</summary>
+    /// <summary>Picks the first option, checks it, reveals the answer if it was wrong, and continues.</summary>
     public static Walk Quiz { get; } = new(
         "quiz",
         (visitor, cancel) => visitor.StartQuiz("practice", cancel),
@@ -15,7 +14,7 @@ internal sealed record Walk(string Name, Func<Visitor, CancellationToken, Task<L
         new Act("onclick", "Show answer") { Fallback = new Act("onchange", Details: """{"value":"1"}""") },
         new Act("onsubmit"));
 
-    /// <summary>Picks the first option, which is saved at once, and goes on.</summary>
+    /// <summary>Picks the first option, which is saved immediately, and continues.</summary>
     public static Walk Exam { get; } = new(
         "exam",
         (visitor, cancel) => visitor.StartQuiz("exam", cancel),

@@ -4,12 +4,11 @@ using Npgsql;
 
 namespace Interview.Benchmarks.Learners;
 
-/// <summary>Writes many rows at once, past the app, in the way that each database is fastest at.</summary>
+/// <summary>Bulk-inserts rows using each engine's fastest method, bypassing the app.</summary>
 internal abstract class BulkDatabase : IAsyncDisposable
 {
     /// <summary>Adds rows to a table.</summary>
-    /// <param name="table">Its name.</param>
-    /// <param name="columns">The names of the columns, with commas.</param>
+    /// <param name="columns">The comma-separated column names.</param>
     /// <param name="rows">A value for each column.</param>
     public abstract Task Add(string table, string columns, IEnumerable<object?[]> rows, CancellationToken cancel);
 
@@ -28,7 +27,7 @@ internal abstract class BulkDatabase : IAsyncDisposable
         return values;
     }
 
-    /// <summary>Lets the database look at what it holds, as it does by itself in time.</summary>
+    /// <summary>Runs the maintenance that the database would eventually run on its own.</summary>
     public async Task Analyze(CancellationToken cancel)
     {
         await using var command = Connection.CreateCommand();

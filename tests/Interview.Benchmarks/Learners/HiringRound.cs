@@ -15,8 +15,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Benchmarks.Learners;
 
 /// <summary>
-/// A finished round with a line: each candidate has answered 12 fixed choices, 2 drawn ones, and 2 written questions,
-/// which two reviewers have marked.
+/// A finished hiring round with a passing score. Each candidate has answered 12 fixed and 2 random choice questions,
+/// and 2 written questions that two reviewers have graded.
 /// </summary>
 internal sealed class HiringRound(IServiceProvider services, CancellationToken cancel)
 {
@@ -33,7 +33,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
 
     public string ResultsUrl => $"/api/v1/assessments/{_assessment}/results";
 
-    /// <summary>Plays the round, and gives the address of its ranking.</summary>
+    /// <summary>Simulates the round and returns the URL of its ranking.</summary>
     public async Task<string> Play(QuestionBank bank, int candidates)
     {
         await Found();

@@ -14,7 +14,7 @@ namespace Interview.Benchmarks.Learners;
 /// <summary>A team that invites candidates to an assessment.</summary>
 internal static class HiringTeam
 {
-    /// <summary>The address with which the owner signs in.</summary>
+    /// <summary>The owner's email address.</summary>
     public const string Owner = "owner@example.org";
 
     /// <summary>The password of every member.</summary>
@@ -23,10 +23,9 @@ internal static class HiringTeam
     private static readonly string[] Questions =
         ["replication/quorum-overlap", "replication/quorum-two-down", "concurrency/redlock-validity"];
 
-    /// <summary>Sets all of it up in a database that no app uses yet.</summary>
-    /// <param name="database">The database.</param>
+    /// <summary>Creates the team, assessment, and invitations in a database that isn't in use yet.</summary>
     /// <param name="candidates">How many to invite.</param>
-    /// <returns>The address of each candidate's invitation.</returns>
+    /// <returns>Each candidate's invitation URL.</returns>
     public static async Task<string[]> Invite(DatabaseOptions database, int candidates, CancellationToken cancel)
     {
         await using var services = await AppServices.On(
@@ -44,7 +43,7 @@ internal static class HiringTeam
         return [.. links.Select(link => $"/assess/{link.Key}")];
     }
 
-    /// <summary>Makes an account, and gives its id.</summary>
+    /// <summary>Creates an account and returns its ID.</summary>
     public static async Task<Guid> Register(IServiceProvider services, string email, CancellationToken cancel)
     {
         var id = await services.GetRequiredService<VisitorAccounts>().Create(cancel);

@@ -2,12 +2,12 @@ using Interview.Questions;
 
 namespace Interview.Benchmarks.Learners;
 
-/// <summary>What learners leave behind who practise every day of a year.</summary>
+/// <summary>Generates the data of learners who practice daily for a year.</summary>
 internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
 {
     private const int Days = 365;
 
-    /// <summary>Answers a day: ten million in a year of a thousand learners.</summary>
+    /// <summary>The number of answers per day, which is ten million a year for 1,000 learners.</summary>
     public const int AnswersADay = 28;
 
     private const string SessionColumns =
@@ -20,13 +20,13 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         "id, user_id, session_id, place, question_id, content_hash, seed, try, response, score, certainty, at, hints, "
         + "took_ms, moves_schedule";
 
-    // Ids that only grow are written many times faster, and the app's own grow as well.
+    // Increasing IDs insert much faster, and the app's IDs also increase.
     private long _ids;
 
-    /// <summary>The answers that each learner has.</summary>
+    /// <summary>The number of answers per learner.</summary>
     public const int AnswersEach = Days * AnswersADay;
 
-    /// <summary>Writes learners that nobody signs in as.</summary>
+    /// <summary>Inserts filler learners, who never sign in.</summary>
     public async Task<Guid[]> AddLearners(BulkDatabase database, int count, CancellationToken cancel)
     {
         var learners = Enumerable.Range(0, count).Select(_ => Guid.CreateVersion7(end.AddDays(-Days))).ToArray();
@@ -35,7 +35,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         return learners;
     }
 
-    /// <summary>Writes the texts of the questions, which every answer names.</summary>
+    /// <summary>Inserts the question contents that the answers reference.</summary>
     public async Task AddContents(BulkDatabase database, IReadOnlySet<string> known, CancellationToken cancel) =>
         await database.Add(
             "contents",
@@ -55,7 +55,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         }), cancel);
     }
 
-    /// <summary>Writes the year of a learner, or another number of days.</summary>
+    /// <summary>Inserts a learner's history, for a year by default.</summary>
     public async Task Add(BulkDatabase database, Guid learner, int seed, CancellationToken cancel, int days = Days)
     {
         var chance = new Random(seed);

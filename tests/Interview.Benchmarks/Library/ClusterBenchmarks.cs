@@ -4,7 +4,7 @@ using Interview.Simulation.Clusters.Timed;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary>Five Raft servers with a client in virtual time; each gives the number of events.</summary>
+/// <summary>Runs five Raft servers and a client in virtual time. Each benchmark returns its event count.</summary>
 public class ClusterBenchmarks
 {
     private const int Servers = 5;

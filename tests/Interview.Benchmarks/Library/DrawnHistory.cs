@@ -4,10 +4,12 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary>Histories of registers or texts that are linearizable.</summary>
+/// <summary>Generates random linearizable histories of registers or strings.</summary>
 internal static class DrawnHistory
 {
-    /// <summary>Operations that overlap and take effect in the middle of their time, so that an order exists.</summary>
+    /// <summary>
+    /// Returns overlapping operations that take effect at their midpoints, so that they're linearizable.
+    /// </summary>
     /// <remarks>Half of them are reads. With appends, only a tenth of the rest replaces the whole text.</remarks>
     public static Operation<Request, string>[] Of(
         int operations, int clients, int keys, ulong seed, bool hasAppends = false)

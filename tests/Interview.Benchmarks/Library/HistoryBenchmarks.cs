@@ -4,7 +4,7 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary>Checks of histories; each gives the number of operations.</summary>
+/// <summary>Benchmarks the history checker. Each benchmark returns its operation count.</summary>
 public class HistoryBenchmarks
 {
     private static readonly Operation<Request, string>[] History =

@@ -4,10 +4,10 @@ using Interview.Simulation.Models;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary><see cref="TwoPhaseCommit"/> as one writes it by the manual: its state is a record of lists.</summary>
+/// <summary><see cref="TwoPhaseCommit"/> in the manual's style, with a record of lists as its state.</summary>
 internal sealed class ListedCommit(int managers) : ISystem<ListedCommit.State, TwoPhaseAction>
 {
-    /// <summary>The messages; a manager's Prepared is its number.</summary>
+    /// <summary>The message codes. A Prepared message is encoded as its manager's index.</summary>
     private const int Commit = -1;
     private const int Abort = -2;
 

@@ -8,11 +8,11 @@ using Interview.Simulation.Models;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary>A model that Stateright has among its examples, with the same states, kept the same way.</summary>
+/// <summary>A model from Stateright's examples, with the same states and representation.</summary>
 /// <param name="Id">Its name on a command line.</param>
 /// <param name="Size">How many resource managers or clients it has.</param>
-/// <param name="Name">What it is, in words.</param>
-/// <param name="Search">Searches the whole space on so many threads.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Search">Searches the whole state space with the given number of threads.</param>
 internal sealed record PeerModel(string Id, int Size, string Name, Func<int, CancellationToken, SearchExtent> Search)
 {
     public static readonly PeerModel[] All =

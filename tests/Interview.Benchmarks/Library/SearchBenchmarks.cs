@@ -8,7 +8,7 @@ using Interview.Simulation.Models;
 
 namespace Interview.Benchmarks.Library;
 
-/// <summary>Searches of whole state spaces; each gives the number of states that it generated.</summary>
+/// <summary>Benchmarks exhaustive searches. Each benchmark returns the number of generated states.</summary>
 public class SearchBenchmarks
 {
     [Benchmark(Description = "search: two-phase commit, 7 managers, packed states")]

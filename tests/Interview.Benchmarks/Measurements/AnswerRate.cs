@@ -12,7 +12,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Answers a second: each is on disk, past every rule of a session, before its writer goes on.</summary>
+/// <summary>Measures answers per second. Each is validated and on disk before its writer continues.</summary>
 internal static class AnswerRate
 {
     private const int Sessions = 1280;
@@ -43,7 +43,7 @@ internal static class AnswerRate
             writers.Add(await Writer.Start(services, quiz, Sessions / count, cancel));
         }
 
-        // A quarter is to warm up.
+        // The first quarter is a warm-up.
         var warm = Sessions / count / 4;
         await Task.WhenAll(writers.Select(writer => writer.Answer(writer.Sessions[..warm], cancel)));
         var watch = Stopwatch.StartNew();
@@ -71,7 +71,7 @@ internal static class AnswerRate
             return new Writer(quizzes, quiz, user, sessions);
         }
 
-        /// <summary>Answers every question of some sessions; gives the milliseconds of each answer.</summary>
+        /// <summary>Answers every question in the sessions, and returns each latency in milliseconds.</summary>
         public async Task<List<double>> Answer(IEnumerable<Guid> sessions, CancellationToken cancel)
         {
             var times = new List<double>();
@@ -94,7 +94,7 @@ internal static class AnswerRate
         }
     }
 
-    /// <summary>What a question takes for an answer; null where one has to be thought up.</summary>
+    /// <summary>Returns a valid answer, or null if one can't be generated for the question.</summary>
     private static string? AnAnswer(Question question) => question switch
     {
         SingleChoiceQuestion => "0",

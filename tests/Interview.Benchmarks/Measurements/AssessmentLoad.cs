@@ -7,12 +7,12 @@ using Interview.Benchmarks.Learners;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Many candidates who start an assessment within a minute, and how long each of them ever waits.</summary>
+/// <summary>Measures latency when many candidates start an assessment within a minute.</summary>
 internal static class AssessmentLoad
 {
     private const int Candidates = 500;
 
-    /// <summary>These start before the others, to warm up.</summary>
+    /// <summary>The number of candidates who start early, as a warm-up.</summary>
     private const int First = 20;
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
@@ -68,7 +68,7 @@ internal static class AssessmentLoad
         return waits;
     }
 
-    /// <summary>Waits for what has just begun.</summary>
+    /// <summary>Awaits a step that has just started, and records its duration.</summary>
     private static async Task<T> Wait<T>(Task<T> step, List<double> waits)
     {
         var began = Stopwatch.GetTimestamp();

@@ -4,16 +4,18 @@ using Interview.Benchmarks.Circuits;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>What a live page costs in memory, and how long its events take when many are live.</summary>
+/// <summary>Measures memory per circuit, and event latency with many open circuits.</summary>
 internal static class CircuitLoad
 {
     private const int Some = 500;
     private const int Length = 30;
 
-    /// <summary>Seconds from one event of each to the next. A question takes four, and reading it longer.</summary>
+    /// <summary>
+    /// The seconds between a user's events. A question takes four events, and reading it takes longer.
+    /// </summary>
     private const int Pause = 10;
 
-    /// <summary>The first ones are to warm up: what the server keeps for all is not counted for the others.</summary>
+    /// <summary>The number of warm-up circuits, so that shared memory isn't attributed to the rest.</summary>
     private const int First = 50;
 
     private static readonly int[] Crowds = [5000, 10_000];
@@ -32,7 +34,7 @@ internal static class CircuitLoad
         yield return Events($"{Some} circuits, quiz", 1, await Burden.Of(app, crowd, 1, cancel), floor);
     }
 
-    /// <summary>The same with as many as one server should bear.</summary>
+    /// <summary>Runs the measurement at a single server's target capacity.</summary>
     public static async IAsyncEnumerable<Figure> MeasureCrowd(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -48,7 +50,7 @@ internal static class CircuitLoad
         }
     }
 
-    /// <summary>Lets a crowd grow from one size to the next, and then ends the server.</summary>
+    /// <summary>Measures the load at each crowd size, and then stops the server.</summary>
     private static async Task<List<Burden>> Burdens(AppProcess server, Walk walk, CancellationToken cancel)
     {
         await using var app = server;
@@ -71,7 +73,7 @@ internal static class CircuitLoad
         return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, 1, cancel));
     }
 
-    /// <summary>Lets a crowd in, and gives the kilobytes that each of them takes.</summary>
+    /// <summary>Adds users and returns the memory per user, in kilobytes.</summary>
     private static async Task<double> Fill(Crowd crowd, AppProcess app, int count, CancellationToken cancel)
     {
         await crowd.Grow(First, cancel);
@@ -89,10 +91,10 @@ internal static class CircuitLoad
         Template = floor.Said,
     };
 
-    /// <summary>What the events of many live pages ask of a server.</summary>
-    /// <param name="ServerMegabytes">The memory of the server while they are busy.</param>
+    /// <summary>The server load caused by events from many circuits.</summary>
+    /// <param name="ServerMegabytes">The server's memory under load.</param>
     /// <param name="Events">The time of each event.</param>
-    /// <param name="WorkMicroseconds">The server's work for each event, on all cores together.</param>
+    /// <param name="WorkMicroseconds">The server's CPU time per event, across all cores.</param>
     private sealed record Burden(double ServerMegabytes, Timed Events, double WorkMicroseconds)
     {
         public string Said =>

@@ -6,16 +6,16 @@ using Interview.Benchmarks.Learners;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Answers a second from live pages to the disk: each learner answers and goes on, again and again.</summary>
+/// <summary>Measures answers per second, from circuit to disk, while learners answer without pausing.</summary>
 internal static class ExamRate
 {
     private const int Learners = 64;
     private const int Questions = 30;
 
-    /// <summary>Exams until the runtime has compiled the page to its best.</summary>
+    /// <summary>The number of exams needed for the JIT to fully optimize the page.</summary>
     private const int WarmUps = 8;
 
-    /// <summary>An answer and a step on for each question that is left, but no step after the last one.</summary>
+    /// <summary>Two events (answer and advance) per remaining question, with no advance after the last.</summary>
     private const int Turns = (2 * Questions) - Crowd.EventsBefore - 1;
 
     public static async IAsyncEnumerable<Figure> Measure(

@@ -6,7 +6,7 @@ using Interview.Questions;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>How long a click in a quiz takes while people have their code judged without a pause.</summary>
+/// <summary>Measures quiz click latency while other users continuously submit code to the judge.</summary>
 internal static class JudgeLoad
 {
     private const int Coders = 20;
@@ -46,7 +46,7 @@ internal static class JudgeLoad
         Goal.None(clicks.Errors, "errors"),
         Goal.AtMost(clicks.Ms.At(0.99), 200, "ms", "p99"));
 
-    /// <summary>Sends one solution or mistake after the other; an answer without a verdict is an error.</summary>
+    /// <summary>Submits correct and incorrect solutions in a loop. A response without a verdict is an error.</summary>
     private static async Task<Timed> Code(
         Uri site, (string Page, string Code)[] tries, int first, Task until, CancellationToken cancel)
     {

@@ -5,9 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>
-/// How long the interviewer takes to understand a question, and what it keeps in memory for all mocks.
-/// </summary>
+/// <summary>Measures the interviewer's time to match a question, and its memory use for all mocks.</summary>
 internal static class MatchingSpeed
 {
     private const int QuestionsEach = 100;

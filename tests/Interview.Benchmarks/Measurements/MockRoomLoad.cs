@@ -5,7 +5,9 @@ using Interview.Benchmarks.Rooms;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Mock interviews at the same time: what one costs, and how soon a partner sees what is new.</summary>
+/// <summary>
+/// Measures concurrent mock interviews: the cost of each, and the delay until a partner sees an update.
+/// </summary>
 internal static class MockRoomLoad
 {
     private const int Count = 120;
@@ -14,7 +16,7 @@ internal static class MockRoomLoad
     /// <summary>A new server spends a third of its time on optimizing its code.</summary>
     private const int WarmUpSeconds = 30;
 
-    /// <summary>The first ones are to warm up.</summary>
+    /// <summary>The number of warm-up rooms.</summary>
     private const int First = 20;
 
     public static async IAsyncEnumerable<Figure> Measure(

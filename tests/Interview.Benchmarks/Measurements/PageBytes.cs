@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>What a browser with an empty cache loads, and how soon a live page can be used.</summary>
+/// <summary>Measures the download size with an empty cache, and the time to interactive.</summary>
 internal static class PageBytes
 {
     private const int Views = 25;
@@ -45,7 +45,7 @@ internal static class PageBytes
         }
     }
 
-    // The inputs of a live page are locked until its circuit is there.
+    // An interactive page's inputs are disabled until its circuit connects.
     private static Page[] Pages(string quiz, string scenario) =>
     [
         new("home", "/", 150),
@@ -61,11 +61,11 @@ internal static class PageBytes
         new("settings, with MudBlazor", "/settings", 270),
     ];
 
-    /// <summary>The template's first page, and its live one.</summary>
+    /// <summary>Measures the template's home page and its interactive page.</summary>
     private static async Task<(View Still, View Live)> Template(
         PublishedApps apps, IBrowser browser, CancellationToken cancel)
     {
-        // Its button is never locked: it is live once a click counts.
+        // The template's button is never disabled, so wait until a click increments the counter.
         const string Counts = """
             (document.querySelector('button.btn')?.click(),
                 /[1-9]/.test(document.querySelector('[role=status]')?.textContent))
@@ -77,24 +77,23 @@ internal static class PageBytes
             await View.Of(browser, new Uri(app.Address, "/counter"), visitor, Counts, cancel));
     }
 
-    /// <summary>A page to look at.</summary>
-    /// <param name="Name">What it is.</param>
-    /// <param name="Path">Where it is.</param>
-    /// <param name="MostKilobytes">What it may load.</param>
-    /// <param name="Ready">What is true in the browser once the page is live; null where that is not timed.</param>
+    /// <summary>A page to measure.</summary>
+    /// <param name="MostKilobytes">The download budget.</param>
+    /// <param name="Ready">
+    /// A JavaScript condition that's true once the page is interactive, or null to skip timing.
+    /// </param>
     private sealed record Page(string Name, string Path, int MostKilobytes, string? Ready = null);
 
-    /// <summary>What a browser saw of a page.</summary>
-    /// <param name="Kilobytes">What came over the wire.</param>
-    /// <param name="Requests">In how many answers.</param>
-    /// <param name="LiveMs">When it could be used; 0 where that is not timed.</param>
+    /// <summary>The measurements of a page load.</summary>
+    /// <param name="Kilobytes">The transfer size.</param>
+    /// <param name="Requests">The number of requests.</param>
+    /// <param name="LiveMs">The time to interactive, or 0 if not measured.</param>
     private sealed record View(double Kilobytes, int Requests, double LiveMs)
     {
-        /// <summary>Looks at a page.</summary>
-        /// <param name="browser">The browser.</param>
-        /// <param name="page">The page.</param>
-        /// <param name="visitor">Who looks.</param>
-        /// <param name="ready">What is true in the browser once the page is live; null not to time that.</param>
+        /// <summary>Loads and measures a page.</summary>
+        /// <param name="ready">
+        /// A JavaScript condition that's true once the page is interactive, or null to skip timing.
+        /// </param>
         public static async Task<View> Of(
             IBrowser browser, Uri page, Visitor visitor, string? ready, CancellationToken cancel)
         {
@@ -135,11 +134,11 @@ internal static class PageBytes
             return (bytes / 1000, requests);
         }
 
-        /// <summary>The time without anything that watches the network.</summary>
+        /// <summary>Measures the time to interactive with network monitoring off.</summary>
         private static async Task<double> LiveTime(
             IBrowser browser, Uri page, Cookie[] cookies, string ready, CancellationToken cancel)
         {
-            // What waits in the page is evaluated there, which the policy of our pages forbids.
+            // The wait condition is evaluated in the page, which our content security policy forbids.
             await using var context = await browser.NewContextAsync(new() { BypassCSP = true });
             await context.AddCookiesAsync(cookies);
             var tab = await context.NewPageAsync();

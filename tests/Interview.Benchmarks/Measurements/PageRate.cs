@@ -7,10 +7,10 @@ using Interview.Data;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Static pages a second, beside the empty template in turns, so that both meet the same machine.</summary>
+/// <summary>Measures static pages per second, alternating with the empty template so that conditions match.</summary>
 internal static partial class PageRate
 {
-    /// <summary>On one core, the runtime needs a minute of load until it has compiled all to its best.</summary>
+    /// <summary>On one core, the JIT needs a minute of load to finish optimizing.</summary>
     private const int WarmUps = 3;
     private const int Rounds = 3;
 
@@ -70,12 +70,12 @@ internal static partial class PageRate
         public override string ToString() => $"{Page.Name}, {(Cookie is null ? "new visitor" : "learner")}";
     }
 
-    /// <summary>What wrk says.</summary>
+    /// <summary>The result of a wrk run.</summary>
     internal sealed partial record Load(double PerSecond, double LateMs)
     {
         private const string OtherCore = "1";
 
-        /// <summary>The median of those after the warm-ups.</summary>
+        /// <summary>Returns the median result, excluding warm-ups.</summary>
         public static Load Typical(List<Load> loads) => new(
             loads.Skip(WarmUps).Select(load => load.PerSecond).At(0.5),
             loads.Skip(WarmUps).Select(load => load.LateMs).At(0.5));

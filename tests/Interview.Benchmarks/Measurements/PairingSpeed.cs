@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>How long pairing takes if 1,000 people wait at the same moment, which on a site they never do.</summary>
+/// <summary>Measures pairing with 1,000 users waiting at once, which never happens in practice.</summary>
 internal static class PairingSpeed
 {
     private const int People = 1000;

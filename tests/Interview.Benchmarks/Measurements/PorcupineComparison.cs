@@ -7,7 +7,7 @@ using Interview.Simulation.Histories.Models;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>The CPU time of checking histories of registers and texts, beside that of Porcupine.</summary>
+/// <summary>Compares the CPU time to check register and string histories with Porcupine's.</summary>
 /// <remarks>
 /// The variable PORCUPINE names a program that calls it. Its arguments are a number of rounds and files with histories
 /// as <see cref="HistoryJson"/> writes them. It prints <c>legal</c> or <c>illegal</c>, and the CPU time of one round
@@ -18,7 +18,7 @@ internal static class PorcupineComparison
     private const int Rounds = 5;
     private const long MaxStates = 100_000_000;
 
-    /// <summary>Long enough that the compiler is done with what runs often.</summary>
+    /// <summary>Long enough for the JIT to optimize the hot paths.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1);
 
     public static async IAsyncEnumerable<Figure> Measure(

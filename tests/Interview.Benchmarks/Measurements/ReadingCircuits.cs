@@ -4,7 +4,7 @@ using Interview.Benchmarks.Circuits;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Whether pages that are only read keep a circuit on the server.</summary>
+/// <summary>Checks whether read-only pages open a circuit.</summary>
 internal static class ReadingCircuits
 {
     public static async IAsyncEnumerable<Figure> Measure(

@@ -2,9 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>A page that is read and not worked on.</summary>
-/// <param name="Name">What it is.</param>
-/// <param name="Path">Where it is.</param>
+/// <summary>A read-only page.</summary>
 internal sealed record ReadingPage(string Name, string Path)
 {
     /// <summary>One of each kind.</summary>

@@ -5,7 +5,7 @@ using Interview.Benchmarks.Circuits;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>How long the last stretch of a ten-minute run takes: the server computes all that came before it.</summary>
+/// <summary>Measures the last segment of a ten-minute run, for which the server replays all earlier segments.</summary>
 internal static class SandboxSpeed
 {
     private const int Warmups = 40;

@@ -6,8 +6,8 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>From an interaction with a scenario's page to its picture, at the default settings of each.</summary>
-/// <remarks>Each time is the median of a few; the server ends what it renders before the time is taken.</remarks>
+/// <summary>Measures the time from an interaction to the rendered diagram, at each scenario's defaults.</summary>
+/// <remarks>Each time is the median of several runs, and includes all server rendering.</remarks>
 internal static class ScenarioSpeed
 {
     private const int Rounds = 3;
@@ -24,7 +24,7 @@ internal static class ScenarioSpeed
             {
                 var visit = await Visit.Of(app.Address, scenario.Id, cancel);
 
-                // The first round is to warm up.
+                // The first round is a warm-up.
                 visits.AddRange(round == 0 ? [] : [visit]);
             }
         }
@@ -45,7 +45,7 @@ internal static class ScenarioSpeed
             Goal.AtMost(slowest.Ms, MaxMs, "ms"));
     }
 
-    /// <summary>One look at a scenario: its own run, and one that's steered, as each choice asks for it.</summary>
+    /// <summary>The load times of a scenario's default run and of a steered run.</summary>
     private sealed record Visit(string Scenario, double PageMs, double SteeredMs)
     {
         public static async Task<Visit> Of(Uri site, string scenario, CancellationToken cancel)

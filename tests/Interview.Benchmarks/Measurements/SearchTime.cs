@@ -4,13 +4,13 @@ using Interview.Benchmarks.Apps;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>From a request to the whole page of results, one reader after the other, in a large bank.</summary>
+/// <summary>Measures the latency of sequential searches in a large question bank.</summary>
 internal static class SearchTime
 {
     private const int Questions = 10_000;
     private const int Rounds = 20;
 
-    // Common and rare words, slips, several words, filters, and words that nothing has.
+    // Common and rare words, typos, multiple words, filters, and words with no matches.
     private static readonly string[] Searches =
     [
         "q=quorum", "q=quroum", "q=linearisable+reads", "q=lease+clock+pause&level=3", "q=client+server+request",
@@ -44,7 +44,7 @@ internal static class SearchTime
             }
         }
 
-        // The first round is to warm up.
+        // The first round is a warm-up.
         var warm = times.Skip(Searches.Length).ToList();
         yield return new Figure(
             $"search in {Questions:N0} questions",

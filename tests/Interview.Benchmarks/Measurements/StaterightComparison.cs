@@ -7,12 +7,12 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>How many states a second a search generates, beside Stateright with the same model.</summary>
+/// <summary>Compares the states generated per second with Stateright on the same model.</summary>
 /// <remarks>
-/// The variable STATERIGHT names a program that calls it. Its arguments are the model (the id of a
-/// <see cref="PeerModel"/>), its size and a number of threads. It searches the whole space breadth-first, with one
-/// property, and prints the distinct states, the generated ones and the seconds: of CPU time on one thread, which
-/// others' load does not change much, and of the clock on several. Each side counts with its median of three runs.
+/// The STATERIGHT variable names a driver program. Its arguments are a <see cref="PeerModel"/> ID, the model's size,
+/// and a thread count. It searches the whole space breadth-first with one property, and prints the distinct states, the
+/// generated states, and the seconds. On one thread that's CPU time, which is insensitive to other load; on several
+/// it's wall-clock time. Each side reports the median of three runs.
 /// </remarks>
 internal static class StaterightComparison
 {

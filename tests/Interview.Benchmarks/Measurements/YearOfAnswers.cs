@@ -85,7 +85,7 @@ internal static class YearOfAnswers
         $"median {times.At(0.5):0} ms, p95 {times.At(0.95):0} ms",
         Goal.AtMost(times.At(0.95), goal, "ms", "p95"));
 
-    /// <summary>Fills a database; gives the cookies of some learners in it.</summary>
+    /// <summary>Populates a database and returns the cookies of some of its learners.</summary>
     public static async Task<string[]> Fill(
         PublishedApps apps, DatabaseOptions options, BulkDatabase database, int learners, CancellationToken cancel)
     {
@@ -115,7 +115,7 @@ internal static class YearOfAnswers
         return cookies;
     }
 
-    /// <summary>The milliseconds of each load of a page; the first half of the rounds is to warm up.</summary>
+    /// <summary>Returns each page load's time in milliseconds. The first half of the rounds is a warm-up.</summary>
     private static async Task<List<double>> Times(
         AppProcess app, string page, string[] cookies, CancellationToken cancel)
     {

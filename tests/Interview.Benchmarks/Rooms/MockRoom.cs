@@ -6,8 +6,8 @@ namespace Interview.Benchmarks.Rooms;
 
 /// <summary>Two people in a mock interview, each with a page; the interviewer's follows the candidate's.</summary>
 /// <remarks>
-/// The pages have no circuit. A stream tells the number of each change, and the page then loads what is new. Browsers
-/// wait for 100 ms before that, to load several changes at once; here, nobody waits.
+/// The pages have no circuit. A stream sends each change's number, and the page then loads the update. Browsers wait
+/// 100 ms to batch changes, but this client doesn't.
 /// </remarks>
 internal sealed partial class MockRoom : IAsyncDisposable
 {
@@ -29,7 +29,7 @@ internal sealed partial class MockRoom : IAsyncDisposable
 
     private string Address => _page.Address.AbsolutePath;
 
-    /// <summary>Has two people meet, and starts the clock.</summary>
+    /// <summary>Joins two users in a room and starts the timer.</summary>
     public static async Task<MockRoom> Open(Uri site, CancellationToken cancel)
     {
         var room = new MockRoom(site);
@@ -48,7 +48,7 @@ internal sealed partial class MockRoom : IAsyncDisposable
     /// <summary>Has the candidate say something, and waits until both pages show it.</summary>
     public async Task Say(CancellationToken cancel)
     {
-        // The words first: a page that is just being read has them no more than the server has.
+        // Set the expected text first. It hasn't been sent yet, so a page in flight can't contain it.
         _words = $"This is line {++_said}.";
         _isHeard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var heard = _isHeard.Task;

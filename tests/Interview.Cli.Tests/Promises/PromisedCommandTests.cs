@@ -16,7 +16,7 @@ public sealed class PromisedCommandTests
             line => program.Parse(line).Errors.Count == 0);
     }
 
-    /// <summary>The shortest way to type a command, and one line more for each flag that it takes.</summary>
+    /// <summary>Returns a command's shortest invocation, plus one for each of its flags.</summary>
     private static IEnumerable<string> Lines(Command command)
     {
         var name = command is RootCommand ? "" : command.Name;
@@ -40,7 +40,7 @@ public sealed class PromisedCommandTests
             string.Join(' ', arguments.Prepend(name).Concat(options).Where(word => word.Length > 0));
     }
 
-    /// <summary>A flag with each value that it knows, or with a word that stands for any value.</summary>
+    /// <summary>Returns a flag with each of its allowed values, or with a placeholder.</summary>
     private static IEnumerable<string> Typed(string alias, Option option)
     {
         if (option.Arity.MaximumNumberOfValues == 0 || option.ValueType == typeof(bool))

@@ -8,7 +8,7 @@ namespace Interview.EndToEnd.Tests.Accounts;
 /// <summary>The app on a user's phone that shows one-time codes.</summary>
 internal static class AuthenticatorApp
 {
-    /// <summary>What the app shows now: RFC 6238 with SHA-1, 30 seconds and 6 digits.</summary>
+    /// <summary>Returns the current code: RFC 6238 with SHA-1, 30 seconds, and 6 digits.</summary>
     [SuppressMessage("Security", "CA5350", Justification = "The standard wants SHA-1, and apps know nothing else.")]
     public static string CodeOf(string key)
     {

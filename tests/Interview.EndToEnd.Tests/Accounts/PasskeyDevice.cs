@@ -5,7 +5,9 @@ namespace Interview.EndToEnd.Tests.Accounts;
 /// <summary>A device that holds passkeys and always recognizes its owner.</summary>
 internal static class PasskeyDevice
 {
-    /// <summary>Connects one to a browser whose visitor came to localhost: passkeys belong to a name.</summary>
+    /// <summary>
+    /// Attaches a virtual authenticator. The visitor must use localhost, because passkeys need a host name.
+    /// </summary>
     public static async Task Connect(Visitor visitor)
     {
         var devTools = await visitor.Context.NewCDPSessionAsync(visitor.Page);

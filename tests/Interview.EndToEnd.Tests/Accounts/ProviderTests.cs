@@ -33,7 +33,7 @@ public sealed class ProviderTests(Chromium chromium, ProviderTests.ConnectedApp 
         await Page.GetByRole(AriaRole.Link, new() { Name = "Sign in with Forge" }).ClickAsync();
     }
 
-    /// <summary>The app with a provider.</summary>
+    /// <summary>The app with an external identity provider.</summary>
     public sealed class ConnectedApp : AppProcess
     {
         private readonly IdentityProvider _provider = new();

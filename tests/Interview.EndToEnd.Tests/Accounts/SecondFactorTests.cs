@@ -24,7 +24,9 @@ public sealed class SecondFactorTests(Chromium chromium, AppProcess app) : Brows
         await Expect(page.GetByText(account.Email)).ToBeVisibleAsync();
     }
 
-    /// <summary>As Safari before 18.4, and password managers whose answer cannot write itself.</summary>
+    /// <summary>
+    /// Simulates Safari before 18.4, and password managers whose credentials can't serialize to JSON.
+    /// </summary>
     [Fact]
     public async Task A_passkey_needs_no_help_of_the_browser_with_JSON()
     {

@@ -3,13 +3,13 @@ using Interview.Web.Tests.Site.Startup;
 
 namespace Interview.EndToEnd.Tests.App;
 
-/// <summary>The app as its users meet it: a process of its own, with a port and a database file of its own.</summary>
+/// <summary>The app in a separate process, with its own port and database file.</summary>
 public class AppProcess : IAsyncLifetime
 {
     private DirectoryInfo? _folder;
     private ServerProcess? _process;
 
-    /// <summary>The address of the app; it stays the same over a restart.</summary>
+    /// <summary>The app's URL, which is stable across restarts.</summary>
     public Uri Address { get; } = ServerProcess.FreeAddress();
 
     internal Database Database => new(Path.Combine(Folder.FullName, "interview.db"));
@@ -17,20 +17,20 @@ public class AppProcess : IAsyncLifetime
     /// <summary>What the running app has logged.</summary>
     internal string Log => _process?.Said() ?? "";
 
-    /// <summary>The mails that the app sent.</summary>
+    /// <summary>The emails that the app sent.</summary>
     internal MailFolder Mails => new(Path.Combine(Folder.FullName, "mails"));
 
     /// <summary>The program to start: the published one where there is one, since it's quicker.</summary>
     protected virtual string Program =>
         PublishedApp.Ready is { } folder ? Path.Combine(folder, "Interview.Web") : Repository.BuiltApp;
 
-    /// <summary>Further settings, as the command line takes them.</summary>
+    /// <summary>Additional settings, as command-line arguments.</summary>
     protected virtual IEnumerable<string> Settings => [];
 
-    /// <summary>The bank that the app asks; null for that of this repository.</summary>
+    /// <summary>The content folder, or null for the repository's content.</summary>
     protected virtual string? Content => null;
 
-    /// <summary>The SQLite file that the app finds at its first start; null for none.</summary>
+    /// <summary>The initial SQLite file, or null for none.</summary>
     protected virtual byte[]? FirstDatabase => Web.Tests.Hosting.App.NewDatabase;
 
     /// <summary>Whether the app warms up, which takes twice the CPU time of the rest of a start.</summary>
@@ -41,10 +41,10 @@ public class AppProcess : IAsyncLifetime
     /// <summary>Starts the app unless it's running, and waits until it answers.</summary>
     public async Task Start() => _process ??= await ServerProcess.Start(StartInfo(), Address);
 
-    /// <summary>Ends the app as a power cut does (SIGKILL): it cannot finish anything.</summary>
+    /// <summary>Kills the app with SIGKILL, so that it can't shut down cleanly.</summary>
     public Task Kill() => End(process => process.Kill());
 
-    /// <summary>Stops the app as an operator does (SIGTERM), and waits until it has ended.</summary>
+    /// <summary>Stops the app with SIGTERM and waits for it to exit.</summary>
     public Task Stop() => End(process => process.Stop());
 
     /// <inheritdoc/>
@@ -66,7 +66,6 @@ public class AppProcess : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>How the process is started.</summary>
     protected virtual ProcessStartInfo StartInfo() => new(
         Program,
         [

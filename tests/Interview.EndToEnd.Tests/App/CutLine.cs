@@ -5,7 +5,7 @@ using System.Net.Sockets;
 
 namespace Interview.EndToEnd.Tests.App;
 
-/// <summary>The network between a browser and the app, which a test can cut: the app itself does not notice.</summary>
+/// <summary>A TCP proxy that lets a test simulate network failures while the app keeps running.</summary>
 internal sealed class CutLine : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -21,7 +21,7 @@ internal sealed class CutLine : IDisposable
         _ = Accept();
     }
 
-    /// <summary>The address to use in place of the app's own.</summary>
+    /// <summary>The URL to use instead of the app's.</summary>
     public Uri Address =>
         new($"http://127.0.0.1:{((IPEndPoint)_listener.LocalEndpoint).Port.ToString(CultureInfo.InvariantCulture)}/");
 
@@ -32,7 +32,7 @@ internal sealed class CutLine : IDisposable
         Close();
     }
 
-    /// <summary>From now on, connections are taken, and nothing ever comes back.</summary>
+    /// <summary>Starts accepting connections without ever responding.</summary>
     public void Stall()
     {
         _isStalled = true;
@@ -68,7 +68,7 @@ internal sealed class CutLine : IDisposable
         }
         catch (Exception end) when (end is SocketException or ObjectDisposedException)
         {
-            // The line is taken down.
+            // The proxy is shutting down.
         }
     }
 

@@ -5,7 +5,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Interview.EndToEnd.Tests.App;
 
-/// <summary>The app's database file, read and changed behind its back.</summary>
+/// <summary>Direct access to the app's database file.</summary>
 internal sealed class Database
 {
     private readonly string _connection;
@@ -24,7 +24,7 @@ internal sealed class Database
 
     public string File { get; }
 
-    /// <summary>The stored answers of a session: place from 0, try, score.</summary>
+    /// <summary>Returns a session's stored answers: zero-based position, try, and score.</summary>
     public IReadOnlyList<(int Place, int Try, double Score)> Answers(Guid session)
     {
         using var connection = Open();
@@ -41,7 +41,7 @@ internal sealed class Database
         return answers;
     }
 
-    /// <summary>The scores that were given for a question on its own page, the latest last.</summary>
+    /// <summary>Returns the scores from a question's standalone page, oldest first.</summary>
     public IReadOnlyList<double> Scores(string question)
     {
         using var connection = Open();
@@ -59,7 +59,7 @@ internal sealed class Database
         return scores;
     }
 
-    /// <summary>The question at a place of a session, from 0.</summary>
+    /// <summary>Returns the question at a zero-based position in a session.</summary>
     public string QuestionAt(Guid session, int place)
     {
         using var connection = Open();
@@ -70,7 +70,7 @@ internal sealed class Database
         return (string)command.ExecuteScalar()!;
     }
 
-    /// <summary>The tables without a row.</summary>
+    /// <summary>Returns the names of the empty tables.</summary>
     public IReadOnlyList<string> EmptyTables()
     {
         using var connection = Open();
@@ -91,7 +91,7 @@ internal sealed class Database
         return empty;
     }
 
-    /// <summary>Writes a compact copy, with what still lies in the log beside the file.</summary>
+    /// <summary>Writes a compacted copy that includes the write-ahead log's changes.</summary>
     public void CopyTo(string file)
     {
         System.IO.File.Delete(file);
@@ -102,7 +102,7 @@ internal sealed class Database
         command.ExecuteNonQuery();
     }
 
-    /// <summary>Moves the end of an exam to so long after now; before now where it is negative.</summary>
+    /// <summary>Sets an exam's remaining time. A negative value puts the deadline in the past.</summary>
     public void EndIn(Guid session, TimeSpan left)
     {
         using var connection = Open();

@@ -3,13 +3,12 @@ using MimeKit;
 
 namespace Interview.EndToEnd.Tests.App;
 
-/// <summary>The folder into which the app writes its mails.</summary>
-/// <param name="Path">Where it is.</param>
+/// <summary>The folder where the app writes its emails.</summary>
 internal sealed partial record MailFolder(string Path)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>Waits for a mail to an address with these words in its subject, and gives the link in it.</summary>
+    /// <summary>Waits for an email with the given recipient and subject text, and returns its link.</summary>
     public async Task<string> Link(string address, string subject)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
@@ -32,7 +31,7 @@ internal sealed partial record MailFolder(string Path)
             && mail.Subject?.Contains(subject, StringComparison.Ordinal) is true)
         : null;
 
-    /// <summary>Null while the mail is still being written.</summary>
+    /// <summary>Returns the email, or null if it's still being written.</summary>
     private static MimeMessage? Read(string file)
     {
         try

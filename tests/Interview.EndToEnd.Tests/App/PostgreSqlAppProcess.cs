@@ -8,7 +8,7 @@ public sealed class PostgreSqlAppProcess(OwnServer server) : AppProcess
 {
     private CutLine? _line;
 
-    /// <summary>How to reach the database directly; empty before the start.</summary>
+    /// <summary>The direct connection string, or empty before startup.</summary>
     public string Connection { get; private set; } = "";
 
     /// <summary>The network between the app and its database.</summary>

@@ -2,7 +2,7 @@ using Interview.Web.Tests.Site.Startup;
 
 namespace Interview.EndToEnd.Tests.App;
 
-/// <summary>The app as operators get it: published, so its files are compressed as far as they can be.</summary>
+/// <summary>The published app, whose static files are fully compressed.</summary>
 public sealed class PublishedAppProcess : AppProcess
 {
     private readonly DirectoryInfo _published = Directory.CreateTempSubdirectory("interview-published-");

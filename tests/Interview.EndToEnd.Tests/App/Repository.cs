@@ -11,7 +11,7 @@ internal static class Repository
 
     private static readonly Lazy<QuestionBank> LoadedBank = new(() => QuestionBank.Load(Path.Combine(Root, "content")));
 
-    /// <summary>The folder of these tests' own output, named after the framework.</summary>
+    /// <summary>The tests' output folder, which is named after the target framework.</summary>
     private static DirectoryInfo Framework => new(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar));
 
     /// <summary>Debug or Release, as the tests were built.</summary>
@@ -23,13 +23,13 @@ internal static class Repository
     /// <summary>The app, built in the same configuration as the tests.</summary>
     public static string BuiltApp => Path.Combine(Web, "bin", Configuration, Framework.Name, "Interview.Web");
 
-    /// <summary>The questions that the app asks, to know what is right.</summary>
+    /// <summary>The app's question bank, for looking up correct answers.</summary>
     public static QuestionBank Bank => LoadedBank.Value;
 
-    /// <summary>The quiz that the app asks, to know what must not be shown yet.</summary>
+    /// <summary>The main quiz, for checking that its answers aren't revealed early.</summary>
     public static Quiz MainQuiz => Bank.FindQuiz(QuizPage.Slug)!;
 
-    /// <summary>The folder in which the tests keep the database of each data format.</summary>
+    /// <summary>The folder with a saved database for each data format.</summary>
     public static string Formats => Path.Combine(Root, "tests", "Interview.Data.Tests", "Formats");
 
     /// <summary>The configuration files for operators.</summary>

@@ -23,7 +23,7 @@ internal sealed class ServerProcess
         process.BeginErrorReadLine();
     }
 
-    /// <summary>An address on which nothing listens.</summary>
+    /// <summary>Returns a URL with an unused port.</summary>
     public static Uri FreeAddress()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -40,7 +40,7 @@ internal sealed class ServerProcess
         return new HttpClient(handler);
     }
 
-    /// <summary>Starts a program, and waits until it answers that it is healthy.</summary>
+    /// <summary>Starts a program and waits for its health check to pass.</summary>
     public static async Task<ServerProcess> Start(ProcessStartInfo program, Uri address, string? thumbprint = null)
     {
         program.UseShellExecute = false;
@@ -52,7 +52,7 @@ internal sealed class ServerProcess
         return server;
     }
 
-    /// <summary>Ends it as a power cut does (SIGKILL): it cannot finish anything.</summary>
+    /// <summary>Kills the process with SIGKILL, so that it can't shut down cleanly.</summary>
     public async Task Kill()
     {
         var ended = _process.HasExited ? $"It ended by itself, {_process.ExitCode}:\n{Said()}" : null;
@@ -62,7 +62,7 @@ internal sealed class ServerProcess
         Assert.Null(ended);
     }
 
-    /// <summary>Asks it to stop (SIGTERM), and waits until it has.</summary>
+    /// <summary>Sends SIGTERM and waits for the process to exit.</summary>
     public async Task Stop()
     {
         using var late = new CancellationTokenSource(StopTimeout);
@@ -120,7 +120,7 @@ internal sealed class ServerProcess
         }
     }
 
-    /// <summary>Its output so far.</summary>
+    /// <summary>Returns the process's output so far.</summary>
     public string Said()
     {
         lock (_said)

@@ -209,7 +209,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         "replication/quorum-two-down",
         "concurrency/redlock-validity");
 
-    /// <summary>Does something that the page tells the team, and waits until it has.</summary>
+    /// <summary>Runs a script and waits for the page to report the resulting activity.</summary>
     private Task<IResponse> Sends(string script) => Page.RunAndWaitForResponseAsync(
         () => Page.EvaluateAsync($"() => {{ {script} }}"), "**/assess/evidence");
 

@@ -59,7 +59,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
         await Expect(candidate.Locator("#lines > li").First).ToBeVisibleAsync();
     }
 
-    /// <summary>A team whose owner has made a key, a room for a candidate, and a link for a second owner.</summary>
+    /// <summary>Creates a team with an API key, a candidate's room, and an invitation for a second owner.</summary>
     private async Task<(HiringTeam Team, string Room, string Joining)> Prepare()
     {
         await using var services = new ServiceCollection()

@@ -2,10 +2,10 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>What goes wrong on a page for someone who zooms to 400%, or who uses high contrast.</summary>
+/// <summary>Finds accessibility problems at 400% zoom and in high-contrast mode.</summary>
 internal static class Adapting
 {
-    /// <summary>Bars that stay while the page scrolls, and anything wider than the window.</summary>
+    /// <summary>Finds fixed or sticky bars, and elements wider than the window.</summary>
     private const string Covered = """
         () => [...document.querySelectorAll("body *")]
           .filter((element) => /fixed|sticky/.test(getComputedStyle(element).position) && element.checkVisibility())
@@ -17,7 +17,7 @@ internal static class Adapting
         """;
 
     /// <summary>
-    /// What's chosen and would look the same if it weren't. Backgrounds don't count: they are dropped.
+    /// Finds selected elements that look unselected. Backgrounds are ignored, because high contrast removes them.
     /// </summary>
     private const string Unmarked = """
         () => {
@@ -49,7 +49,7 @@ internal static class Adapting
         }
         """;
 
-    /// <summary>A line for each fault. The page gets its size and colors back.</summary>
+    /// <summary>Returns one line per problem, and restores the page's size and colors.</summary>
     public static async Task<IReadOnlyList<string>> Faults(IPage page)
     {
         var size = page.ViewportSize!;

@@ -3,14 +3,14 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>What axe finds on a page, on a small and a large screen.</summary>
+/// <summary>Runs axe accessibility checks on a small and a large screen.</summary>
 internal static class Axe
 {
     private const int Narrow = 320;
     private const int Wide = 1280;
     private const int Height = 800;
 
-    /// <summary>Runs some rules and gives a line for each finding: which rule, on what and why.</summary>
+    /// <summary>Runs the given rules and returns one line per violation: rule, element, and reason.</summary>
     private const string Run = """
         async runOnly => {
           window.axe || loadAxe();
@@ -20,24 +20,24 @@ internal static class Axe
         }
         """;
 
-    /// <summary>A tab gets this once for all its pages, since sending it takes as long as loading one.</summary>
+    /// <summary>Injected once per tab, because sending the script takes as long as a page load.</summary>
     private static readonly string Loader =
         $"void (window.loadAxe = () => {{ {new BundledAxeScriptProvider().GetScript()}\n}})";
 
     private static readonly string[] Standards =
         ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
-    // Each screen and each theme once: axe takes longest for colours, and few elements are on one screen only.
+    // Cover each size and theme once: color checks are slow, and few elements appear at only one size.
     private static readonly (int Width, ColorScheme Theme)[] Usual =
         [(Narrow, ColorScheme.Light), (Wide, ColorScheme.Dark)];
 
     private static readonly (int Width, ColorScheme Theme)[] All =
         [.. Usual, (Narrow, ColorScheme.Dark), (Wide, ColorScheme.Light)];
 
-    /// <summary>One line for each finding: where, which rule, on what and why.</summary>
+    /// <summary>Returns one line per violation: location, rule, element, and reason.</summary>
     /// <param name="page">The page, which keeps the last size and theme.</param>
-    /// <param name="state">What the page shows.</param>
-    /// <param name="inAllWays">Looks at each theme on each screen, as for what all pages have.</param>
+    /// <param name="state">A description of the page's state.</param>
+    /// <param name="inAllWays">Whether to check every combination of theme and size, as for the shared layout.</param>
     public static async Task<IReadOnlyList<string>> Findings(IPage page, string state, bool inAllWays = false)
     {
         var findings = new List<string>();

@@ -3,13 +3,13 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>Types a text into every field of a page that would do harm if it were anything but text.</summary>
+/// <summary>Fills every field of a page with input that would be harmful if it weren't escaped.</summary>
 internal sealed partial class BadInput(IPage page)
 {
     /// <summary>The end of a statement, a formula, markup, and a script.</summary>
     public const string Text = """=1+1 '-- <img src=x onerror="ran=1"><script>ran=1</script>""";
 
-    /// <summary>Where Markdown is read, a link that isn't allowed becomes words: it may look different then.</summary>
+    /// <summary>Markdown renders a disallowed link as plain text, so this part may be displayed differently.</summary>
     private const string Link = " [a](javascript:ran=1)";
 
     private const string Header = "\nSet-Cookie: ran=1";
@@ -17,7 +17,7 @@ internal sealed partial class BadInput(IPage page)
     private const string Fields =
         "textarea, input:not([type]), input[type=text], input[type=search], input[type=email], input[type=url]";
 
-    /// <summary>Whether it is worth a look: most pages have no field, and are quicker read than opened.</summary>
+    /// <summary>Determines whether a page has fields. Most don't, and fetching is faster than rendering.</summary>
     public async Task<bool> HasFields(string address)
     {
         var answer = await page.APIRequest.GetAsync(address);
@@ -25,8 +25,8 @@ internal sealed partial class BadInput(IPage page)
         return Field().IsMatch(html, html.IndexOf("<main", StringComparison.Ordinal));
     }
 
-    /// <summary>Sends each form of a page with the text in it, then fills the fields outside of forms.</summary>
-    /// <returns>How many fields there were.</returns>
+    /// <summary>Submits each form with the bad input, and then fills the fields outside forms.</summary>
+    /// <returns>The number of fields.</returns>
     public async Task<int> FillAll(string address)
     {
         var forms = page.Locator("main form");
@@ -48,7 +48,7 @@ internal sealed partial class BadInput(IPage page)
         return filled;
     }
 
-    /// <summary>Nothing of the text ran or became markup; where it is shown, it is whole, or quoted in part.</summary>
+    /// <summary>Asserts that the input didn't run or become markup, and is shown intact or as an excerpt.</summary>
     public async Task StaysText(string address)
     {
         var harm = await page.EvaluateAsync<string?>(
@@ -100,7 +100,7 @@ internal sealed partial class BadInput(IPage page)
         return filled;
     }
 
-    /// <summary>Sends a form as a browser without scripts does: past the checks that only the page makes.</summary>
+    /// <summary>Submits a form as if scripts were off, bypassing client-side validation.</summary>
     private async Task Submit(ILocator form)
     {
         await form.EvaluateAsync(

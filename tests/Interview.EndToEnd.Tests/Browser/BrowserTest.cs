@@ -3,12 +3,12 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>A test with visitors; it fails also when one of their pages reports an error.</summary>
+/// <summary>The base class for browser tests. A test also fails if any of its pages reports an error.</summary>
 public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLifetime
 {
     private readonly List<Visitor> _visitors = [];
 
-    /// <summary>The visitor whom most tests need only one of.</summary>
+    /// <summary>The default visitor.</summary>
     protected Visitor Visitor { get; private set; } = null!;
 
     /// <summary>The first page of <see cref="Visitor"/>.</summary>
@@ -22,7 +22,7 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
     /// </summary>
     protected virtual bool HasServiceWorker => false;
 
-    /// <summary>Whether the visitors have a narrow screen and a finger.</summary>
+    /// <summary>Whether visitors use a narrow touch screen.</summary>
     protected virtual bool IsPhone => false;
 
     /// <inheritdoc/>
@@ -41,8 +41,8 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
         Assert.True(complaints.Length == 0, string.Join('\n', complaints));
     }
 
-    /// <summary>Another person, or the same one in another browser.</summary>
-    /// <param name="host">By which name they know this machine.</param>
+    /// <summary>Creates a visitor in a new browser context.</summary>
+    /// <param name="host">The host name used to reach the app.</param>
     protected async Task<Visitor> Arrive(string host = "127.0.0.1")
     {
         var address = new UriBuilder(app.Address) { Host = host }.Uri;

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>One browser for all tests; each visitor has a context of its own in it.</summary>
+/// <summary>The browser shared by all tests. Each visitor has a separate context.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
     private const float WaitMs = 30_000;
@@ -13,13 +13,13 @@ public sealed class Chromium : IAsyncLifetime
         "--disable-component-update", "--disable-sync",
     ];
 
-    // The first one has no windows to draw, so it takes a tenth less time.
+    // Prefer the headless shell, which is about 10% faster.
     private static readonly string[] Programs = ["chromium-headless-shell", "chromium"];
 
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    /// <summary>The browser; skips the test where there is none.</summary>
+    /// <summary>The browser. Skips the test if none is installed.</summary>
     public IBrowser Browser
     {
         get

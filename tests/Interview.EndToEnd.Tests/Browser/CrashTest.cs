@@ -2,7 +2,7 @@ using Interview.EndToEnd.Tests.App;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>A test that kills the app and starts it again. These tests take turns with one app of their own.</summary>
+/// <summary>The base class for tests that kill and restart the app. They run serially on a dedicated app.</summary>
 [Collection(nameof(Killed))]
 public abstract class CrashTest(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>Pictures of a test's steps, for people to look at. They are only taken with <c>PICTURES=1</c>.</summary>
+/// <summary>Takes screenshots for manual review when <c>PICTURES=1</c>.</summary>
 internal static class Pictures
 {
     public static bool AreTaken => Environment.GetEnvironmentVariable("PICTURES") == "1";

@@ -7,7 +7,7 @@ internal static class TabKey
 {
     private const int MaxTabs = 60;
 
-    /// <summary>Presses Tab until a button or a link has the focus, and sees to it that one can tell.</summary>
+    /// <summary>Presses Tab until a button or link has focus, and asserts that the focus is visible.</summary>
     public static async Task TabTo(this IPage page, string name, AriaRole role = AriaRole.Button)
     {
         var target = page.GetByRole(role, new() { Name = name, Exact = true });
@@ -25,7 +25,7 @@ internal static class TabKey
         Assert.Fail($"Tab does not lead to \"{name}\".");
     }
 
-    /// <summary>Something has the focus, and an outline shows it.</summary>
+    /// <summary>Asserts that an element has focus and a visible outline.</summary>
     public static async Task FocusIsVisible(this IPage page)
     {
         var focused = page.Locator("*:focus");

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Browser;
 
-/// <summary>Somebody with a browser of their own, who notes everything that a page complains about.</summary>
+/// <summary>A user with their own browser context. Records all page errors.</summary>
 public sealed partial class Visitor
 {
     private readonly ConcurrentQueue<string> _complaints = new();
@@ -41,7 +41,7 @@ public sealed partial class Visitor
     /// <summary>How many WebSockets the pages have opened.</summary>
     public int Circuits => Volatile.Read(ref _circuits);
 
-    /// <summary>What the pages said in errors, but for what the test announced.</summary>
+    /// <summary>The page errors that the test didn't expect.</summary>
     public IEnumerable<string> Complaints => _complaints;
 
     public static async Task<Visitor> Arrive(IBrowser browser, Uri address, bool hasServiceWorker, bool isPhone = false)
@@ -73,18 +73,16 @@ public sealed partial class Visitor
         return new HttpClient(handler) { BaseAddress = site };
     }
 
-    /// <summary>
-    /// From now on errors about a lost connection are part of the test, those of a click without one among them.
-    /// </summary>
+    /// <summary>Allows lost-connection errors from now on, including those from clicks while disconnected.</summary>
     public void ExpectLostServer() => _expectsLostServer = true;
 
-    /// <summary>From now on a page that is not there is part of the test.</summary>
+    /// <summary>Allows 404 responses from now on.</summary>
     public void ExpectNotFound() => ExpectStatus(404);
 
-    /// <summary>From now on answers with this status are part of the test.</summary>
+    /// <summary>Allows responses with the given status from now on.</summary>
     public void ExpectStatus(int status) => _expected = [.. _expected, $"status of {status}"];
 
-    /// <summary>Everything that reached the pages by WebSocket so far, the text in it readable.</summary>
+    /// <summary>Returns all WebSocket data received so far, decoded as text.</summary>
     public string Received() => string.Concat(_received);
 
     private void Complain(string text)

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Interview.EndToEnd.Tests.Cluster;
 
-/// <summary>Many learners at once, each from an address of their own.</summary>
+/// <summary>A group of concurrent learners, each with a different IP address.</summary>
 internal sealed class Crowd : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop =
@@ -19,13 +19,13 @@ internal sealed class Crowd : IAsyncDisposable
         _learning = [.. _learners.Select(learner => learner.Learn(_stop.Token))];
     }
 
-    /// <summary>The answers that pages called saved: session, and place from 0.</summary>
+    /// <summary>The session and zero-based position of each answer that was acknowledged as saved.</summary>
     public IEnumerable<(Guid Session, int Place)> Saved => _learners.SelectMany(learner => learner.Saved);
 
-    /// <summary>The answers of which a page had heard nothing when its connection ended.</summary>
+    /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
     public IEnumerable<(Guid Session, int Place)> Unheard => _learners.SelectMany(learner => learner.Unheard);
 
-    /// <summary>Waits until each has saved one more answer; fails as soon as one of them cannot go on.</summary>
+    /// <summary>Waits for every learner to save another answer. Throws as soon as any learner fails.</summary>
     public async Task AllSaveOnceMore()
     {
         var saves = Task.WhenAll(_learners.Select(learner => learner.NextSave));
@@ -35,7 +35,7 @@ internal sealed class Crowd : IAsyncDisposable
         }
     }
 
-    /// <summary>Has all of them stop; fails if one could not go on before.</summary>
+    /// <summary>Stops all learners. Throws if any has failed.</summary>
     public async Task Stop()
     {
         await _stop.CancelAsync();

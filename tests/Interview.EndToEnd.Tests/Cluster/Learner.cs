@@ -7,11 +7,10 @@ using Interview.Benchmarks.Circuits;
 namespace Interview.EndToEnd.Tests.Cluster;
 
 /// <summary>
-/// Somebody who takes one exam after the other, with an answer a second. When the connection of the page ends, they
-/// load it anew as the page's script does, and go on.
+/// A simulated user who takes exams in a loop, at one answer per second. On disconnect, it reloads the page and
+/// continues, as the page's script does.
 /// </summary>
-/// <param name="site">Where the exams are.</param>
-/// <param name="from">The address to come from, such as 127.0.0.2.</param>
+/// <param name="from">The source IP address, such as 127.0.0.2.</param>
 internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
 {
     private const int Questions = 30;
@@ -23,13 +22,13 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
     /// <summary>Picks the first option.</summary>
     public static Act Pick { get; } = new("onchange", Details: """{"value":"1"}""");
 
-    /// <summary>The answers that the page called saved: session, and place from 0.</summary>
+    /// <summary>The session and zero-based position of each answer that was acknowledged as saved.</summary>
     public ConcurrentBag<(Guid Session, int Place)> Saved { get; } = [];
 
-    /// <summary>The answers that were sent when the connection ended: the page said nothing of them.</summary>
+    /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
     public ConcurrentBag<(Guid Session, int Place)> Unheard { get; } = [];
 
-    /// <summary>Ends with the next answer that the page calls saved.</summary>
+    /// <summary>A task that completes when the next answer is acknowledged.</summary>
     public Task NextSave => _nextSave.Task;
 
     /// <summary>Takes exams until it is stopped.</summary>

@@ -9,10 +9,9 @@ internal sealed class Nginx : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("interview-nginx-");
     private ServerProcess? _process;
 
-    /// <summary>Where it listens.</summary>
     public Uri Address { get; } = ServerProcess.FreeAddress();
 
-    /// <summary>Where it serves the file's HTTPS variant, with a self-signed certificate.</summary>
+    /// <summary>The HTTPS URL, which uses a self-signed certificate.</summary>
     public Uri HttpsAddress { get; } = new UriBuilder(ServerProcess.FreeAddress()) { Scheme = "https" }.Uri;
 
     /// <summary>The thumbprint of that certificate.</summary>
@@ -24,7 +23,7 @@ internal sealed class Nginx : IAsyncDisposable
     /// <summary>Skips the test where nginx is not installed.</summary>
     public static void SkipWhereMissing() => InstalledProgram.Require("nginx");
 
-    /// <summary>Starts it before two nodes.</summary>
+    /// <summary>Starts nginx in front of two nodes.</summary>
     public async Task Start(Uri node1, Uri node2)
     {
         var site = await File.ReadAllTextAsync(Path.Combine(Repository.Deploy, "nginx.conf"));
@@ -49,7 +48,7 @@ internal sealed class Nginx : IAsyncDisposable
         _process = await ServerProcess.Start(program, Address);
     }
 
-    /// <summary>The address of the node that answered the latest request with these words in it.</summary>
+    /// <summary>Returns the address of the node that served the latest request containing the given text.</summary>
     public string NodeOf(string request) => File.ReadLines(InFolder("access.log"))
         .Last(line => line.Contains(request, StringComparison.Ordinal))
         .Split()[^1];
@@ -65,7 +64,7 @@ internal sealed class Nginx : IAsyncDisposable
         _folder.Delete(recursive: true);
     }
 
-    /// <summary>What a system's own nginx.conf has around the file: nothing in it concerns the app.</summary>
+    /// <summary>Returns a generic nginx.conf that includes the site's configuration.</summary>
     private string Main() => $$"""
         daemon off;
         user {{Environment.UserName}};

@@ -8,7 +8,7 @@ namespace Interview.EndToEnd.Tests.Cluster;
 [Collection(nameof(Deployed))]
 public sealed class RollingRestartTests(Site site) : IAsyncLifetime
 {
-    /// <summary>As many as leave this test short; <c>INTERVIEW_CIRCUITS=500</c> makes it as hard as promised.</summary>
+    /// <summary>Small by default, for speed. Set <c>INTERVIEW_CIRCUITS=500</c> to test the documented load.</summary>
     private static readonly int Learners = int.Parse(
         Environment.GetEnvironmentVariable("INTERVIEW_CIRCUITS") ?? "20", CultureInfo.InvariantCulture);
 

@@ -12,16 +12,15 @@ public sealed class Site : IAsyncDisposable
     private readonly Nginx _nginx = new();
     private NpgsqlDataSource? _database;
 
-    /// <summary>Where visitors find it.</summary>
     public Uri Address => _nginx.Address;
 
-    /// <summary>The same over HTTPS.</summary>
+    /// <summary>The site's HTTPS URL.</summary>
     public Uri HttpsAddress => _nginx.HttpsAddress;
 
     /// <summary>The thumbprint of its self-signed certificate.</summary>
     public string Thumbprint => _nginx.Thumbprint;
 
-    /// <summary>The nodes behind that address.</summary>
+    /// <summary>The app nodes behind nginx.</summary>
     public IReadOnlyList<AppProcess> Nodes { get; private set; } = [];
 
     /// <summary>The database server. No other site uses it, so tests can stop it.</summary>
@@ -33,7 +32,7 @@ public sealed class Site : IAsyncDisposable
     /// <summary>The shared database.</summary>
     public NpgsqlDataSource Database => _database ?? throw new InvalidOperationException("not started");
 
-    /// <summary>Starts everything, the first time; skips the test where something is not installed.</summary>
+    /// <summary>Starts the deployment on the first call. Skips the test if a program isn't installed.</summary>
     public async ValueTask Start()
     {
         if (_database is null)
@@ -47,10 +46,10 @@ public sealed class Site : IAsyncDisposable
         }
     }
 
-    /// <summary>The node that took the latest request with these words in it.</summary>
+    /// <summary>Returns the node that served the latest request containing the given text.</summary>
     public AppProcess NodeOf(string request) => Nodes.Single(node => node.Address.Authority == _nginx.NodeOf(request));
 
-    /// <summary>How often each question, by session and place, was answered.</summary>
+    /// <summary>Returns the number of stored answers for each session and position.</summary>
     public async Task<IReadOnlyDictionary<(Guid Session, int Place), int>> Answers()
     {
         await using var command = Database.CreateCommand(

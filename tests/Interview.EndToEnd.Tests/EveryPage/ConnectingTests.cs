@@ -2,11 +2,11 @@ using Interview.EndToEnd.Tests.Browser;
 
 namespace Interview.EndToEnd.Tests.EveryPage;
 
-/// <summary>Pages whose circuit takes its time.</summary>
+/// <summary>Tests pages whose circuit is slow to connect.</summary>
 [Collection(nameof(Filled))]
 public sealed class ConnectingTests(Chromium chromium, FilledApp app) : TourTest(chromium, app)
 {
-    /// <summary>The controls of live parts that look ready and need the circuit.</summary>
+    /// <summary>Finds controls that look enabled but need the circuit.</summary>
     private const string DeadControls = """
         () => {
           const marks = document.createTreeWalker(document.body, NodeFilter.SHOW_COMMENT);

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.EndToEnd.Tests.EveryPage;
 
-/// <summary>The app with something to show on every page.</summary>
+/// <summary>The app, seeded with data for every page.</summary>
 public class FilledApp : AppProcess
 {
     private ServiceProvider? _services;
@@ -20,7 +20,6 @@ public class FilledApp : AppProcess
         "--Site:Partners", nameof(PartnerScope.Everyone),
     ];
 
-    /// <summary>Where the app keeps its data.</summary>
     protected virtual DatabaseOptions Options => new(DatabaseProvider.Sqlite, $"Data Source={Database.File}");
 
     /// <inheritdoc/>
@@ -50,10 +49,10 @@ public class FilledApp : AppProcess
     }
 }
 
-/// <summary>The same on PostgreSQL, which answers later than SQLite.</summary>
+/// <summary>The seeded app on PostgreSQL, which has higher latency than SQLite.</summary>
 public sealed class FilledPostgreSqlApp(OwnServer server) : FilledApp
 {
-    /// <summary>How to reach the database; empty before the start.</summary>
+    /// <summary>The connection string, or empty before startup.</summary>
     public string Connection { get; private set; } = "";
 
     /// <inheritdoc/>

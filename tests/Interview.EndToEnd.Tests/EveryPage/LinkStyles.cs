@@ -6,7 +6,7 @@ namespace Interview.EndToEnd.Tests.EveryPage;
 /// <summary>Checks that a page looks the same after enhanced navigation as after a full load.</summary>
 internal static class LinkStyles
 {
-    /// <summary>Follows a link, and notes when its page is there.</summary>
+    /// <summary>Follows a link and records when navigation completes.</summary>
     private const string Follow = """
         (href) => {
           window.isLeft = true;
@@ -15,7 +15,7 @@ internal static class LinkStyles
         }
         """;
 
-    /// <summary>A line for each stylesheet, and for how the first element of each kind looks.</summary>
+    /// <summary>Lists the stylesheets, and the styles of the first element of each kind.</summary>
     private const string Look = """
         () => {
           const looks = new Map([["stylesheets", [...document.styleSheets].map(({ href }) => href).sort().join()]]);

@@ -72,6 +72,6 @@ public sealed class OpeningOnSqlite(Chromium chromium, FilledApp app) : OpeningT
     public Task Every_page_opens_for_everyone() => OpenEveryPageAsEveryone();
 }
 
-/// <summary>The tests that only look at the pages share an app.</summary>
+/// <summary>Shares one app among the read-only tests.</summary>
 [CollectionDefinition(nameof(Filled))]
 public sealed class Filled : ICollectionFixture<FilledApp>;

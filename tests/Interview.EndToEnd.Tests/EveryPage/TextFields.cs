@@ -48,7 +48,7 @@ internal static class TextFields
         }
     }
 
-    /// <summary>Where people write: texts, answers, and the titles in a live editor.</summary>
+    /// <summary>Locates the text areas, answer fields, and title fields of interactive editors.</summary>
     private static ILocator Fields(IPage page) =>
         page.Locator("textarea, input[name=answer][type=text], [data-draft] input[type=text]")
             .And(page.Locator(":enabled:not([readonly], .question-fields [hidden] *)"));

@@ -24,13 +24,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.EndToEnd.Tests.EveryPage;
 
-/// <summary>An address for every page that the app has, and someone who has used them all.</summary>
+/// <summary>Provides a sample URL for every page, and a user with data on all of them.</summary>
 internal sealed partial class Tour(IServiceProvider services)
 {
     /// <summary>Owns the team, and operates and curates the site.</summary>
     public const string Owner = nameof(TeamRole.Owner);
 
-    /// <summary>Stands in an address for something that isn't there.</summary>
+    /// <summary>A placeholder ID for a resource that doesn't exist.</summary>
     public const string Missing = "00000000-0000-0000-0000-000000000000";
 
     private const string Mock = "url-shortener";
@@ -38,7 +38,7 @@ internal sealed partial class Tour(IServiceProvider services)
     private static readonly Question Open = Repository.Bank.Questions.OfType<OpenQuestion>().First();
     private static readonly Question Number = Repository.Bank.Find("concurrency/redlock-validity")!;
 
-    /// <summary>The addresses for a route, or for its beginning up to the last parameter.</summary>
+    /// <summary>Sample URLs, keyed by route or by the route's prefix up to its last parameter.</summary>
     private readonly Dictionary<string, string[]> _samples = new(StringComparer.Ordinal)
     {
         ["/bookmarks/note/{}"] = ["/bookmarks/note/scenario/quorum"],
@@ -95,11 +95,11 @@ internal sealed partial class Tour(IServiceProvider services)
         return tour;
     }
 
-    /// <summary>Invites a candidate to an open and a number question, and gives their link.</summary>
+    /// <summary>Invites a candidate to an open-ended and a numeric question, and returns their link.</summary>
     public async Task<CandidateLink> Invite() => (await Of<Candidates>().Invite(
         _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))![0];
 
-    /// <summary>What the team learns about a candidate who has finished.</summary>
+    /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
         (await Of<AssessmentReports>().GetReport(_owner, _team, candidate, Cancel))!;
 
@@ -126,7 +126,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
     }
 
-    /// <summary>Starts a quiz of one question, and gives its address.</summary>
+    /// <summary>Starts a one-question quiz and returns its URL.</summary>
     private async Task<string> Start(Question question, QuizMode mode)
     {
         var quiz = Repository.MainQuiz;

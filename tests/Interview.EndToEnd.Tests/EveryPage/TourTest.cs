@@ -22,7 +22,7 @@ public abstract class TourTest(Chromium chromium, FilledApp app) : BrowserTest(c
         return visitor;
     }
 
-    /// <summary>The addresses of the pages whose HTML has one of some texts.</summary>
+    /// <summary>Returns the URLs of the pages whose HTML contains any of the given strings.</summary>
     protected async Task<IReadOnlyList<string>> PagesWith(params string[] texts)
     {
         var found = new List<string>();

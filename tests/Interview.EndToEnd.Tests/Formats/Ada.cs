@@ -89,7 +89,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await Save(() => _page.Locator(".mud-popover").GetByText(Choices.TimeZone!).ClickAsync());
     }
 
-    /// <summary>Changes a setting and waits until it is kept.</summary>
+    /// <summary>Changes a setting and waits until it's saved.</summary>
     private Task<IResponse> Save(Func<Task> change) => _page.RunAndWaitForResponseAsync(
         change,
         answer => answer.Request.Method == "POST" && answer.Url.EndsWith("/settings", StringComparison.Ordinal));
@@ -144,7 +144,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         return new ExamShown(quiz.Session, score, [.. levels]);
     }
 
-    /// <summary>Takes a hint and a second try, then has an answer shown.</summary>
+    /// <summary>Uses a hint and a second try, and then reveals an answer.</summary>
     private async Task Practice()
     {
         await _page.GotoAsync("/practice?length=2&wish=Cram&kind=multiple-choice");
@@ -171,7 +171,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await Expect(_page.Locator(".score")).ToBeVisibleAsync();
     }
 
-    /// <summary>Stops at a question that asks for an order.</summary>
+    /// <summary>Leaves a quiz unfinished at an ordering question.</summary>
     private async Task<RunShown> LeaveHalfDone()
     {
         const int Stop = 5;

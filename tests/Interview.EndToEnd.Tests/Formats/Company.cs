@@ -25,7 +25,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.EndToEnd.Tests.Formats;
 
-/// <summary>Rehearses interviews and hires: by services, as the pages have browser tests of their own.</summary>
+/// <summary>
+/// Creates mock interview and hiring data through the services. The pages have their own browser tests.
+/// </summary>
 internal sealed class Company(IServiceProvider services)
 {
     private const string Item = """
@@ -117,7 +119,7 @@ internal sealed class Company(IServiceProvider services)
         ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty.Add("a.png", new byte[] { 1, 2, 3 }),
         Cancel);
 
-    /// <summary>A second person publishes what the first has written.</summary>
+    /// <summary>Creates a question as one member and publishes it as another.</summary>
     private async Task<Question> Publish(Guid author, Guid reader, Guid team, string id, string text)
     {
         var items = Of<TeamItems>();
@@ -163,7 +165,7 @@ internal sealed class Company(IServiceProvider services)
         Assert.NotNull(await Of<RepeatableInvitations>().Invite(user, team, assessment, inviting, Cancel));
     }
 
-    /// <summary>Takes the assessment, and changes the device on the way.</summary>
+    /// <summary>Takes the assessment, switching devices partway through.</summary>
     private async Task<Guid> Answer(Guid user, Guid team, Guid assessment)
     {
         var seats = Of<AssessmentSeats>();

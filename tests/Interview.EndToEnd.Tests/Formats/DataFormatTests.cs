@@ -25,7 +25,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         var ada = await Arrive("localhost");
         var shown = await new Ada(ada, App).UseAll();
 
-        // The app would send the emails that are to wait in the database.
+        // Stop the app, or it would send the emails that should stay queued.
         await Task.WhenAll(Page.CloseAsync(), ada.Page.CloseAsync());
         await App.Stop();
         await UseServices();
@@ -54,7 +54,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await Expect(Page.GetByText("Make my plan")).ToBeVisibleAsync();
     }
 
-    /// <summary>Does what the app does once a day, and what other tests do in the browser.</summary>
+    /// <summary>Runs the daily jobs, and the features that other tests cover in the browser.</summary>
     private async Task UseServices()
     {
         await using var services = new ServiceCollection()

@@ -29,7 +29,7 @@ public sealed class UpgradeTests(Chromium chromium, UpgradeTests.UpgradedApp app
 
     public sealed class UpgradedApp : AppProcess
     {
-        /// <summary>The files of the latest data format, without the ends of their names.</summary>
+        /// <summary>The path of the latest data format's files, without an extension.</summary>
         internal static string Format { get; } = Directory.EnumerateFiles(Repository.Formats, "*.sqlite")
             .Select(file => Path.ChangeExtension(file, null))
             .MaxBy(file => int.Parse(Path.GetFileName(file), CultureInfo.InvariantCulture))!;

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>A round that the app interviews.</summary>
+/// <summary>Tests a round with the app as the interviewer.</summary>
 public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private static readonly string[] Stages = ["sizing", "high-level design", "deep dive", "what if"];

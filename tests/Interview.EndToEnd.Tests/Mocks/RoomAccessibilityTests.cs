@@ -3,7 +3,7 @@ using Interview.EndToEnd.Tests.Browser;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>What axe finds from the door to the report, in both themes, on a small and a large screen.</summary>
+/// <summary>Runs axe from the setup page to the report, in both themes and screen sizes.</summary>
 public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private readonly List<string> _findings = [];

@@ -5,7 +5,7 @@ namespace Interview.EndToEnd.Tests.Mocks;
 /// <summary>The room of a mock interview about a rate limiter.</summary>
 internal sealed class RoomPage(IPage page)
 {
-    /// <summary>Where one chooses how to rehearse.</summary>
+    /// <summary>The URL of the setup page.</summary>
     public const string Door = "/mock/rate-limiter";
 
     public IPage Page => page;
@@ -20,14 +20,13 @@ internal sealed class RoomPage(IPage page)
 
     public ILocator Sizing => page.Locator("textarea#Sizing");
 
-    /// <summary>What the page says about the notes: "Saved", or why not yet.</summary>
+    /// <summary>The save status of the notes.</summary>
     public ILocator NotesState => page.Locator("form:has(#Notes) saved-draft");
 
     public ILocator Board => page.Locator("white-board .sheet");
 
     /// <summary>Starts an interview.</summary>
-    /// <param name="page">The page of the one who starts it.</param>
-    /// <param name="who">Who asks, in the words of the door.</param>
+    /// <param name="who">The interviewer option, as labeled on the setup page.</param>
     public static async Task<RoomPage> Enter(IPage page, string who = "The app")
     {
         var room = new RoomPage(page);
@@ -44,8 +43,7 @@ internal sealed class RoomPage(IPage page)
 
     public ILocator Button(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
-    /// <summary>Goes on to the next stage, whose name is in small letters here.</summary>
-    /// <param name="stage">The stage.</param>
+    /// <summary>Advances to the next stage, given its lowercase name.</summary>
     /// <param name="press">How a button is pressed; null for a click.</param>
     public async Task GoOnTo(string stage, Func<ILocator, Task>? press = null)
     {
@@ -60,7 +58,7 @@ internal sealed class RoomPage(IPage page)
         await Expect(Stage).ToHaveTextAsync(stage, new() { IgnoreCase = true });
     }
 
-    /// <summary>Adds a box to the whiteboard, which has the focus, by key.</summary>
+    /// <summary>Adds a box to the focused whiteboard using the keyboard.</summary>
     public async Task AddBox(string label)
     {
         await page.Keyboard.PressAsync("b");

@@ -7,7 +7,7 @@ internal static class Tabbing
 {
     private const int MaxTabs = 100;
 
-    /// <summary>Presses Tab until something has the focus.</summary>
+    /// <summary>Presses Tab until the target has focus.</summary>
     public static async Task TabTo(this IPage page, ILocator target)
     {
         await Expect(target).ToBeEnabledAsync();

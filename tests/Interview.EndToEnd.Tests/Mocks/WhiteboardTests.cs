@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
-/// <summary>Boxes, and arrows between them.</summary>
+/// <summary>Tests drawing boxes and arrows.</summary>
 public sealed class WhiteboardTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -6,16 +6,16 @@ namespace Interview.EndToEnd.Tests.OtherBrowsers;
 /// <summary>A browser as Debian ships it, with one window. Playwright drives only its own builds of these.</summary>
 public abstract class DrivenBrowser : IAsyncLifetime
 {
-    /// <summary>How long anything may take on a busy machine.</summary>
+    /// <summary>The timeout for any operation, long enough for a busy machine.</summary>
     protected static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly Stack<Process> _processes = new();
     private DirectoryInfo? _home;
 
-    /// <summary>Why it can't be started; null where it can.</summary>
+    /// <summary>The reason that the browser can't start, or null if it can.</summary>
     public abstract string? Missing { get; }
 
-    /// <summary>The folder for all that the browser keeps.</summary>
+    /// <summary>The browser's data folder.</summary>
     protected string Home => (_home ??= Directory.CreateTempSubdirectory("interview-browser-")).FullName;
 
     /// <summary>Starts loading a page.</summary>
@@ -24,7 +24,7 @@ public abstract class DrivenBrowser : IAsyncLifetime
     /// <summary>The value of a JavaScript expression in the page, as text.</summary>
     public abstract Task<string> Evaluate(string expression);
 
-    /// <summary>Waits until an expression is true, on this page or on one that comes.</summary>
+    /// <summary>Waits until an expression is true, even across navigations.</summary>
     public async Task Until(string condition)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
@@ -42,8 +42,8 @@ public abstract class DrivenBrowser : IAsyncLifetime
     }
 
     /// <summary>Clicks with the mouse, so that whatever covers the element gets the click.</summary>
-    /// <param name="selector">What kind of element it is; the first one that can be used counts.</param>
-    /// <param name="text">Some of its text.</param>
+    /// <param name="selector">A CSS selector. The first usable match is clicked.</param>
+    /// <param name="text">Text that the element must contain.</param>
     /// <param name="heldUntil">An expression that must be true before the button is released.</param>
     /// <param name="dragX">How many pixels to drag to the right while the button is down.</param>
     public async Task Click(string selector, string text = "", string? heldUntil = null, int dragX = 0)
@@ -126,8 +126,8 @@ public abstract class DrivenBrowser : IAsyncLifetime
     /// <summary>Performs WebDriver's input actions.</summary>
     protected abstract Task Perform(object[] actions);
 
-    /// <summary>Starts a program that ends with the browser.</summary>
-    /// <returns>The line of its output that is awaited, once it is there.</returns>
+    /// <summary>Starts a program that's stopped along with the browser.</summary>
+    /// <returns>The first output line that matches the predicate.</returns>
     protected Task<string> Start(ProcessStartInfo program, Func<string, bool> isAwaited)
     {
         (program.RedirectStandardOutput, program.RedirectStandardError) = (true, true);
@@ -150,7 +150,7 @@ public abstract class DrivenBrowser : IAsyncLifetime
         }
     }
 
-    /// <summary>Between two pages, a browser refuses scripts.</summary>
+    /// <summary>Evaluates an expression, allowing for the browser rejecting scripts during navigation.</summary>
     private async Task<string> Outcome(string expression)
     {
         try

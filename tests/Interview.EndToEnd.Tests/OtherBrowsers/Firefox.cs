@@ -5,12 +5,12 @@ using System.Text.Json.Nodes;
 
 namespace Interview.EndToEnd.Tests.OtherBrowsers;
 
-/// <summary>Firefox, which speaks WebDriver BiDi by itself.</summary>
+/// <summary>Firefox, driven through its built-in WebDriver BiDi support.</summary>
 public sealed class Firefox : DrivenBrowser
 {
     private const string Listening = "WebDriver BiDi listening on ";
 
-    // Without names and proxies, it reaches nothing but the tests' servers. Its microphone hums.
+    // DNS and proxies are off, so Firefox reaches only the test servers. The fake microphone plays a tone.
     private const string Preferences = """
         user_pref("network.dns.disabled", true);
         user_pref("network.proxy.type", 0);

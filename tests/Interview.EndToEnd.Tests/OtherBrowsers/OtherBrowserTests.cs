@@ -5,7 +5,7 @@ using Interview.Web.Tests.Hiring.Assessing;
 
 namespace Interview.EndToEnd.Tests.OtherBrowsers;
 
-/// <summary>The main ways through the app, and where browsers differ from Chromium.</summary>
+/// <summary>Tests the main user flows, and behavior that differs from Chromium's.</summary>
 public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
 {
     private const string Primary = "form.question button[type=submit].primary";

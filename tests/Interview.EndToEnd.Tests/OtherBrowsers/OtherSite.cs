@@ -12,7 +12,7 @@ internal sealed class OtherSite(WebApplication server, Uri address) : IAsyncDisp
 
     public Uri Address => address;
 
-    /// <summary>Starts a site that takes some time for its page.</summary>
+    /// <summary>Starts a site that responds after a delay.</summary>
     public static async Task<OtherSite> Start(TimeSpan latency)
     {
         var address = ServerProcess.FreeAddress();

@@ -7,7 +7,7 @@ using Interview.EndToEnd.Tests.App;
 
 namespace Interview.EndToEnd.Tests.OtherBrowsers;
 
-/// <summary>Safari's engine in WebKitGTK's own browser, driven by WebDriver, on a screen that nobody sees.</summary>
+/// <summary>Safari's engine in WebKitGTK's browser, driven by WebDriver on a virtual display.</summary>
 public sealed class WebKit : DrivenBrowser
 {
     private static readonly string? Driver = Find("WebKitWebDriver");
@@ -19,7 +19,7 @@ public sealed class WebKit : DrivenBrowser
             .Select(folder => Path.Combine(folder, "MiniBrowser"))
             .FirstOrDefault(File.Exists);
 
-    // Its microphone beeps.
+    // The mock microphone beeps.
     private static readonly string[] Arguments =
         ["--automation", "--enable-media-stream=true", "--enable-mock-capture-devices=true"];
 

@@ -3,17 +3,17 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Pages;
 
-/// <summary>The pages around an account, as its owner uses them.</summary>
+/// <summary>The page object for the account pages.</summary>
 internal sealed class AccountPages(IPage page, AppProcess app)
 {
     public const string Password = "correct horse battery";
 
-    /// <summary>An address that nobody else has.</summary>
+    /// <summary>A unique email address.</summary>
     public string Email { get; init; } = $"{Guid.NewGuid():n}@example.org";
 
     public ILocator Heading => page.GetByRole(AriaRole.Heading, new() { Level = 1 });
 
-    /// <summary>Makes an account by way of the mail.</summary>
+    /// <summary>Creates an account using the emailed link.</summary>
     public async Task Register()
     {
         await page.GotoAsync("/account/register");

@@ -2,10 +2,10 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Pages;
 
-/// <summary>What people do in a code editor.</summary>
+/// <summary>Actions in a code editor.</summary>
 internal static class Editors
 {
-    /// <summary>Deletes all of its code, and enters other code.</summary>
+    /// <summary>Replaces the editor's contents.</summary>
     public static async Task Rewrite(this ILocator editor, string code)
     {
         await editor.PressAsync("Control+a");

@@ -23,6 +23,6 @@ internal static class QuestionFile
             """),
     };
 
-    // GIFT needs a backslash before the sign.
+    // GIFT requires equals signs to be escaped.
     private static string Escaped() => Picture.Replace("=", "\\=", StringComparison.Ordinal);
 }

@@ -7,7 +7,6 @@ using Microsoft.Playwright;
 namespace Interview.EndToEnd.Tests.Pages;
 
 /// <summary>A running quiz, as a learner sees it.</summary>
-/// <param name="page">The page.</param>
 /// <param name="form">The form of the question, where the page has several.</param>
 public sealed class QuizPage(IPage page, ILocator? form = null)
 {
@@ -54,7 +53,7 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
         return quiz;
     }
 
-    /// <summary>Waits until a question, from 1, is shown and can be worked with.</summary>
+    /// <summary>Waits until the question with the given one-based number is shown and interactive.</summary>
     public async Task IsAt(int number, string noun = "Question")
     {
         await Expect(Heading).ToContainTextAsync($"{noun} {Text(number)} of");
@@ -123,14 +122,14 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
         await Expect(Verdict).ToBeVisibleAsync();
     }
 
-    /// <summary>Goes on to a question, from 1.</summary>
+    /// <summary>Advances to the question with the given one-based number.</summary>
     public async Task GoOnTo(int number)
     {
         await Primary.ClickAsync();
         await IsAt(number);
     }
 
-    /// <summary>Picks an exam answer and waits until it is said to be saved.</summary>
+    /// <summary>Picks an exam answer and waits for the save confirmation.</summary>
     public async Task PickAndSave(int option)
     {
         await Pick(option);
@@ -140,7 +139,7 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
     public Task Press(string button) =>
         page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
-    /// <summary>Says yes when asked whether to end.</summary>
+    /// <summary>Confirms the prompt to end the quiz.</summary>
     public Task Confirm() => page.GetByRole(AriaRole.Alert).Locator("button.primary").ClickAsync();
 
     /// <summary>The options as shown, in their order.</summary>

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Partners;
 
-/// <summary>A match's pages follow the server by themselves, but never cancel what someone has pressed.</summary>
+/// <summary>A match's pages update automatically, but never cancel a navigation that the user started.</summary>
 public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClassFixture<AppWithPartners>
 {
     [Fact]
@@ -13,7 +13,7 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         var (ivy, jo) = (await GetInLine("Ivy"), await GetInLine("Jo"));
         await ivy.Press("Start now");
 
-        // The server has Jo's yes, and his old page hears of it before the browser gets the answer.
+        // The server records Jo's agreement and notifies his old page before the response arrives.
         await PressSlowly(jo, "Start now", "**/agree", async () =>
         {
             await jo.Page.WaitForResponseAsync("**/pulse");
@@ -23,7 +23,7 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         await jo.Room.IsReady();
         await ivy.Room.IsReady();
 
-        // Jo's room finds that it's gone while he's on his way to report Ivy.
+        // Jo's room gets a 404 while he's navigating to report Ivy.
         jo.Visitor.ExpectNotFound();
         await ivy.Press("Report");
         await ivy.Page.GetByLabel("Rude or insulting").CheckAsync();
@@ -38,7 +38,7 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         Assert.Empty(ivy.Visitor.Complaints.Concat(jo.Visitor.Complaints));
     }
 
-    /// <summary>Presses a button or a link, and holds back the server's answer until something has happened.</summary>
+    /// <summary>Clicks a button or link, and delays the response until the given action completes.</summary>
     private static async Task PressSlowly(Member member, string button, string address, Func<Task> meanwhile)
     {
         var asked = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -17,7 +17,7 @@ internal sealed class Member(string name, Visitor visitor)
 
     public ILocator Heading => Page.Locator("h1");
 
-    /// <summary>What's wrong with the pages that were pictured.</summary>
+    /// <summary>The problems found on the captured pages.</summary>
     public List<string> Findings { get; } = [];
 
     public static async Task<Member> SignIn(IBrowser browser, AppWithPartners app, string name)
@@ -74,7 +74,7 @@ internal sealed class Member(string name, Visitor visitor)
         await Room.IsReady();
     }
 
-    /// <summary>Has the page say that it's there until something shows, without waiting for its timer.</summary>
+    /// <summary>Triggers heartbeats until the text appears, instead of waiting for the page's timer.</summary>
     public async Task PulseUntil(string text)
     {
         await Page.EvaluateAsync(

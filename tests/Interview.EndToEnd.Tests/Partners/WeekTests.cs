@@ -64,7 +64,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         return _members[^1];
     }
 
-    /// <summary>The second looks for a partner, the first asks them, and so interviews first.</summary>
+    /// <summary>Books a match. The first member invites the second, and therefore interviews first.</summary>
     private async Task<(Member, Member)> Book(string first, string second, DateOnly day, bool isPictured = false)
     {
         var (one, other) = (await Join(first), await Join(second));

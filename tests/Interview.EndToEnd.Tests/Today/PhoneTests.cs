@@ -8,7 +8,7 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Today;
 
-/// <summary>A phone as the first screen: by touch, and on a train.</summary>
+/// <summary>Tests phone use, with touch input and an unreliable network.</summary>
 public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     protected override bool HasServiceWorker => true;
@@ -135,7 +135,7 @@ public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(
         var browser = await Visitor.Context.NewCDPSessionAsync(Page);
         await Page.EvaluateAsync("() => window.isOld = true");
 
-        // A forced reload passes the worker by, as a page does that is loading while the worker is activated.
+        // A hard reload bypasses the service worker, like a page that loads while the worker activates.
         await browser.SendAsync("Page.reload", new() { ["ignoreCache"] = true });
 
         await Page.WaitForFunctionAsync("() => !window.isOld");

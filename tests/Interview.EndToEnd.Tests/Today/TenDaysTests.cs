@@ -63,7 +63,7 @@ public sealed class TenDaysTests(Chromium chromium, AppWithClock app) : IClassFi
         Assert.Empty(visitor.Complaints);
     }
 
-    /// <summary>Does all of a day, and gives what the page said in the morning.</summary>
+    /// <summary>Completes a day's items, and returns the text that the page showed at the start.</summary>
     private async Task<string> LiveThrough(int day)
     {
         await _page.GotoAsync("/");

@@ -74,7 +74,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
         await Page.Mouse.MoveAsync(to.X, to.Y, new() { Steps = 5 });
     }
 
-    /// <summary>Loads the page's URL anew, once it includes the last change.</summary>
+    /// <summary>Reloads the page once its URL includes the last change.</summary>
     private async Task Reopen(string lastChange)
     {
         await Page.WaitForFunctionAsync("change => location.search.includes(change)", lastChange);

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Interview.Judge.Tests.CPython;
 
-/// <summary>Ordinary code means what it means in CPython: both run a program, and have to log the same.</summary>
+/// <summary>Runs programs in both the judge and CPython, and compares their logs.</summary>
 [Trait("Category", "External")]
 public sealed class ComparisonTests
 {

@@ -3,8 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Judge.Tests.CPython;
 
-/// <summary>Writes random programs from a grammar. They end, and log their values and the classes of their errors.
-/// </summary>
+/// <summary>Generates random terminating programs that log their values and exception types.</summary>
 /// <remarks>
 /// In a rule, $i, $f, $b, $s, $l, $d, and $x stand for an int, a float, a bool, a string, a list, a dict, and anything;
 /// $k is a small int, and $B a block. The first two rules of a kind need nothing further.

@@ -120,7 +120,7 @@ public sealed class NextQuestionTests
         var (right, asked) = (0, 0);
         for (var day = 0; day < 200; day++)
         {
-            // One new question a day, crammed so that no review comes between.
+            // Ask one new question a day, in cram mode so that no reviews intervene.
             var now = Monday.AddDays(day);
             var question = new NextQuestion(Record(answers), now).From(pool, Wish.Cram, [])!.Question;
             var isRight = chance.NextDouble() < 1 / (1 + Math.Exp((Difficulty(question).Value - ability) / 173.7178));
@@ -131,7 +131,7 @@ public sealed class NextQuestionTests
             }
         }
 
-        // Levels are a factor of three in the odds apart, so the nearest one may miss the middle by that much.
+        // Adjacent levels differ by a factor of three in odds, so the nearest may miss the target by that much.
         Assert.InRange((double)right / asked, 0.65, 0.90);
     }
 

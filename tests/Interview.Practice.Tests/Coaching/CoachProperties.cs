@@ -4,7 +4,7 @@ using Interview.Practice.Coaching;
 
 namespace Interview.Practice.Tests.Coaching;
 
-/// <summary>What holds for any date, level, and minutes, whichever days and items the learner leaves out.</summary>
+/// <summary>Invariants for any date, level, and daily minutes, whichever days and items the learner skips.</summary>
 [Trait("Category", "Sampled")]
 public sealed class CoachProperties
 {
@@ -75,7 +75,7 @@ public sealed class CoachProperties
     private static string[] Lines(DayList list) =>
         [.. list.Items.Select(item => $"{item.Key} {item.Minutes} {string.Join(' ', item.Subjects)}")];
 
-    /// <summary>Looks at each day of some plans, before and after the learner has done a part of it.</summary>
+    /// <summary>Checks each day of random plans, before and after the learner completes part of it.</summary>
     private static void ForAnyPlan(
         Action<Learner, int, CoachedDay>? morning = null, Action<Learner, int, CoachedDay>? evening = null) =>
         Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), seed =>

@@ -3,7 +3,8 @@ using Interview.Practice.Coaching;
 namespace Interview.Practice.Tests.Coaching;
 
 /// <summary>
-/// Does what the lists ask, and misses every third new topic, every tenth review, and two stages of a timed design.
+/// A simulated learner who follows the plan, and misses every third new topic, every tenth review, and two stages of a
+/// timed design.
 /// </summary>
 internal sealed class Learner(Goal goal)
 {
@@ -25,18 +26,20 @@ internal sealed class Learner(Goal goal)
 
     public IReadOnlyList<DayAnswer> Answers => _answers;
 
-    /// <summary>A learner who begins on Monday, with so many days before the interview; null for no date.</summary>
+    /// <summary>
+    /// Creates a goal that starts on Monday, with the interview after the given days, or no date if null.
+    /// </summary>
     public static Goal For(int? days, int level = 3, int minutes = 90) =>
         new(Monday, days is { } count ? [Monday.AddDays(count)] : [], level, minutes);
 
-    /// <summary>What the coach says on a day of the plan, from 1.</summary>
+    /// <summary>Returns the plan for a one-based day.</summary>
     public CoachedDay On(int day) => Coach.Plan(
         Syllabus,
         Goal,
         new StudyHistory(_answers, _deeds, _gaps) { LessTime = LessTime },
         Monday.AddDays(day - 1));
 
-    /// <summary>Does all of a day, and gives it as it stands in the evening.</summary>
+    /// <summary>Completes a day's items and returns the day's final state.</summary>
     public CoachedDay Study(int day)
     {
         foreach (var item in On(day).List.Left)
@@ -90,7 +93,7 @@ internal sealed class Learner(Goal goal)
         }
     }
 
-    /// <summary>30 topics, module by module in turn, new ones first; the first ones are missed.</summary>
+    /// <summary>Answers 30 topics, round-robin by module with new topics first. The first answers are wrong.</summary>
     private void TakeExam(int day)
     {
         var asked = _answers.Select(answer => answer.Question).ToHashSet();

@@ -16,7 +16,7 @@ internal static class SavedSyllabus
         [.. Lines["design"].Select(words => new Design(words[1], [.. words[2..]]))],
         question => question.Split('#')[0]);
 
-    /// <summary>The same, with the first 30 topics as its core, and model answers for every other topic.</summary>
+    /// <summary>The syllabus with its first 30 topics as the core, and model answers for every other topic.</summary>
     public static Syllabus WithCore { get; } = Syllabus with
     {
         Topics =
@@ -26,7 +26,7 @@ internal static class SavedSyllabus
         ],
     };
 
-    /// <summary>The topics of each module, as they are taught.</summary>
+    /// <summary>Each module's topics, in teaching order.</summary>
     public static ImmutableArray<ImmutableArray<SyllabusTopic>> Modules { get; } =
     [
         .. Lines["topic"].OrderBy(words => Number(words[4])).GroupBy(words => words[2], Topic)

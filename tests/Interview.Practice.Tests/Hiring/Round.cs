@@ -5,10 +5,10 @@ namespace Interview.Practice.Tests.Hiring;
 /// <summary>A scripted round: 22 candidates, 16 questions of 1 or 2 points, and three estimates of each.</summary>
 internal static class Round
 {
-    /// <summary>The index of the question whose key is in doubt.</summary>
+    /// <summary>The index of the question with a disputed answer key.</summary>
     public const int Doubted = 7;
 
-    /// <summary>The indexes of those who picked its second plausible option.</summary>
+    /// <summary>The indexes of the candidates who picked the disputed question's other plausible option.</summary>
     public static readonly int[] PickedOther = [0, 1, 2, 3, 4, 5, 7, 9, 11, 12, 13];
 
     public static readonly double[] Highest = [.. Enumerable.Repeat(1.0, 10), .. Enumerable.Repeat(2.0, 6)];

@@ -57,7 +57,7 @@ public sealed class LearnerRecordTests
     [Fact]
     public void The_rating_keeps_up_with_a_learner_who_learns()
     {
-        // A quarter of 800 answers is right, then three quarters of the next 180: three times those that count.
+        // A quarter of 800 answers are correct, then three quarters of the next 180 (three times the window).
         var answers = Enumerable.Range(0, 980).Select(i => (i % 4 == 0) == (i < 800) ? 1 : 0)
             .Select(score => new PastAnswer("a", Monday, score, score));
         var question = QuestionRating.OfLevel(3) with { Deviation = 1 };
@@ -113,7 +113,7 @@ public sealed class LearnerRecordTests
     {
         var record = After(new PastAnswer("a", Monday, 1, 1), new PastAnswer("b", Monday, 0, 0));
 
-        // FSRS defines the stability, here 2.3065 days, as the time after which 90 % are left.
+        // FSRS defines stability, here 2.3065 days, as the time until recall drops to 90%.
         Assert.Equal(1, record.Skills["a"].Known(Schedule, Monday));
         Assert.InRange(record.Skills["a"].Known(Schedule, Monday.AddDays(2)), 0.90, 0.92);
         Assert.InRange(record.Skills["a"].Known(Schedule, Monday.AddDays(3)), 0.87, 0.90);

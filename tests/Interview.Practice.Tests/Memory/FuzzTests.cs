@@ -20,7 +20,7 @@ public sealed class FuzzTests
         Assert.Equal(Enumerable.Range(first, last - first + 1), seen);
     }
 
-    /// <summary>A pass on the same day leaves a stability of some days as it is, and so the interval.</summary>
+    /// <summary>Returns the fuzzed interval. A same-day pass doesn't change a stability of several days.</summary>
     private static int Days(int stability, ulong seed)
     {
         var before = new MemoryState(stability, 5, LearningPhase.Review, 0, Start, Start);

@@ -15,8 +15,8 @@ public sealed class ReviewLoadTests
     }
 
     /// <summary>
-    /// Remembered each time, it is due on days 2, 13, 59 and 222 of its first year (after 2, 11, 46
-    /// and 163 days). Forgetting adds some.
+    /// With perfect recall, an item is due on days 2, 13, 59, and 222 (intervals of 2, 11, 46, and 163 days). Lapses
+    /// add reviews.
     /// </summary>
     [Fact]
     public void A_new_thing_needs_four_reviews_in_its_first_year_and_some_more_where_it_is_forgotten() =>

@@ -2,12 +2,12 @@ using Interview.Practice.Memory;
 
 namespace Interview.Practice.Tests.Memory;
 
-/// <summary>The figures are those of the tests of py-fsrs, ts-fsrs and fsrs-rs, which agree on them.</summary>
+/// <summary>The expected values come from the tests of py-fsrs, ts-fsrs, and fsrs-rs, which all agree.</summary>
 public sealed class SpacedRepetitionTests
 {
     private static readonly SpacedRepetition Schedule = new(FsrsParameters.Default);
 
-    /// <summary>With the 19 parameters that FSRS-5 started with.</summary>
+    /// <summary>A schedule with the 19 default parameters of FSRS-5.</summary>
     private static readonly SpacedRepetition ScheduleBefore = new(FsrsParameters.Of(
     [
         .40255, 1.18385, 3.173, 15.69105, 7.1949, .5345, 1.4604, .0046, 1.54575, .1192, 1.01925, 1.9395, .11, .29605,
@@ -97,7 +97,7 @@ public sealed class SpacedRepetitionTests
     [InlineData(.9, 1)]
     public void Who_accepts_to_forget_more_reviews_less_often(double retention, int days)
     {
-        // On the same day a stability of 1 stays 1, and 1 is what the interval is counted from.
+        // A same-day review leaves a stability of 1 unchanged, so the interval is computed from 1.
         var state = new SpacedRepetition(FsrsParameters.Default, retention).Review(Known(1), Recall.Hard, Start);
 
         Assert.Equal(1, state.Stability);

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Tests.Partners;
 
-/// <summary>Chance that's the same in each run.</summary>
+/// <summary>A deterministic random number generator.</summary>
 internal sealed class Dice(int seed)
 {
     private ulong _throws;

@@ -3,7 +3,7 @@ using static Interview.Practice.Tests.Partners.People;
 
 namespace Interview.Practice.Tests.Partners;
 
-/// <summary>From a match to its end: turns, deadlines, lateness, and who keeps their matches.</summary>
+/// <summary>Tests the rules for a match: turns, deadlines, lateness, and attendance.</summary>
 public sealed class MatchRuleTests
 {
     private static readonly string[] Designs = ["shortener", "limiter", "feed", "chat"];

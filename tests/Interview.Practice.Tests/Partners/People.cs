@@ -3,9 +3,7 @@ using Interview.Practice.Partners;
 
 namespace Interview.Practice.Tests.Partners;
 
-/// <summary>
-/// People and times, in words that tests read well with. Days are in March 2027, which begins on a Monday.
-/// </summary>
+/// <summary>Builders for people and times. Days are in March 2027, which begins on a Monday.</summary>
 internal static class People
 {
     public static TimeZoneInfo NewYork { get; } = TimeZoneInfo.FindSystemTimeZoneById("America/New_York");
@@ -29,6 +27,6 @@ internal static class People
             Zone = zone ?? TimeZoneInfo.Utc,
         };
 
-    /// <summary>One who can on Tuesday from 6 to 8 PM.</summary>
+    /// <summary>Creates a senior engineer who's available on Tuesday from 6 to 8 PM.</summary>
     public static Seeker Senior(int number) => Senior(number, Hours(2, 18, 20));
 }

@@ -43,16 +43,16 @@ internal sealed class SimulatedPerson
 
     public bool IsLooking(DateTimeOffset now) => IsHere(now) && Matches == 0 && Met is null;
 
-    /// <summary>The best that the page offers them, once they've marked the hours in which it shows others.</summary>
+    /// <summary>Returns the best offer after the person adds the free hours that they share with others.</summary>
     public Offer? Choose(IEnumerable<Seeker> others) =>
         Fit.Offers(Seeker with { Free = _truly }, others, Seeker.Since)
             .Take(1)
             .FirstOrDefault(offer => offer.Gap == 0 || _dice.Hits(0.22));
 
-    /// <summary>When they answer an email.</summary>
+    /// <summary>Returns the time at which the person responds to an email.</summary>
     public DateTimeOffset Reads(DateTimeOffset sent) => Awake(sent.AddHours(_dice.Below(4)), Seeker.Zone);
 
-    /// <summary>Whether they say yes to a time: 12% of free hours get taken, and some others can be freed.</summary>
+    /// <summary>Determines whether the person accepts a slot: 88% of the time if free, and 5% otherwise.</summary>
     public bool Can(Slot slot) => _dice.Hits(
         _truly.Contains(slot.Period with { End = slot.Start.AddHours(1) }) ? 0.88 : 0.05);
 

@@ -2,7 +2,7 @@ using Interview.Practice.Partners;
 
 namespace Interview.Practice.Tests.Partners;
 
-/// <summary>People ask for a partner in the course of a week. Hour by hour, the rules find them one.</summary>
+/// <summary>Simulates a week of partner requests, with hourly matching.</summary>
 internal sealed class SimulatedWeek
 {
     private readonly Dictionary<Guid, SimulatedPerson> _people;
@@ -21,7 +21,7 @@ internal sealed class SimulatedWeek
 
     private List<SimulatedPerson> Looking => [.. _people.Values.Where(person => person.IsLooking(_now))];
 
-    /// <summary>Everyone, once their seven days are over.</summary>
+    /// <summary>Runs the simulation until everyone's seven days are over, and returns the participants.</summary>
     public static IEnumerable<SimulatedPerson> Run(int people, TimeZoneInfo[] zones, int seed)
     {
         var week = new SimulatedWeek(people, zones, seed);

@@ -9,7 +9,7 @@ public sealed class SimulatedWeekTests
         ],
         TimeZoneInfo.FindSystemTimeZoneById);
 
-    /// <summary>The figures are those of another simulation of the same rules.</summary>
+    /// <summary>The expected values come from a separate simulation of the same rules.</summary>
     [Theory]
     [InlineData(10, false, 73, 3.3, 42, 88)]
     [InlineData(10, true, 85, 2.9, 46, 89)]

@@ -29,7 +29,7 @@ public sealed class Glicko2Tests
         Assert.Equal(.05999, after.Volatility, .00001);
     }
 
-    /// <summary>The figures of the rating system of Lichess, for games that are rated at once.</summary>
+    /// <summary>The expected values come from Lichess's rating system, which rates each game immediately.</summary>
     [Theory]
     [InlineData(1500, 500, .09, 1500, 500, .09, 1, 1741.48, 396.69, .0899983)]
     [InlineData(1500, 500, .09, 1500, 500, .09, 0, 1258.52, 396.69, .0899983)]

@@ -12,7 +12,7 @@ public sealed class QuestionRatingTests
     [InlineData(5, .1)]
     public void A_newcomer_is_right_less_often_the_higher_the_level(int level, double chance)
     {
-        // Where both are known well: doubt brings the chance nearer to one half.
+        // Use near-zero deviations, because uncertainty pulls the probability toward one half.
         var newcomer = Rating.Start with { Deviation = .001 };
         var question = QuestionRating.OfLevel(level) with { Deviation = .001 };
 
@@ -45,7 +45,7 @@ public sealed class QuestionRatingTests
     [Fact]
     public void Answers_find_out_how_hard_a_question_is_and_how_able_its_learner()
     {
-        // Nine of ten learners of 1500 are wrong on a question that its author took for easy.
+        // Nine in ten learners rated 1500 miss a question that its author labeled easy.
         var question = QuestionRating.OfLevel(1);
         for (var i = 0; i < 500; i++)
         {
@@ -60,7 +60,7 @@ public sealed class QuestionRatingTests
     [Fact]
     public void A_rating_keeps_up_with_a_learner_who_learns()
     {
-        // A quarter of a thousand answers is right, then three quarters of the next 180: three times those that count.
+        // A quarter of 1,000 answers are correct, then three quarters of the next 180 (three times the window).
         var (learner, question) = (Rating.Start, QuestionRating.OfLevel(3) with { Deviation = 1 });
         for (var i = 0; i < 1000; i++)
         {

@@ -3,7 +3,7 @@ using Interview.Practice.Statistics;
 
 namespace Interview.Practice.Tests.Statistics;
 
-/// <summary>Reads marks as they stand in a table: a line is a person, a column a question.</summary>
+/// <summary>Parses a table of scores, with a row per person and a column per question.</summary>
 internal static class MarkTable
 {
     public static TestStatistics Statistics(double[] highest, IEnumerable<string> people) =>

@@ -49,7 +49,7 @@ public sealed class MoodleStatisticsTests
         AssertClose(1.1106813066, Quiz.StandardError);
     }
 
-    /// <summary>To five digits, as Moodle does: the third of a mark is rounded in the table.</summary>
+    /// <summary>Compares to five digits, as Moodle does, because the table rounds thirds of a point.</summary>
     private static void AssertClose(double expected, double? actual) =>
         Assert.Equal(expected, actual!.Value, Math.Abs(expected) * 1.5e-5);
 }

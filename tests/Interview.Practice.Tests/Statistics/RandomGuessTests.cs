@@ -22,7 +22,7 @@ public sealed class RandomGuessTests
     [InlineData(5, 0)]
     public void A_guess_of_any_options_scores_the_average_over_every_set_of_them(int right, int wrong)
     {
-        // Each number from 0 names a set: its lowest bits are the right options.
+        // Each number is a bit set whose lowest bits are the correct options.
         var average = Enumerable.Range(0, 1 << (right + wrong)).Average(set =>
         {
             var rightPicks = BitOperations.PopCount((uint)(set & ((1 << right) - 1)));

@@ -6,7 +6,7 @@ public sealed class TestStatisticsTests
 {
     private const double Close = 1e-6;
 
-    /// <summary>Five people, four questions; a line is a person.</summary>
+    /// <summary>Five people (rows) and four questions (columns).</summary>
     private static readonly TestStatistics Small =
         Of([1, 1, 1, 1], "1 1 1 1", "1 1 1 0", "1 1 0 0", "1 0 0 0", "0 0 0 1");
 

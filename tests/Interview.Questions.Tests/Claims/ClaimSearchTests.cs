@@ -4,7 +4,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Tests.Claims;
 
-/// <summary>The claims of the bank: a usual mistake is found out, and a good design survives.</summary>
+/// <summary>Checks the bank's claims: common mistakes are refuted, and good designs hold.</summary>
 public sealed class ClaimSearchTests
 {
     private static readonly ImmutableArray<Claim> Bank =

@@ -41,7 +41,7 @@ public sealed class ChoiceTests
     public void A_single_choice_is_right_or_wrong(string response, double score) =>
         Assert.Equal(score, _single.Mark(response).Score);
 
-    // Right are 0 and 2. The rule: right picks minus wrong picks, by the number of right options, never below 0.
+    // Options 0 and 2 are correct. The score is (correct picks - wrong picks) / correct options, at least 0.
     [Theory]
     [InlineData("0,2", 1)]
     [InlineData("0", 0.5)]

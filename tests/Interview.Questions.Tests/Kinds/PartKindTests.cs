@@ -5,7 +5,7 @@ using Interview.Questions.Kinds.Order;
 
 namespace Interview.Questions.Tests.Kinds;
 
-/// <summary>The kinds whose answers have parts: each part counts by itself.</summary>
+/// <summary>Tests the question kinds with multipart answers, where each part is scored separately.</summary>
 public sealed class PartKindTests
 {
     private readonly OrderQuestion _order = (OrderQuestion)Read(PartSamples.Order, PartSamples.Steps);
@@ -13,7 +13,7 @@ public sealed class PartKindTests
     private readonly ClozeQuestion _cloze = (ClozeQuestion)Read(PartSamples.Cloze, PartSamples.Gaps);
     private readonly OpenQuestion _open = (OpenQuestion)Read(PartSamples.Open, PartSamples.Rubric);
 
-    // The pairs that matter: 1-3, 2-3, 3-4 and, as they chain, 1-4 and 2-4. The first two steps may change places.
+    // The ordered pairs are 1-3, 2-3, 3-4, and by transitivity 1-4 and 2-4. Steps 1 and 2 may be swapped.
     [Theory]
     [InlineData("1,2,3,4", 1)]
     [InlineData("2,1,3,4", 1)]

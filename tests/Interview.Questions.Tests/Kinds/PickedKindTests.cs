@@ -61,7 +61,7 @@ public sealed class PickedKindTests
         Assert.Contains("renewal=off", link, StringComparison.Ordinal);
     }
 
-    // Three clients do not lose anything only if they run one after the other: 3! = 6 of 90 ways.
+    // Three clients lose no update only if they run serially: 3! = 6 of 90 interleavings.
     [Theory]
     [InlineData("6", "6", 1)]
     [InlineData("  6.0 ", "6.0", 1)]

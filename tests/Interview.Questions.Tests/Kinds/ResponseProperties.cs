@@ -23,7 +23,7 @@ public sealed class ResponseProperties
         Samples.Read(DrillSamples.File(DrillSamples.History, DrillSamples.Block)),
     ];
 
-    // Arbitrary texts, and texts near to answers, of which many are read.
+    // Arbitrary strings, plus strings that resemble answers and often parse.
     private static readonly Gen<string> Submissions = Gen.OneOf(
         ArbMap.Default.GeneratorFor<string>().Select(text => text ?? ""),
         Gen.Elements("0", "1", "2", "3", ",", ".", "-", " ", "s", "%", "e", "true", "9.778", "\0", "−", "|", "\n")

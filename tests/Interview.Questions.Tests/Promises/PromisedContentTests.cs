@@ -5,12 +5,12 @@ using Interview.Questions.Kinds;
 
 namespace Interview.Questions.Tests.Promises;
 
-/// <summary>Content that people wrote for a release is still read.</summary>
+/// <summary>Content written for an earlier release still parses.</summary>
 public sealed partial class PromisedContentTests
 {
     private const string Unknown = "no-such-key";
 
-    /// <summary>Each sort of map in a content file, with a key that has no meaning in it.</summary>
+    /// <summary>Each kind of YAML mapping in a content file, with an unknown key.</summary>
     private static readonly (string Name, string File, string Text)[] Maps =
     [
         ("topics.yaml", "topics.yaml", $"{Unknown}: 1"),
@@ -69,7 +69,7 @@ public sealed partial class PromisedContentTests
 
         var bank = folder.Load();
 
-        // What is missing from this small bank, such as the texts of new scenarios, is no fault of its files.
+        // Ignore errors about content that this small bank lacks, such as the text of newer scenarios.
         Repository.AssertNone(
             AnswerProof.Lint(bank).Where(fault => released.ContainsKey(fault.File)).Select(fault => fault.ToString()));
         Assert.Equal(
@@ -80,7 +80,7 @@ public sealed partial class PromisedContentTests
 
     private static string Page(string keys) => $"---\n{keys}\n---\n\nText.\n";
 
-    /// <summary>The keys that the advice about an unknown one names.</summary>
+    /// <summary>Returns the valid keys listed in the error for an unknown key.</summary>
     private static IEnumerable<string> Keys((string Name, string File, string Text) map)
     {
         using var folder = new ContentFolder();
@@ -98,7 +98,7 @@ public sealed partial class PromisedContentTests
            select $"question of kind {kind}: {heading}",
     ];
 
-    /// <summary>The headings that the advice about a missing or unknown one names.</summary>
+    /// <summary>Returns the valid headings listed in the error for a missing or unknown heading.</summary>
     private static IEnumerable<string> HeadingsOf(string file, string text)
     {
         using var folder = new ContentFolder();

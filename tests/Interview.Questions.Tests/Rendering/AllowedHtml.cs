@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Tests.Rendering;
 
-/// <summary>Reads HTML strictly and stops at anything that is not on a short list.</summary>
-/// <remarks>A second opinion on the output: it shares no code with the renderer.</remarks>
+/// <summary>Checks HTML against a short allowlist.</summary>
+/// <remarks>This check shares no code with the renderer.</remarks>
 public static partial class AllowedHtml
 {
     private static readonly string[] Tags =
@@ -29,7 +29,7 @@ public static partial class AllowedHtml
             return "";
         });
 
-        // Every < that opens no well-formed tag would be an open door.
+        // Any < outside a well-formed tag could allow injection.
         Assert.DoesNotContain("<", rest, StringComparison.Ordinal);
     }
 

@@ -3,10 +3,10 @@ using Interview.Questions.Rendering;
 
 namespace Interview.Questions.Tests.Rendering;
 
-/// <summary>Sends a text the way that every text of the bank goes.</summary>
+/// <summary>Renders Markdown through the same pipeline as the bank's content.</summary>
 internal static class MarkdownText
 {
-    /// <summary>Renders a text; too long or too deep, it gives an empty text and a fault.</summary>
+    /// <summary>Renders Markdown. Input that's too long or too deeply nested yields empty text and an error.</summary>
     public static RenderedText Render(string markdown)
     {
         var body = MarkdownBody.Parse(markdown, linesBefore: 0, MarkdownBody.WithinPage);
@@ -14,5 +14,5 @@ internal static class MarkdownText
     }
 }
 
-/// <summary>A rendered text, and what had to be left out.</summary>
+/// <summary>The rendered text, and errors for anything omitted.</summary>
 internal sealed record RenderedText(RichText Text, ImmutableArray<TextFault> Faults);

@@ -118,7 +118,7 @@ public sealed class SafetyTests
     public void Headings_go_below_those_of_the_page(string markdown, string html) =>
         Assert.Equal(html, MarkdownText.Render(markdown).Text.Html);
 
-    // Each would keep the parser busy for a second or more, or end it by its own limit.
+    // Each input would take the parser a second or more, or exceed its internal limit.
     [Theory]
     [InlineData("[a](")]
     [InlineData("[*a](")]

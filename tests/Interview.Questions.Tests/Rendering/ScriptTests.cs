@@ -1,6 +1,6 @@
 namespace Interview.Questions.Tests.Rendering;
 
-/// <summary>Letters above and below the line.</summary>
+/// <summary>Tests superscripts and subscripts.</summary>
 public sealed class ScriptTests
 {
     [Theory]

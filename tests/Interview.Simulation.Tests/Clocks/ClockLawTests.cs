@@ -5,7 +5,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clocks;
 
-/// <summary>Vectors form a lattice, and comparing them is asking which one the merge of both is.</summary>
+/// <summary>Vector clocks form a lattice whose order agrees with the merge operation.</summary>
 public sealed class ClockLawTests
 {
     private static readonly Config Many = Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(500);

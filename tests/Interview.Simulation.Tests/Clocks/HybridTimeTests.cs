@@ -23,7 +23,7 @@ public sealed class HybridTimeTests
         Assert.Equal(after, At(before).Receive(reading, At(sent)).ToString());
 
     /// <summary>
-    /// The history in the unit test of CockroachDB's clock: there a receipt is a reading, an update and a reading.
+    /// The history from CockroachDB's clock test, where a receive is a clock read, an update, and another read.
     /// </summary>
     [Fact]
     public void A_receipt_of_two_readings_gives_the_stamps_that_CockroachDB_publishes()
@@ -40,7 +40,7 @@ public sealed class HybridTimeTests
         Assert.Equal(new(11, 2), clock.Tick(11));
     }
 
-    /// <summary>The same history by figure 5 of the paper, where a receipt is one event.</summary>
+    /// <summary>The same history under figure 5 of the paper, where a receive is a single event.</summary>
     [Fact]
     public void A_receipt_of_one_event_counts_one_less_where_the_own_clock_leads()
     {

@@ -3,7 +3,9 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clocks;
 
-/// <summary>A script drawn from a seed, with its arrows kept apart, so that a test can follow them by itself.</summary>
+/// <summary>
+/// A random script whose causal edges are stored separately, so that tests can check them independently.
+/// </summary>
 internal sealed class RandomScript
 {
     private readonly List<string>[] _written;
@@ -44,7 +46,7 @@ internal sealed class RandomScript
 
     public string Text => string.Join("; ", _written.Select((events, i) => $"P{i + 1}: {string.Join(", ", events)}"));
 
-    /// <summary>Every pair of names with a path of arrows from one to the other, by Warshall's closure.</summary>
+    /// <summary>Returns the transitive closure of the edges, using Warshall's algorithm.</summary>
     public HashSet<(string From, string To)> Paths()
     {
         var script = EventScript.Parse(Text);

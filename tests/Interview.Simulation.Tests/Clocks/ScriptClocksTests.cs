@@ -4,7 +4,7 @@ using Interview.Simulation.Clocks;
 
 namespace Interview.Simulation.Tests.Clocks;
 
-/// <summary>The clocks against happened-before, which a test finds by itself in the arrows of random scripts.</summary>
+/// <summary>Compares the clocks with an independently computed happened-before relation on random scripts.</summary>
 public sealed class ScriptClocksTests
 {
     private static readonly Config Many = Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(200);

@@ -9,7 +9,7 @@ using State = Interview.Simulation.Clusters.ClusterState<int, byte>;
 
 namespace Interview.Simulation.Tests.Clusters;
 
-/// <summary>A search with pruning against the one without it.</summary>
+/// <summary>Compares a pruned search with an unpruned one.</summary>
 public sealed class ClusterPruningTests
 {
     public static TheoryData<Network, string> Clusters => new MatrixTheoryData<Network, string>(
@@ -122,7 +122,9 @@ public sealed class ClusterPruningTests
         return (states, Explorer.Search(system, [collect], new() { Pruning = pruning, MaxStates = 20_000 }, Cancel));
     }
 
-    /// <summary>What the leader is, and the set of what each voter is to it: the same for a whole orbit.</summary>
+    /// <summary>
+    /// Returns a key shared by all states in an orbit: the leader's state and the set of its voters' states.
+    /// </summary>
     private static string Orbit(State state) => string.Join('|', Enumerable.Range(1, 2)
         .Select(voter => string.Join(
             ' ',
@@ -139,7 +141,7 @@ public sealed class ClusterPruningTests
         + $"{state.ClockJumps.ElementAtOrDefault(process)} {state.History.Clients[process].Count}";
 
     /// <summary>
-    /// Process 0 asks the others, and once more those that it hasn't heard. Each votes with its number.
+    /// Process 0 requests votes, and retries once for missing ones. Each voter replies with its index.
     /// </summary>
     private sealed class Votes(bool hasFavorite = false) : ISymmetricNode<int, byte>
     {
@@ -184,7 +186,9 @@ public sealed class ClusterPruningTests
 
         public void AddTo(in int state, Fingerprint digest) => digest.Add(state);
 
-        /// <summary>Bit 0 is a voter's own; the others are the voters that the leader has heard.</summary>
+        /// <summary>
+        /// Bit 0 belongs to the voter itself. The other bits record the votes that the leader received.
+        /// </summary>
         public int Renumbered(in int state, ReadOnlySpan<int> numbers)
         {
             var moved = 0;

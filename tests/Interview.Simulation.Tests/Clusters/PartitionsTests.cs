@@ -2,7 +2,7 @@ using Interview.Simulation.Clusters;
 
 namespace Interview.Simulation.Tests.Clusters;
 
-/// <summary>The shapes as the documentation of Jepsen's nemeses describes them.</summary>
+/// <summary>Tests the partition shapes documented for Jepsen's nemeses.</summary>
 public sealed class PartitionsTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Interview.Simulation.DataTypes;
 namespace Interview.Simulation.Tests.DataTypes;
 
 /// <summary>
-/// Merging is commutative, associative and idempotent, updates only add, and replicas agree whatever the network did.
+/// Merging is commutative, associative, and idempotent, updates are monotonic, and replicas converge on any network.
 /// </summary>
 public sealed class MergeLawTests
 {

@@ -40,7 +40,7 @@ public sealed class RegisterAndSetTests
     }
 
     /// <summary>
-    /// The case for dots in Preguiça et al., 2010: a vector by server cannot tell the two apart.
+    /// The motivation for dots in Preguiça et al., 2010: a per-server vector can't distinguish the two writes.
     /// </summary>
     [Fact]
     public void Two_clients_that_write_through_one_server_with_one_context_become_siblings()

@@ -5,9 +5,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.DataTypes;
 
-/// <summary>
-/// Three replicas that update and exchange states at random, and the laws that every run has to keep.
-/// </summary>
+/// <summary>Checks the CRDT laws on three replicas that update and exchange states at random.</summary>
 internal sealed class Replicas<T>
     where T : class, IMergeable<T>
 {
@@ -23,7 +21,7 @@ internal sealed class Replicas<T>
         _states = [empty, empty, empty];
     }
 
-    /// <summary>Holds the laws of a mergeable state against many random runs.</summary>
+    /// <summary>Asserts that the CRDT laws hold in many random runs.</summary>
     /// <param name="empty">The state in which every replica starts.</param>
     /// <param name="update">A random update of a state by the replica with a given number.</param>
     public static void KeepTheLaws(T empty, Func<T, int, Xoshiro256, T> update) =>

@@ -53,7 +53,7 @@ public sealed class RgaTextTests
         Assert.Equal("xayb", first.Merge(second).Text);
     }
 
-    /// <summary>Transformation is another way to the same text, but for insertions at one place.</summary>
+    /// <summary>Operational transformation gives the same text, except for insertions at the same position.</summary>
     [Fact]
     public void Identities_and_transformation_agree_on_every_pair_of_edits_at_different_places()
     {
@@ -80,7 +80,7 @@ public sealed class RgaTextTests
     }
 
     /// <summary>
-    /// Attiya et al., 2016, definition of the strong list specification: one order for all, for ever.
+    /// The strong list specification (Attiya et al., 2016): all replicas share one order that never changes.
     /// </summary>
     [Fact]
     public void Two_characters_never_change_places_on_any_replica() =>

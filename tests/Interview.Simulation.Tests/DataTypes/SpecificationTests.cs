@@ -5,12 +5,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.DataTypes;
 
-/// <summary>The types against slow models that keep everything that ever happened.</summary>
+/// <summary>Compares the data types with reference models that store their full history.</summary>
 public sealed class SpecificationTests
 {
     private static readonly Config Many = Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(200);
 
-    /// <summary>The set as it is explained first: all additions ever, each with a tag, and all removed tags.</summary>
+    /// <summary>
+    /// The reference model is the textbook OR-Set: all tagged additions, and a tombstone per removed tag.
+    /// </summary>
     [Fact]
     public void A_set_without_tombstones_shows_what_the_one_with_tombstones_shows() =>
         Prop.ForAll<ulong>(seed =>
@@ -46,7 +48,9 @@ public sealed class SpecificationTests
                     .Select(item => item.Element)));
         }).Check(Many);
 
-    /// <summary>A write knows the writes that its replica had seen; what nobody has seen since is shown.</summary>
+    /// <summary>
+    /// Each write records the writes that its replica had seen. Only writes that no other has seen are visible.
+    /// </summary>
     [Fact]
     public void A_register_shows_exactly_the_writes_that_no_other_known_write_has_seen() =>
         Prop.ForAll<ulong>(seed =>

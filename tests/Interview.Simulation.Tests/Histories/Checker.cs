@@ -2,7 +2,7 @@ using Interview.Simulation.Histories;
 
 namespace Interview.Simulation.Tests.Histories;
 
-/// <summary>The checkers, stopped where the test is.</summary>
+/// <summary>Calls the consistency checkers with the test's cancellation token.</summary>
 internal static class Checker
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

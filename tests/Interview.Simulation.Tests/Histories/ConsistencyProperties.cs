@@ -6,7 +6,7 @@ using Outcome = Interview.Simulation.Histories.Outcome;
 
 namespace Interview.Simulation.Tests.Histories;
 
-/// <summary>The checkers against one that tries every order.</summary>
+/// <summary>Compares the checkers with a brute-force search of all orders.</summary>
 public sealed class ConsistencyProperties
 {
     private static readonly Config Config = Config.QuickThrowOnFailure.WithMaxTest(1500).WithReplay(2026, 1);
@@ -39,7 +39,7 @@ public sealed class ConsistencyProperties
             == NaiveCheck.IsSequential(new QueueModel(), history));
     }
 
-    /// <summary>Of many operations, other orders are tried first than of a few.</summary>
+    /// <summary>The checker tries orders in a different sequence for long histories.</summary>
     [Fact]
     public void Reads_of_an_object_that_nobody_changes_leave_a_verdict_as_it_is()
     {
@@ -86,7 +86,7 @@ public sealed class ConsistencyProperties
             return result.Outcome == Outcome.Legal;
         }
 
-        // An operation left out may have happened at any time or never: that is what a history without its times says.
+        // An omitted operation may have happened at any time, or never. Model that by removing its timestamps.
         bool Legal(IEnumerable<int> noted) => NaiveCheck.IsLinearizable(
             model,
             history.Index().Where(item => item.Item.End != OperationEnd.Failed)

@@ -128,7 +128,7 @@ public sealed class HistoryJsonTests
         }),
     ];
 
-    /// <summary>Words with what needs care in JSON: quotation marks, line ends, letters beyond ASCII.</summary>
+    /// <summary>Generates strings that need JSON escaping: quotes, line breaks, and non-ASCII letters.</summary>
     private static string Word(Xoshiro256 random)
     {
         const string Letters = "ab1\"\\\r\n {}é→\u0085\u2028";

@@ -82,7 +82,7 @@ public sealed class LongHistoryTests
         }
     }
 
-    /// <summary>The verdict where the others may have happened at any time.</summary>
+    /// <summary>Returns the verdict when all other operations may have happened at any time.</summary>
     private static Outcome WithOnly(IEnumerable<int> noted, Operation<Request, string>[] history) =>
         Checker.Linearizable(
             new RegisterModel(),

@@ -2,7 +2,9 @@ using Interview.Simulation.Histories;
 
 namespace Interview.Simulation.Tests.Histories;
 
-/// <summary>Tries every order of every choice of the open operations, without any memory.</summary>
+/// <summary>
+/// A brute-force checker that tries every order with every subset of pending operations, without memoization.
+/// </summary>
 internal static class NaiveCheck
 {
     public static bool IsLinearizable<TState>(

@@ -41,7 +41,7 @@ public sealed class RecordedTests
         Assert.Equal(Outcome.Legal, Check(open));
     }
 
-    /// <summary>The verdict on what the clients recorded is that on the run as it was, with its real order.</summary>
+    /// <summary>The clients' recorded history gets the same verdict as the run's real-time order.</summary>
     [Fact]
     public void Nothing_is_lost_that_decides_whether_a_run_is_linearizable()
     {

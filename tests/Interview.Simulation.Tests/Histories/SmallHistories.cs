@@ -4,7 +4,7 @@ using Interview.Simulation.Histories;
 
 namespace Interview.Simulation.Tests.Histories;
 
-/// <summary>Histories of a few operations of three clients, with answers that may or may not fit together.</summary>
+/// <summary>Generates short histories of three clients that may or may not be consistent.</summary>
 internal static class SmallHistories
 {
     public static readonly Gen<Operation<Request, string>[]> OfRegisters = Of(

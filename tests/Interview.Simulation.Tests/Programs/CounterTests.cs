@@ -3,7 +3,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Tests.Programs;
 
-/// <summary>The counter that every thread adds 1 to, in each way of doing it.</summary>
+/// <summary>Tests each way for threads to increment a shared counter.</summary>
 public sealed class CounterTests
 {
     private const string Counter = "shared x = 0\ncounter acknowledged\npromise x = acknowledged";

@@ -2,7 +2,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Tests.Programs;
 
-/// <summary>Transactions whose steps interleave: what each level refuses and what it lets through.</summary>
+/// <summary>Tests which interleavings each isolation level allows.</summary>
 public sealed class IsolationTests
 {
     private const string Doctors = "shared a = 1\nshared b = 1\npromise a + b >= 1\n";

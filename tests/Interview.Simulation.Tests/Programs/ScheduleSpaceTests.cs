@@ -5,7 +5,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Tests.Programs;
 
-/// <summary>The counts without listing, against a plain listing of every schedule.</summary>
+/// <summary>Compares the computed counts with an enumeration of every schedule.</summary>
 public sealed class ScheduleSpaceTests
 {
     private static Gen<string> Steps { get; } = Gen.Elements(

@@ -5,9 +5,8 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Tests.Programs;
 
 /// <summary>
-/// Random transactions at serializable: whatever the schedule, those that commit have read and written what they would
-/// have in some order one after the other. The orders are tried out here, without the rules under test. Two that wait
-/// for each other for ever have not committed.
+/// Under serializable isolation, the committed transactions of any schedule must match some serial order. The test
+/// enumerates the orders independently. Deadlocked transactions count as uncommitted.
 /// </summary>
 public sealed class SerializableTests
 {
@@ -54,7 +53,7 @@ public sealed class SerializableTests
     private static string Signature(ProgramState state, int[] committed) => string.Join(
         ' ', state.Values.Concat(committed.SelectMany(thread => state.Threads[thread].Locals)));
 
-    /// <summary>The same for some of the threads run one after the other.</summary>
+    /// <summary>Returns the signature from running the given threads serially.</summary>
     private static string Signature(string[][] threads, int[] order)
     {
         var system = new ProgramSystem(Program(threads));

@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Tests.Programs;
 
-/// <summary>Buyers of the last items: the counts of the other readings of the rules.</summary>
+/// <summary>Counts the outcomes of buying the last items under alternative interpretations of the rules.</summary>
 public sealed class StockTests
 {
     private const string Check = "read qty -> q; require q >= 1";

@@ -2,7 +2,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Tests.Programs;
 
-/// <summary>Programs in which every thread does the same.</summary>
+/// <summary>Builds programs whose threads all run the same code.</summary>
 internal static class Texts
 {
     /// <summary>Threads A, B, ... with the same steps after some declarations.</summary>
@@ -16,7 +16,7 @@ internal static class Texts
     public static ScheduleSpace Executions(ConcurrentProgram program) =>
         ScheduleSpace.Of(new ProgramSystem(program, Counting.Executions));
 
-    /// <summary>Values and how many ways end with them: "1:4 2:2".</summary>
+    /// <summary>Formats each final value and its number of schedules, such as "1:4 2:2".</summary>
     public static string Of(ScheduleSpace space, string name) => string.Join(
         ' ',
         space.Distribution(state => space.System.ValueOf(state, name)).Select(count => $"{count.Value}:{count.Count}"));

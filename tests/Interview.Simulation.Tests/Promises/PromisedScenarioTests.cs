@@ -6,7 +6,7 @@ using Interview.Simulation.Tests.Scenarios;
 
 namespace Interview.Simulation.Tests.Promises;
 
-/// <summary>Links to scenarios hold the whole state, and questions name what a scenario computes.</summary>
+/// <summary>Scenario names and values must stay compatible, because links and questions refer to them.</summary>
 public sealed class PromisedScenarioTests
 {
     [Fact]
@@ -17,7 +17,7 @@ public sealed class PromisedScenarioTests
         Promised.StillWorks("scenarios.txt", offered, entry => Works(entry.Split(' ', 3)) ?? offered.Contains(entry));
     }
 
-    /// <summary>What can be named of a scenario: its id, the sort of thing, its name and values.</summary>
+    /// <summary>Lists a scenario's compatibility entries: its ID, and each element's kind, name, and values.</summary>
     private static IEnumerable<string> Entries(IScenario scenario) =>
     [
         $"{scenario.Id} version {scenario.Version}",
@@ -32,7 +32,7 @@ public sealed class PromisedScenarioTests
 
     private static string Values(Parameter parameter) => parameter switch
     {
-        // Only with that many of the other can this one be at its largest.
+        // This parameter can reach its maximum only if the one that bounds it is as large.
         WholeNumber { AtMost: { } other } whole => $"{whole.Min}..{whole.Max} with {other}={whole.Max}",
         WholeNumber whole => $"{whole.Min}..{whole.Max}",
         DecimalNumber number => string.Create(
@@ -43,7 +43,9 @@ public sealed class PromisedScenarioTests
 
     private static string Joined(IEnumerable<string> values) => string.Join('|', values);
 
-    /// <summary>Whether an address is still understood, where more values do no harm; null for a mere name.</summary>
+    /// <summary>
+    /// Determines whether an entry's URL still works, allowing added values. Returns null for a name-only entry.
+    /// </summary>
     private static bool? Works(string[] entry)
     {
         if (ScenarioCatalog.Find(entry[0]) is not { } scenario)
@@ -70,7 +72,9 @@ public sealed class PromisedScenarioTests
         return !query.Split('&').Except(today, StringComparer.Ordinal).Any();
     }
 
-    /// <summary>Whether a link repeats its run, or follows older rules: its page then says so.</summary>
+    /// <summary>
+    /// Determines whether a link reproduces its run, or is from an older version, which its page reports.
+    /// </summary>
     private static bool IsUnderstood(IScenario scenario, string link)
     {
         try

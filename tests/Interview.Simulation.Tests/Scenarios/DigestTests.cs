@@ -3,7 +3,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>Stored digests of runs in <see cref="Outline"/>: nobody changes what happens without noticing.</summary>
+/// <summary>Detects behavior changes by comparing each run's <see cref="Outline"/> digest with a stored one.</summary>
 /// <remarks>A line has id, version, settings, seed, and digest. To guard another run, add one and rewrite.</remarks>
 public sealed class DigestTests
 {

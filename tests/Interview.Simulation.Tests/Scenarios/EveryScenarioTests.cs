@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>What every scenario keeps at settings from all of its ranges.</summary>
+/// <summary>Invariants of every scenario, with settings from across its ranges.</summary>
 [Trait("Category", "Sampled")]
 public sealed class EveryScenarioTests
 {
@@ -84,7 +84,7 @@ public sealed class EveryScenarioTests
             {
                 var played = playable.Model(settings).Replay(run.Id.Choices);
 
-                // A scenario may judge its run in words of its own.
+                // A scenario may add its own verdict events.
                 var (shown, texts) = (Unjudged(run.Trace), Unjudged(played.Trace));
                 Assert.Equal(shown.Take(texts.Length), texts);
                 Assert.InRange(shown.Length - texts.Length, 0, 1);
@@ -99,7 +99,9 @@ public sealed class EveryScenarioTests
             .Select(happened => happened.Text),
     ];
 
-    /// <summary>One run of each of the settings, made once: the tests of a class follow one another.</summary>
+    /// <summary>
+    /// Returns a cached run for each setting. No lock is needed, because a class's tests run serially.
+    /// </summary>
     private static (Settings Settings, ScenarioRun Run)[] Tried(string id)
     {
         if (!Known.TryGetValue(id, out var tried))

@@ -2,7 +2,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>The nearest settings, against closed forms.</summary>
+/// <summary>Checks the search for the nearest settings against closed forms.</summary>
 public sealed class NearestSettingsTests
 {
     [Theory]
@@ -14,7 +14,7 @@ public sealed class NearestSettingsTests
     [InlineData("quorum", "n=7&w=4&r=4", "overlap", "3", "n=5")]
     [InlineData("quorum", "n=3&w=1&r=1", "overlap", "2", "w=2&r=3")]
 
-    // Of C(3, r) read sets C(3 - w, r) miss: with w = r = 1 2/3, with w = 2 1/3.
+    // C(3 - w, r) of the C(3, r) read sets miss. For r = 1, that's 2/3 if w = 1, and 1/3 if w = 2.
     [InlineData("quorum", "n=3&w=1&r=1", "miss", "1/3", "w=2")]
     [InlineData("quorum", "n=3&w=1&r=1", "miss", "33 %", "w=2")]
 
@@ -62,7 +62,7 @@ public sealed class NearestSettingsTests
     [Fact]
     public void A_reason_why_there_is_no_number_is_no_answer()
     {
-        // At 200 a second and with room for 100, the backlog is never empty again.
+        // With 200 arrivals per second and a capacity of 100, the backlog never drains.
         Assert.Equal("never", Ran.Fact("backlog", "later=200", "drain"));
         Assert.Null(Find("backlog", "", "drain", "never").Settings);
     }

@@ -23,8 +23,8 @@ public sealed class OtherConfigurationTests
         var output = Directory.CreateTempSubdirectory("digests-");
         try
         {
-            // Its own intermediate folder, so that a build without analyzers is never taken for the real one; no build
-            // server, since one that outlives the build would keep the pipe open that is read here.
+            // Use a separate obj folder, so that this build without analyzers isn't reused. Disable the build server,
+            // which would outlive the build and keep the output pipe open.
             await Run(
                 "dotnet", "build", project, "--configuration", Other, "--output", output.FullName, "--no-restore",
                 "--nologo", "--verbosity", "quiet", "--disable-build-servers",

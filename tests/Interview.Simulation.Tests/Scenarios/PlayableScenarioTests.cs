@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>What every scenario keeps that one can steer: its model and its verdicts say the same.</summary>
+/// <summary>Every playable scenario's model must agree with its verdicts.</summary>
 public sealed class PlayableScenarioTests
 {
     private const int MaxSteps = 200;
@@ -120,6 +120,6 @@ public sealed class PlayableScenarioTests
 
     private static IPlayableScenario Find(string id) => Playable.Single(scenario => scenario.Id == id);
 
-    /// <summary>Of a name that is given twice, the first value counts.</summary>
+    /// <summary>Parses settings. If a name is repeated, the first value wins.</summary>
     private static Settings Read(IScenario scenario, string query) => Settings.Read(scenario, query).Settings;
 }

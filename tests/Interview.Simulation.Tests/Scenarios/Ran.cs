@@ -4,11 +4,11 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Tests.Scenarios;
 
 /// <summary>
-/// Runs scenarios under settings in address form, and asks their runs; a setting that cannot be used fails the test.
+/// Runs scenarios with query-string settings and inspects the results. An invalid setting fails the test.
 /// </summary>
 internal static class Ran
 {
-    /// <summary>A write and a read that ask all of 7 replicas, with every crash and return.</summary>
+    /// <summary>Enough for a write and a read on 7 replicas, with every crash and restart.</summary>
     private const int MaxEvents = 72;
 
     public static ScenarioRun Scenario(string id, string query = "", ulong seed = 1) =>
@@ -34,7 +34,7 @@ internal static class Ran
     /// <summary>Whether every invariant holds.</summary>
     public static bool Holds(this ScenarioRun run) => run.Verdicts.All(verdict => verdict.Holds);
 
-    /// <summary>Whether the run that is shown breaks a promise.</summary>
+    /// <summary>Determines whether the run's trace contains a violation.</summary>
     public static bool ShowsViolation(this ScenarioRun run) =>
         run.Trace.Events.Any(happened => happened.Kind == TraceEventKind.Violation);
 
@@ -48,7 +48,7 @@ internal static class Ran
     /// <summary>The events of a run in <see cref="Outline"/>.</summary>
     public static string[] Lines(string id, string query, ulong seed = 1) => [.. Scenario(id, query, seed).Lines()];
 
-    /// <summary>Asserts that a learner who types a text has the fact right.</summary>
+    /// <summary>Asserts that the given text is accepted as the fact's value.</summary>
     public static void Says(string said, string id, string query, string name)
     {
         var value = Value(id, query, name);
@@ -56,7 +56,7 @@ internal static class Ran
     }
 
     /// <summary>
-    /// Asserts what every run keeps: a violation exactly where a promise breaks, in sentences few enough to read.
+    /// Asserts that a run is short enough to read, and shows a violation if and only if an invariant fails.
     /// </summary>
     public static void Check(ScenarioRun run)
     {

@@ -3,10 +3,12 @@ using Interview.Simulation.Scenarios;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>Finds the sentences of a run that say a number wrong: <c>up to 1 steps</c>, <c>after 2000 ms</c>.</summary>
+/// <summary>
+/// Finds badly formatted numbers in a run's text, such as <c>up to 1 steps</c> or <c>after 2000 ms</c>.
+/// </summary>
 /// <remarks>
-/// A number is an id, not a count, behind the name of what it numbers (<c>step 1 is done</c>, <c>write 2000</c>) and
-/// beside a letter or a hyphen (<c>key-1234</c>, <c>1999-1-4</c>). Formulas are no sentences: they stay as computed.
+/// A number is treated as an ID if it follows a label (<c>step 1 is done</c>, <c>write 2000</c>) or touches a letter or
+/// hyphen (<c>key-1234</c>, <c>1999-1-4</c>). Formulas aren't checked.
 /// </remarks>
 internal static partial class SaidNumbers
 {
@@ -14,7 +16,7 @@ internal static partial class SaidNumbers
         @"\b(?:client|reader|proposer|request|server|region|pod|shard|event|read|write|step|round|term|entry|index"
         + @"|position|second|version|error) ";
 
-    /// <summary>What stands behind a 1, ends in s and is no plural.</summary>
+    /// <summary>Words that end in "s" but aren't plurals, and so may follow a 1.</summary>
     private const string Singular = "(?:ms|is|was|has|misses|reads|ends|keeps)";
 
     public static IEnumerable<string> Faults(ScenarioRun run) =>

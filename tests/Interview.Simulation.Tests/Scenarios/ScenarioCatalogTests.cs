@@ -6,7 +6,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>What every scenario keeps, whoever writes it.</summary>
+/// <summary>Rules that every scenario must follow.</summary>
 public sealed partial class ScenarioCatalogTests
 {
     public static TheoryData<string> Ids => [.. ScenarioCatalog.All.Select(scenario => scenario.Id)];

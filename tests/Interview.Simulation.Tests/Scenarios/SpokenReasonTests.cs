@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Tests.Scenarios;
 
-/// <summary>Verdicts give their numbers as a person says them, and never round one onto its limit.</summary>
+/// <summary>Verdicts use readable numbers, and never round a value so that it equals its limit.</summary>
 public sealed class SpokenReasonTests
 {
     [Theory]

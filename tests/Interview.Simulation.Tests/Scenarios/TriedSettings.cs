@@ -5,8 +5,8 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Simulation.Tests.Scenarios;
 
 /// <summary>
-/// The settings to try a scenario with: all of them where they are few; else the default ones, those at either end of
-/// every range, and some drawn from all ranges.
+/// Chooses a scenario's test settings: all combinations if there are few; otherwise the defaults, the extremes, and a
+/// random sample.
 /// </summary>
 internal static class TriedSettings
 {
@@ -23,7 +23,7 @@ internal static class TriedSettings
                 (begun, parameter) => begun.SelectMany(query => Values(parameter).Select(value =>
                     $"{query}&{parameter.Name}={value}")));
 
-        // A bound by an earlier number is kept by the reading of the settings.
+        // Settings.Read enforces the bounds that depend on an earlier parameter.
         return queries.Select(query => Settings.Read(scenario, query).Settings).Distinct();
     }
 
@@ -51,7 +51,7 @@ internal static class TriedSettings
         _ => false,
     };
 
-    /// <summary>Every value of a short range, smallest first; of a long one only the ends.</summary>
+    /// <summary>Returns every value of a short range in ascending order, or the endpoints of a long one.</summary>
     private static string[] Values(Parameter parameter) => parameter switch
     {
         WholeNumber whole when IsLong(whole) => [Text(whole.Min), Text(whole.Max)],
@@ -63,7 +63,7 @@ internal static class TriedSettings
 
     private static string Drawn(Parameter parameter, Xoshiro256 random) => parameter switch
     {
-        // The larger a range, the more its lower end matters: a square draws it more often.
+        // Squaring biases the sample toward the low end, which matters more in large ranges.
         WholeNumber whole => Text(whole.Min + (int)((whole.Max - whole.Min + 1) * Math.Pow(random.NextDouble(), 2))),
         DecimalNumber number => Text(Math.Round(
             number.Min + ((number.Max - number.Min) * random.Below(101) / 100), 3)),

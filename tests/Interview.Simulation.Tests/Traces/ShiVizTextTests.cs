@@ -119,7 +119,9 @@ public sealed class ShiVizTextTests
     public void A_fault_says_in_which_line_and_at_which_character(string log, string message) =>
         Assert.Equal(message, Assert.Throws<FormatException>(() => ShiVizText.Read(log)).Message);
 
-    /// <summary>Each step is of a process: it receives the oldest message to it, sends one, or thinks.</summary>
+    /// <summary>
+    /// Builds a trace in which each step receives a process's oldest message, sends one, or is a local event.
+    /// </summary>
     private static Trace Played((int Lane, int Choice)[] script)
     {
         var trace = new TraceBuilder([new Lane("A", "process"), new Lane("B", "process"), new Lane("C", "process")]);

@@ -61,12 +61,14 @@ public sealed class LeaderLeaseTests
             new ExploreOptions(),
             TestContext.Current.CancellationToken);
 
-        // Ask, promise, hold; the promise ends; and once more for the other.
+        // Request, grant, and acquire (3 steps); the grant expires (1); the other holder does the same (3).
         Assert.Equal(Outcome.Violated, found.Verdicts[0].Outcome);
         Assert.Equal(3 + 1 + 3, found.Verdicts[0].Path!.Actions.Length);
     }
 
-    /// <summary>The most leaders at any time of 10 s, and at how many tenths of a second there was one.</summary>
+    /// <summary>
+    /// Returns the maximum number of simultaneous leaders in 10 s, and the number of 100 ms ticks with a leader.
+    /// </summary>
     private static (int Most, int Some) Leaders(LeaseOptions options, ImmutableArray<LocalClock> clocks, ulong seed)
     {
         var run = new TimedRun<LeaseProcess, LeaseMessage>(

@@ -33,7 +33,7 @@ public sealed class SagaTests
         var options = new SagaOptions(2) { FailingStep = 2, HasReader = true };
         var found = Search(options).Verdicts[1];
 
-        // Do, done, do, refused, undo, the compensation: 6; and between them the reader looks, asks and is answered: 3.
+        // Six steps for the saga (do, done, do, refused, undo, compensate), interleaved with three for the reader.
         Assert.Equal(Outcome.Violated, found.Outcome);
         Assert.Equal(9, found.Path!.Actions.Length);
         Assert.Equal(Outcome.Holds, Search(options with { PendingStates = true }).Verdicts[1].Outcome);

@@ -14,7 +14,7 @@ public sealed class SwimTests
     [Fact]
     public void A_member_that_crashes_is_called_dead_by_all_and_nobody_else_is()
     {
-        // Suspected within 4 periods of going round and one more, dead 3 s later, and known everywhere within 4 more.
+        // A member is suspected within 4 + 1 probe periods and declared dead 3 s later. All know within 4 more.
         for (var seed = 0UL; seed < 30; seed++)
         {
             var run = Run(new SwimOptions(5), seed, [ScheduledFault.Crash(10 * Second, 4)]);
@@ -47,7 +47,7 @@ public sealed class SwimTests
     {
         for (var seed = 0UL; seed < 10; seed++)
         {
-            // A pause of 3 s is longer than the round of three targets that finds it.
+            // The 3 s pause outlasts a probe cycle over three targets, so it's always detected.
             var run = Run(
                 new SwimOptions(4) { SuspicionMicroseconds = suspicion },
                 seed,

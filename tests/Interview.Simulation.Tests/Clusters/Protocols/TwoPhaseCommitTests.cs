@@ -23,7 +23,7 @@ public sealed class TwoPhaseCommitTests
     [Fact]
     public void The_shortest_way_to_a_commit_asks_votes_logs_and_tells()
     {
-        // The question leaves, arrives, and so does the vote; the decision is logged, told and received.
+        // The request is sent and received, and so is the vote. The decision is logged, sent, and received.
         var found = Search(new CommitNode(new CommitOptions(1)));
 
         Assert.Equal(1 + 1 + 1 + 1 + 1 + 1, found.Verdicts[2].Path!.Actions.Length);
@@ -34,7 +34,7 @@ public sealed class TwoPhaseCommitTests
     public void Three_coordinators_and_one_participant_agree_when_the_second_takes_over_from_the_first()
     {
         var options = new CommitOptions(1) { Coordinators = 3 };
-        // A coordinator that has crashed for good is one from which nothing arrives any more.
+        // A permanent coordinator crash is equivalent to its messages never arriving.
         var found = Search(
             new CommitNode(options),
             crashes: 0,
@@ -121,7 +121,7 @@ public sealed class TwoPhaseCommitTests
             TestContext.Current.CancellationToken);
     }
 
-    /// <summary>The protocol with a fault in its code.</summary>
+    /// <summary>The protocol with an injected bug.</summary>
     private sealed class MutatedCommit(
         CommitNode node, Func<CommitProcess, Input<CommitMessage>, CommitProcess, CommitProcess> change)
         : INode<CommitProcess, CommitMessage>

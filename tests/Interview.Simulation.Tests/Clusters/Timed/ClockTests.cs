@@ -42,7 +42,7 @@ public sealed class ClockTests
             seed: 1);
         run.RunUntil(20_000);
 
-        // 10,000 on the local clock are 9,090 in true time, at which a clock ahead by a tenth shows 9,999.
+        // 10,000 local units are 9,090 in true time, when a clock that runs 10% fast shows 9,999.
         Assert.Equal(9_999 - 70 + 500, run.States[0]);
     }
 

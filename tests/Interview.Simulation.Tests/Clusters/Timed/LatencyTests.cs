@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
-/// <summary>Drawn means against those of the distributions' closed forms, within 4 standard errors.</summary>
+/// <summary>Sample means must be within 4 standard errors of the distributions' exact means.</summary>
 public sealed class LatencyTests
 {
     private const int Trials = 20_000;

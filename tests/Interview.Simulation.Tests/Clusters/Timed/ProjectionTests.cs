@@ -10,8 +10,8 @@ using Interview.Simulation.Clusters.Timed;
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
 /// <summary>
-/// A run with time is one of the runs without time: the driver without time takes its choices one by one, as actions
-/// that it lists itself, and comes to the same state. Clusters and protocols are random.
+/// Every timed run is also an untimed run: the untimed driver can replay its choices as enabled actions and reach the
+/// same state. Clusters and protocols are random.
 /// </summary>
 public sealed class ProjectionTests
 {

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
-/// <summary>Draws clusters with time: networks, latencies, clocks and faults in any combination.</summary>
+/// <summary>Generates timed clusters with random networks, latencies, clocks, and faults.</summary>
 internal static class RandomClusters
 {
     public static TimedOptions Options(ulong seed, int processes)

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
-/// <summary>Process 0 sends 0 to 49 in a row to process 1; the test looks at how they arrive.</summary>
+/// <summary>Process 0 sends 0 through 49 to process 1, which records the arrival order.</summary>
 internal sealed class RowNode : INode<int, int>
 {
     public List<int> Arrived { get; } = [];

@@ -4,8 +4,8 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
 /// <summary>
-/// A protocol that uses all that a driver offers: a timer that comes again, one that is put off by every message, one
-/// that is cancelled, operations of a client, and a state of which a crash leaves a part.
+/// A protocol that uses every driver feature: periodic, reset, and canceled timers, client operations, and partly
+/// durable state.
 /// </summary>
 internal sealed class RumourNode(int processes) : INode<Rumour, int>
 {
@@ -82,5 +82,5 @@ internal sealed class RumourNode(int processes) : INode<Rumour, int>
     }
 }
 
-/// <summary>The highest number heard of, how often it was told, and whether an operation is under way.</summary>
+/// <summary>The highest number seen, the number of sends, and whether an operation is pending.</summary>
 internal readonly record struct Rumour(int Known, int Told, bool IsWaiting);

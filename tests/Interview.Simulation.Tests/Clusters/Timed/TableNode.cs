@@ -4,8 +4,8 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Tests.Clusters.Timed;
 
 /// <summary>
-/// A protocol that means nothing: what a process does on an input is looked up in a table that a seed fills. Of such
-/// protocols there are as many as one likes, and they use all that a driver offers in ways that nobody would think of.
+/// A random protocol defined by a seeded transition table. It exercises the driver in combinations that a real protocol
+/// wouldn't.
 /// </summary>
 internal sealed class TableNode(ulong table, int processes) : INode<int, int>
 {

@@ -187,7 +187,7 @@ public sealed class TimedRunTests
     private static TimedRun<Rumour, int> Start(ulong seed, TimedRecordings kept) =>
         new(new RumourNode(4), Troubled(seed), seed, kept);
 
-    /// <summary>The numbers in the order in which process 1 gets them, sent in a row by process 0.</summary>
+    /// <summary>Returns the order in which process 1 receives the numbers that process 0 sent in sequence.</summary>
     private static List<int> Arrivals(Network network, Latency latency)
     {
         var node = new RowNode();

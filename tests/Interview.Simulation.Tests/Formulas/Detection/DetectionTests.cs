@@ -13,7 +13,7 @@ public sealed class DetectionTests
         Assert.Equal(phi, PhiAccrual.Normal(elapsed, 1000, 100).Value, .00005);
 
     [Theory]
-    // The specification of Akka's detector: elapsed, mean, deviation, phi and how far it may be off.
+    // From the spec of Akka's detector: elapsed, mean, deviation, phi, and tolerance.
     [InlineData(0, 1000, 100, 0, .1)]
     [InlineData(500, 1000, 100, .1, .1)]
     [InlineData(1000, 1000, 100, .3, .1)]

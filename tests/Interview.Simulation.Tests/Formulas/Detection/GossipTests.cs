@@ -17,7 +17,9 @@ public sealed class GossipTests
     public void A_pushed_rumour_reaches_everybody_in_logarithmic_time(int nodes, double rounds) =>
         Assert.Equal(rounds, new Gossip(nodes).Rounds.Mean.Value, .0005);
 
-    /// <summary>By inclusion and exclusion over who is missed, in fractions, by a program of its own.</summary>
+    /// <summary>
+    /// A separate program computed these values exactly, by inclusion-exclusion over the missed nodes.
+    /// </summary>
     [Theory]
     [InlineData(5, 1, 0, false, 3.9331156463)]
     [InlineData(10, 1, 0, false, 6.0471322633)]
@@ -32,8 +34,8 @@ public sealed class GossipTests
         Assert.Equal(rounds, new Gossip(nodes, targets, loss, pulls).Rounds.Mean.Value, 1e-8);
 
     [Theory]
-    // By hand. Two nodes and loss 1/2: tosses of a coin. Three, both told at once: one round. Three with push-pull: the
-    // one not told asks the one that knows half the time, and in the second round always learns.
+    // Two nodes with 50% loss: coin flips. Three nodes with fan-out 2: one round. Three with push-pull: the missed node
+    // pulls from the source half the time, and otherwise learns in round 2.
     [InlineData(2, 1, .5, false, 2)]
     [InlineData(3, 2, 0, false, 1)]
     [InlineData(2, 1, 0, true, 1)]

@@ -40,7 +40,7 @@ public sealed class HashRingTests
         var counted = Owners(4, 1).Count(owner => owner == node) / 20_000.0;
         Assert.Equal(share, counted, .00005);
 
-        // The arcs are those shares but for the sampling error of 20,000 keys.
+        // The arcs match those shares, within the sampling error of 20,000 keys.
         var arc = Ring(4, 1).Shares[node];
         Assert.Equal(arc, counted, 4 * Math.Sqrt(arc * (1 - arc) / 20_000));
     }
@@ -48,7 +48,7 @@ public sealed class HashRingTests
     [Fact]
     public void A_key_in_the_place_of_a_point_belongs_to_it_and_one_past_the_last_point_to_the_first()
     {
-        // n0 stands at 10, n1 at 20, n2 at 30.
+        // n0 is at 10, n1 at 20, and n2 at 30.
         var ring = new HashRing(
             ["n0", "n1", "n2"], 1, text => text switch { "n0#0" => 10, "n1#0" => 20, "n2#0" => 30, _ => 15 });
 

@@ -18,7 +18,7 @@ public sealed class HashingExpectationTests
     {
         Assert.Equal(moved, HashingExpectation.MovedByModulo(from, to).Value.ToString());
 
-        // Every hash of one common cycle, one by one.
+        // Enumerate every hash in one common period.
         var cycle = Enumerable.Range(0, from * to).ToArray();
         Assert.Equal(moved, Fraction.Of(cycle.Count(hash => hash % from != hash % to), cycle.Length).ToString());
     }

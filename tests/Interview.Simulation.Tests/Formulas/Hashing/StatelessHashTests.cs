@@ -8,7 +8,7 @@ public sealed class StatelessHashTests
 {
     private static readonly string[] Five = ["n0", "n1", "n2", "n3", "n4"];
 
-    /// <summary>For 1 to 19 buckets, by the program that J. Lamping and E. Veach print in their paper.</summary>
+    /// <summary>The results for 1 to 19 buckets, from the code in J. Lamping and E. Veach's paper.</summary>
     [Theory]
     [InlineData(0, "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0")]
     [InlineData(1, "0 0 0 0 0 0 6 6 6 6 6 6 6 6 6 6 6 17 17")]

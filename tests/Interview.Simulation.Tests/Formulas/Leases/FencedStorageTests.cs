@@ -18,10 +18,10 @@ public sealed class FencedStorageTests
     [Fact]
     public void A_token_counts_from_the_moment_the_storage_sees_it()
     {
-        // Token 34 exists, but the storage has not met it: the write with 33 is carried out.
+        // Token 34 exists, but the storage hasn't seen it, so the write with token 33 succeeds.
         Assert.Equal("A", FencedStorage.Fenced.After(33, "A").Value);
 
-        // Shown before the first write, it shuts the older holder out at once.
+        // Presenting the new token before the first write fences the old holder immediately.
         Assert.Null(FencedStorage.Fenced.After(34).After(33, "A").Value);
     }
 

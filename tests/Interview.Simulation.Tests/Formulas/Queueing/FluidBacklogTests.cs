@@ -71,7 +71,7 @@ public sealed class FluidBacklogTests
         Assert.Contains("from 1 to 1000000", refused.Message, StringComparison.Ordinal);
     }
 
-    // 200 a second come and 100 are worked off for a minute, then 50 come: the backlog grows and shrinks by 100 and 50.
+    // Capacity is 100/s. Arrivals are 200/s for a minute, then 50/s, so the backlog grows 100/s, then drains 50/s.
     [Theory]
     [InlineData(null, 0, 0)]
     [InlineData(null, 30, 3000)]

@@ -61,7 +61,7 @@ public sealed class QuorumStalenessTests
     [Fact]
     public void With_one_read_the_sum_is_the_first_chance_times_the_chance_to_be_late()
     {
-        // R = 1 asks one replica: it did not acknowledge, (N - W) / N, and has not got the version, exp(-t / m).
+        // R = 1 reads one replica. It's stale if it didn't acknowledge, (N - W) / N, and still lags, exp(-t / m).
         var spreading = new QuorumPropagation(new(7, 3, 1), 80);
 
         Assert.Equal(4 / 7.0 * Math.Exp(-33 / 80.0), spreading.Miss(33).Value, 1e-12);

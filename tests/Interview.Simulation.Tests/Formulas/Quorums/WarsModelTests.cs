@@ -24,8 +24,8 @@ public sealed class WarsModelTests
         Assert.Equal(share, Sample(fit, 1, 1).ConsistentAfter(afterMs).Share, within);
 
     /// <summary>
-    /// The same, table 4: after so many milliseconds 99.9 % of the reads see the write. The published fits give waits
-    /// up to 15 % longer, 52 ms for 45.5, as few writes are so late; the shares at the published waits agree.
+    /// Bailis et al., table 4: the wait until 99.9% of reads see the write. The published fits give waits up to 15%
+    /// longer (52 ms instead of 45.5), because the tail is thin. The proportions at the published waits agree.
     /// </summary>
     [Theory]
     [InlineData("LNKD-SSD", 1, 1, 1.85)]
@@ -44,8 +44,8 @@ public sealed class WarsModelTests
     [InlineData(20)]
     public void Where_reads_take_no_time_the_staleness_has_a_closed_form(double afterMs)
     {
-        // Writes take Exp(0.1/ms) and nothing else takes time. The first writer's time is the acknowledgement; the
-        // replica that answers is another one with chance 2/3, and an exponential delay forgets what has passed.
+        // Only writes take time: Exp(0.1/ms). The fastest replica acknowledges, a different one serves the read with
+        // probability 2/3, and exponential delays are memoryless.
         var none = new ConstantLatency(0);
         var sample = new WarsModel(new(3, 1, 1), new(new ExponentialLatency(10_000), none, none, none))
             .Sample(Trials, new Xoshiro256(7));

@@ -107,7 +107,7 @@ public sealed class RateLimiterTests
     [InlineData("sliding log", 36, 10)]
     public void A_client_that_always_asks_gets_the_bound_of_a_stretch_and_never_more(string kind, int spanMs, int bound)
     {
-        // The client waits for a time and then asks in every millisecond; every start of its hunger is tried.
+        // The client idles and then sends a request every millisecond. Try every start time.
         var most = 0;
         for (var start = 0; start < 100; start++)
         {
@@ -122,7 +122,7 @@ public sealed class RateLimiterTests
                 }
             }
 
-            // A bucket's stretch includes its end, so it is one millisecond longer in whole times.
+            // A token bucket's interval includes its end, so it spans one more millisecond.
             var length = string.Equals(kind, "token bucket", StringComparison.Ordinal) ? spanMs + 1 : spanMs;
             most = Math.Max(most, passed.Max(from => passed.Count(at => at >= from && at < from + length)));
         }
@@ -185,7 +185,7 @@ public sealed class RateLimiterTests
         return answer.Next;
     }
 
-    /// <summary>Up to thirty questions, each 0 to 20 ms after the one before, for 0 to 7 requests.</summary>
+    /// <summary>Generates up to 30 calls, 0 to 20 ms apart, each for 0 to 7 requests.</summary>
     private static Arbitrary<(long At, int Requests)[]> Questions() =>
         Gen.Choose(0, 20).Zip(Gen.Choose(0, 7)).ListOf(30)
             .Select(steps =>

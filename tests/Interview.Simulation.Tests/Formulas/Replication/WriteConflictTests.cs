@@ -31,7 +31,7 @@ public sealed class WriteConflictTests
     [Fact]
     public void Every_write_without_a_conflict_lets_both_halves_of_the_time_pass()
     {
-        // No write before and none after are independent, so their chances multiply.
+        // The events "no write before" and "no write after" are independent, so their probabilities multiply.
         var kept = 1 - WriteConflict.LostShare(3, 80).Value;
 
         Assert.Equal(kept * kept, 1 - WriteConflict.Share(3, 80).Value, 1e-12);

@@ -50,7 +50,7 @@ public sealed class ListAppendProperties
         return [.. steps.Select((done, i) => new Transaction($"T{i + 1}", OperationEnd.Returned, [.. done]))];
     }
 
-    /// <summary>The order in which the transactions are given must say nothing.</summary>
+    /// <summary>Reorders the transactions, because their input order must not matter.</summary>
     private static Transaction[] Shuffled(Transaction[] transactions) =>
         [transactions[3], transactions[0], transactions[4], transactions[2], transactions[1]];
 }

@@ -7,7 +7,7 @@ using Interview.Simulation.Traces;
 namespace Interview.Simulation.Tests.Kernel.Runs;
 
 /// <summary>
-/// A sends Ping(0), B counts to 1 and answers, A counts to 1 and sends Ping(1): one message is under way.
+/// A sends Ping(0), B counts to 1 and replies, and A counts to 1 and sends Ping(1). One message is in flight.
 /// </summary>
 public sealed class BreachTests
 {
@@ -73,7 +73,7 @@ public sealed class BreachTests
         Assert.Equal(3, run.Trace.FirstViolation());
     }
 
-    /// <summary>That B never counts to a number.</summary>
+    /// <summary>Creates the property that B never reaches the given count.</summary>
     private static Property<ClusterState<int, Ball>> Never(string name, int number) =>
         new(name, PropertyKind.Never, state => state.Nodes[1] == number);
 

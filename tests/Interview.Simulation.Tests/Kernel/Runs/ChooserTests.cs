@@ -25,15 +25,15 @@ public sealed class ChooserTests
     }
 
     /// <summary>
-    /// At each moment both threads are equally likely while both have steps: reading first by both has probability
-    /// 1/2, and 6 schedules have not equal weights.
+    /// Each runnable thread is equally likely to step, so both read first with probability 1/2. The six schedules
+    /// aren't equally likely.
     /// </summary>
     [Fact]
     public void A_seeded_run_of_two_threads_loses_an_increment_every_second_time()
     {
         var lost = Enumerable.Range(0, 4_000).Count(seed => Loses(new SeededChooser((ulong)seed)));
 
-        // 4 standard errors of 4,000 fair throws are 126.
+        // Four standard errors of 4,000 coin flips are 126.
         Assert.InRange(lost, 2_000 - 126, 2_000 + 126);
     }
 
@@ -75,7 +75,7 @@ public sealed class ChooserTests
         var lost = Enumerable.Range(0, 4_000)
             .Count(seed => Loses(new PriorityChooser((ulong)seed, processes: 2, steps: 4, depth: 2)));
 
-        // 1 in 4, give or take 4 standard errors of 4,000 throws: 110.
+        // Expect 1 in 4, within four standard errors of 4,000 trials (110).
         Assert.InRange(lost, 1_000 - 110, 1_000 + 110);
         Assert.True(lost > 4_000 / 8);
     }

@@ -200,7 +200,7 @@ public sealed class PlaybackTests
     [Fact]
     public void A_search_from_a_moment_sees_only_what_can_follow()
     {
-        // T1 has added 1 before T2 reads: both are counted, whatever comes.
+        // T1 increments before T2 reads, so no continuation loses an update.
         var after = Counter().SearchFrom([0, 0], Promise, new(), CancellationToken.None);
 
         Assert.Equal((Outcome.Holds, 3L), (after.Outcome, after.States));
@@ -211,7 +211,7 @@ public sealed class PlaybackTests
     [Fact]
     public void A_search_for_a_state_takes_no_needless_action_and_gives_choices_to_replay()
     {
-        // Stair 7 by single stairs takes 7 steps, and their choice stays 0; a double one could be climbed by hand.
+        // Reaching stair 7 takes seven single steps, each with choice 0. Double steps can still be chosen manually.
         var system = new StairSystem();
         var seven = new Property<int>("stair 7", PropertyKind.Reachable, state => state == 7);
         var model = new Model<int, int>(system, system, seven) { Needless = stairs => stairs == 2 };

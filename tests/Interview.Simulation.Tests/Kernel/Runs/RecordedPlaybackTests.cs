@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;
 
-/// <summary>S1 sends to S2, which breaks its promise when the message arrives.</summary>
+/// <summary>S1 sends to S2, which violates its invariant when the message arrives.</summary>
 public sealed class RecordedPlaybackTests
 {
     private readonly RecordedPlayback _run = Recorded();

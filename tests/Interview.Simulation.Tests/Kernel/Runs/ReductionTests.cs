@@ -26,7 +26,7 @@ public sealed class ReductionTests
     [Fact]
     public void A_long_run_that_commits_keeps_only_what_it_needs()
     {
-        // Votes received twice, a decision received again and again: of 16 actions 3n + 1 = 7 are needed.
+        // The run has duplicate votes and decisions. Only 3n + 1 = 7 of its 16 actions are needed.
         var system = new TwoPhaseCommit(2);
         TwoPhaseAction[] run =
         [
@@ -48,7 +48,7 @@ public sealed class ReductionTests
     [Fact]
     public void A_shorter_run_of_another_sort_is_found_by_the_search()
     {
-        // From 0 the way 0 1 2 3 can lose no step, and 0 3 is shorter.
+        // No step can be removed from the path 0 1 2 3, but 0 3 is shorter.
         var system = new TableSystem([1, 3, 5, 2, 5, 5, 3, 5, 5, 5, 5, 5]);
         var arrives = new Property<int>("3 is reached", PropertyKind.Reachable, state => state == 3);
 

@@ -57,7 +57,7 @@ public sealed class RunCountTests
     public void Counting_agrees_with_listing_every_run(PropertyKind kind) =>
         Prop.ForAll<NonNegativeInt[], int>((cells, marks) =>
         {
-            // Only steps to states with higher numbers are kept, so that no run comes back.
+            // Keep only transitions to higher-numbered states, so that the graph is acyclic.
             var states = 1 + (cells.Length / 3);
             var system = new TableSystem(cells.Select((cell, at) =>
                 cell.Get % (states + 2) > at / 3 ? cell.Get % (states + 2) : states));

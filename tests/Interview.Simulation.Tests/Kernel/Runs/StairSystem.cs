@@ -3,7 +3,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;
 
-/// <summary>Somebody climbs endless stairs by one or two at a time; a state is the height.</summary>
+/// <summary>An infinite staircase, climbed one or two stairs at a time. The state is the height.</summary>
 internal sealed class StairSystem : ISystem<int, int>, INarrated<int, int>
 {
     public int Initial => 0;

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;
 
-/// <summary>The words of a system whose runs nobody reads.</summary>
+/// <summary>A stub for systems whose runs are never narrated.</summary>
 internal sealed class Untold<TState, TAction> : INarrated<TState, TAction>
 {
     public string Name(in TState state, in TAction action) => throw new NotSupportedException();

@@ -6,7 +6,7 @@ using Outcome = Interview.Simulation.Kernel.Search.Outcome;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Holds the search against a naive one, on random small systems.</summary>
+/// <summary>Compares the search with a naive implementation on small random systems.</summary>
 public sealed class ExplorerTests
 {
     [Fact]
@@ -103,7 +103,7 @@ public sealed class ExplorerTests
     [Fact]
     public void Of_two_ends_the_nearer_one_is_told()
     {
-        // 0 leads to 1 and 2, and 1 to 3; nothing follows on 2 and 3.
+        // 0 leads to 1 and 2, and 1 leads to 3. States 2 and 3 are terminal.
         var system = new TableSystem([1, 2, 4, 3, 4, 4, 4, 4, 4]);
         var never = new Property<int>("a state that does not come", PropertyKind.Eventually, state => state < 0);
 

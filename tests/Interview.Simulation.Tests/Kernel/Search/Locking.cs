@@ -1,6 +1,6 @@
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>How <see cref="TwoThreads"/> keep each other out.</summary>
+/// <summary>The mutual exclusion algorithm that <see cref="TwoThreads"/> uses.</summary>
 public enum Locking
 {
     Peterson,

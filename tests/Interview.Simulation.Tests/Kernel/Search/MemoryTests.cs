@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Trees without end, whose states carry a load; none of the systems says how large its states are.</summary>
+/// <summary>Searches infinite trees whose states carry a payload of undeclared size.</summary>
 public sealed class MemoryTests
 {
     private const int Budget = 10_000_000;
@@ -17,7 +17,7 @@ public sealed class MemoryTests
     {
         var found = Search(Tree(_ => new int[numbers]), threads: 1);
 
-        // The last two levels wait: from two thirds of the states that were found to nearly all.
+        // The frontier holds the last two levels: between two thirds and nearly all of the states found.
         Assert.Equal((SearchEnd.Budget, true), (found.End, found.IsOutOfMemory));
         Assert.InRange(found.Distinct * numbers * sizeof(int), Budget * 0.9, Budget * 1.6);
     }

@@ -1,17 +1,16 @@
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Answers the questions of a search by distances between all pairs of states (Floyd and Warshall).</summary>
+/// <summary>A reference search based on all-pairs shortest paths (Floyd-Warshall).</summary>
 internal sealed class NaiveSearch
 {
     private const int Far = 1_000_000;
 
     private readonly TableSystem _system;
 
-    /// <summary>The fewest steps, at least one, from a state to another.</summary>
+    /// <summary>The length of the shortest nonempty path between each pair of states.</summary>
     private readonly int[,] _steps;
 
     /// <summary>Measures all distances.</summary>
-    /// <param name="system">The system.</param>
     /// <param name="isIn">The states that paths may visit.</param>
     public NaiveSearch(TableSystem system, Func<int, bool> isIn)
     {

@@ -3,7 +3,7 @@ using Interview.Simulation.Kernel.Search;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Takes the steps of a path again.</summary>
+/// <summary>Validates a path by replaying it.</summary>
 internal static class PathCheck
 {
     public static void IsRun<TState, TAction>(ISystem<TState, TAction> system, Path<TState, TAction> path)

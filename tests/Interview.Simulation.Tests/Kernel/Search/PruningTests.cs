@@ -6,7 +6,7 @@ using Interview.Simulation.Models;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>Holds a search that leaves something out against the one that leaves out nothing.</summary>
+/// <summary>Compares a pruned search with an unpruned one.</summary>
 public sealed class PruningTests
 {
     private static readonly PropertyKind[] Kinds =
@@ -17,7 +17,7 @@ public sealed class PruningTests
         Prop.ForAll<NonNegativeInt[], int>((cells, marks) =>
         {
             var system = new SymmetricSystem([.. cells.Select(cell => cell.Get)]);
-            // How many processes are in state a and the variable: no process is told from another.
+            // The predicate is symmetric: it depends only on the variable and the number of processes in state a.
             bool IsMarked(string state) => (marks >> ((state.Count(c => c == 'a') * 3) + state[^1] - '0') & 1) == 1;
 
             AreAlike(system, IsMarked, Pruning.Symmetry);

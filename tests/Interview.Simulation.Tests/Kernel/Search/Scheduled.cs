@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Search;
 namespace Interview.Simulation.Tests.Kernel.Search;
 
 /// <summary>
-/// A table whose actions 0 and 1 are two processes, and 2 is optional; and fairness by its definition.
+/// A table system with a reference implementation of fairness. Actions 0 and 1 are processes, and 2 is optional.
 /// </summary>
 internal sealed class Scheduled(TableSystem table) : ISystem<int, int>, IProcesses<int>
 {
@@ -20,7 +20,7 @@ internal sealed class Scheduled(TableSystem table) : ISystem<int, int>, IProcess
 
     public bool IsOptional(in int action) => action == 2;
 
-    /// <summary>Whether a run can owe the property and then end, or visit just one set of states forever.</summary>
+    /// <summary>Determines whether a run can end, or cycle forever, with the property still pending.</summary>
     public bool IsBroken(Property<int> property)
     {
         var owing = property.Whenever is null ? [0] : Reached([0], _ => true).Where(property.Whenever);

@@ -7,7 +7,7 @@ namespace Interview.Simulation.Tests.Kernel.Search;
 /// done by each process, then the values. An action is the number of a step. Each reads a
 /// variable and writes one; steps of different processes are independent if neither writes what the other uses.
 /// </summary>
-/// <param name="program">The steps, dealt to the processes in turn; any numbers.</param>
+/// <param name="program">Arbitrary numbers that encode the steps, assigned to the processes round-robin.</param>
 internal sealed class SharedMemorySystem(int[] program)
     : ISystem<string, int>, IIndependence<int>
 {

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Tests.Kernel.Search;
 /// Three processes that run one random program on a shared variable. A state is a text: the local states of the
 /// processes, each a letter a to c, and the variable, a digit 0 to 2.
 /// </summary>
-/// <param name="cells">For each local state and value of the variable, two ways to go on; any numbers.</param>
+/// <param name="cells">Arbitrary numbers that encode two transitions for each local state and variable value.</param>
 internal sealed class SymmetricSystem(int[] cells) : ISystem<string, int>, ICanonical<string>
 {
     private const int Processes = 3;

@@ -2,7 +2,7 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>A system of functions, whose actions are the numbers below a count.</summary>
+/// <summary>A system defined by delegates, with actions numbered from 0.</summary>
 internal sealed class SystemOf<TState>(TState initial, int actions, Func<TState, int, TState?> step)
     : ISystem<TState, int>
     where TState : class, IEquatable<TState>

@@ -2,15 +2,14 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 
-/// <summary>A system given by a table: for each state three actions, each with the state to which it leads.</summary>
+/// <summary>A system defined by a transition table with three actions per state.</summary>
 internal sealed class TableSystem : ISystem<int, int>
 {
     private const int Actions = 3;
 
     private readonly int[] _cells;
 
-    /// <summary>Makes the table.</summary>
-    /// <param name="cells">Any numbers of at least 0; three make one more state.</param>
+    /// <param name="cells">Arbitrary nonnegative numbers. Every three add a state.</param>
     public TableSystem(IEnumerable<int> cells)
     {
         _cells = [.. cells];
@@ -44,7 +43,9 @@ internal sealed class TableSystem : ISystem<int, int>
     public IEnumerable<int> After(int state) =>
         Enumerable.Range(0, Actions).Select(action => TargetOf(state, action)).Where(target => target < States);
 
-    /// <summary>The number of states means that the action is not enabled, one more that it has no effect.</summary>
+    /// <summary>
+    /// Returns the target state, <c>States</c> if the action is disabled, or <c>States + 1</c> if it has no effect.
+    /// </summary>
     private int TargetOf(int state, int action) =>
         (state * Actions) + action is var cell && cell < _cells.Length ? _cells[cell] % (States + 2) : States;
 }

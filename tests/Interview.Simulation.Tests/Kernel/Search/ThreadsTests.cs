@@ -73,7 +73,7 @@ public sealed class ThreadsTests
         return (found.Distinct, found.Generated, found.Depth, found.End);
     }
 
-    /// <summary>All numbers follow on 0; what follows on 15,000 and on 15,001 fails.</summary>
+    /// <summary>Every number is a successor of 0. Steps from 15,000 and 15,001 throw.</summary>
     private sealed class Line(int length) : ISystem<int, int>
     {
         public int Initial => 0;

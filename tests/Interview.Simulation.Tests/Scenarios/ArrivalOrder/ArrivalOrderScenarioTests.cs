@@ -23,7 +23,7 @@ public sealed class ArrivalOrderScenarioTests
         Assert.Equal("0", played.Fact("skipping"));
     }
 
-    /// <summary>With a guard only the order of the numbers themselves shows every event.</summary>
+    /// <summary>With a guard, only in-order arrival shows every event.</summary>
     [Theory]
     [InlineData(2, 2, 1)]
     [InlineData(3, 6, 5)]

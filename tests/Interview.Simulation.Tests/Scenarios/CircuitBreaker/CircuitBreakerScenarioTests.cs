@@ -15,7 +15,7 @@ public sealed class CircuitBreakerScenarioTests
         Ran.Says("60.05", Id, With, "closes-at");
         Assert.Equal("1", Ran.Fact(Id, With, "failed-probes"));
 
-        // Every request from the opening to the last probe is refused, but for the first probe.
+        // Except for the first probe, every request between opening and the last probe is rejected.
         Assert.Equal("5998", Ran.Fact(Id, With, "refused-calls"));
         Assert.Equal("6000", Ran.Fact(Id, "", "failed-calls"));
         Assert.Equal("never", Ran.Fact(Id, "", "opens-at"));
@@ -39,9 +39,9 @@ public sealed class CircuitBreakerScenarioTests
     [InlineData("breaker=consecutive&rate=2&threshold=2&probes=3", "3", "62")]
     // No outage: nothing fails and nothing opens.
     [InlineData("breaker=consecutive&outage=0", "0", "never")]
-    // Over before the threshold: 4 failures in 0.04 s are not possible with whole seconds, so 1 s at 4 a second.
+    // The outage ends below the threshold. It lasts whole seconds, so 4 failures take 1 s at 4 per second.
     [InlineData("breaker=consecutive&outage=1&rate=4", "4", "never")]
-    // A ratio over 10 s needs as many calls as its minimum; at 1 a second 5 are there after 5 s.
+    // The 10 s ratio needs its minimum of 5 calls, which takes 5 s at 1 per second.
     [InlineData("breaker=ratio&rate=1", "6", "65")]
     // At 1 a second the window never holds 20 calls, so the breaker stays closed and 60 calls fail.
     [InlineData("breaker=ratio&rate=1&threshold=20", "60", "never")]

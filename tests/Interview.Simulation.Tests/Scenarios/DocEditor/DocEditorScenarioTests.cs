@@ -40,7 +40,7 @@ public sealed class DocEditorScenarioTests
         Assert.Equal(!played.Holds(), played.ShowsViolation());
     }
 
-    /// <summary>What was meant is worked out on the characters themselves, of which all seven are different.</summary>
+    /// <summary>The intended result is computed from the characters, which are all distinct.</summary>
     [Fact]
     public void Transformation_and_identity_keep_both_edits_wherever_they_are()
     {
@@ -60,7 +60,7 @@ public sealed class DocEditorScenarioTests
         }
     }
 
-    /// <summary>An untransformed index misses where the other edit has moved what it pointed at.</summary>
+    /// <summary>An untransformed index is wrong if the other edit has shifted its target.</summary>
     [Fact]
     public void Untransformed_edits_go_wrong_wherever_they_are()
     {
@@ -75,7 +75,7 @@ public sealed class DocEditorScenarioTests
         }
     }
 
-    // B's text has five characters left, so there is no place with six before it.
+    // B's text has five characters left, so index 6 is out of range.
     [Fact]
     public void An_insertion_past_the_end_of_the_text_is_lost()
     {

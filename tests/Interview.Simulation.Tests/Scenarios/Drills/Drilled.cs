@@ -5,7 +5,7 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Simulation.Tests.Scenarios.Drills;
 
-/// <summary>Makes drills of scenarios in address form.</summary>
+/// <summary>Creates drills from scenario URLs.</summary>
 internal static class Drilled
 {
     public static (IScenario Scenario, Settings Settings) Set(string link)

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Tests.Scenarios.Drills;
 
 public sealed class FixDrillTests
 {
-    // A stands still from 2 s to 17 s; a paused process cannot renew, and only the fence refuses its late write.
+    // A is paused from 2 s to 17 s and can't renew, so only fencing rejects its late write.
     private readonly FixDrill _lease = Drill("lease-and-fence?pause=15", ["renewal=on", "fencing=on", "announce=on"]);
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class FixDrillTests
         Assert.Contains(judged.Broken, verdict => verdict.Invariant.Name == "tokens-in-order");
     }
 
-    // Two of three have to answer: W = 2 and R = 2 overlap and go on with one down; W = 3 overlaps and stops.
+    // W = 2 and R = 2 overlap and tolerate one of three replicas being down. W = 3 overlaps but doesn't.
     [Fact]
     public void A_fix_that_stops_the_work_does_not_count()
     {

@@ -19,7 +19,7 @@ public sealed class HistoryDrillTests
         Assert.All(drill.Finding.Reasons, reason => Assert.EndsWith(".", reason, StringComparison.Ordinal));
     }
 
-    // New, then old: the write is irrelevant to nobody, as its value was read; the two reads contradict each other.
+    // A new-old inversion: the two reads contradict each other, and the write matters because it was read.
     [Fact]
     public void The_reason_is_the_smallest_contradiction()
     {

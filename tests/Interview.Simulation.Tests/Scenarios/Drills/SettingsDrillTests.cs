@@ -4,9 +4,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Scenarios.Drills;
 
-/// <summary>
-/// A's lease ends at 10 s, B writes at 12 s, and A writes when its pause is over, which began at 2 s.
-/// </summary>
+/// <summary>A's lease ends at 10 s, and B writes at 12 s. A pauses at 2 s and writes when it resumes.</summary>
 public sealed class SettingsDrillTests
 {
     private const string Link = "lease-and-fence?pause=5";

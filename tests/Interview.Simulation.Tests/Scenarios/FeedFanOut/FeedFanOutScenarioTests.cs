@@ -32,7 +32,7 @@ public sealed class FeedFanOutScenarioTests
         Ran.Check(run);
     }
 
-    /// <summary>Tries them all, instead of comparing posts with visits.</summary>
+    /// <summary>Tries every threshold, instead of comparing posts with visits.</summary>
     [Theory]
     [InlineData("")]
     [InlineData("visits=1")]

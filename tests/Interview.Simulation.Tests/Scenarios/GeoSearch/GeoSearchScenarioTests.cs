@@ -50,7 +50,7 @@ public sealed class GeoSearchScenarioTests
         Assert.Equal(nearest, Ran.Fact(Id, query, "nearest"));
     }
 
-    /// <summary>Adds up, over places of the rider and of the driver, how likely that driver is the nearest.</summary>
+    /// <summary>Integrates, over rider and driver positions, the probability that the driver is the nearest.</summary>
     [Theory]
     [InlineData("drivers=5", 5.0, 0)]
     [InlineData("drivers=1", 1.0, 0)]
@@ -69,7 +69,7 @@ public sealed class GeoSearchScenarioTests
         Assert.Equal(1 - (axis * axis), Exact(Ran.Value(Id, query, "missed")), 1e-4);
     }
 
-    /// <summary>Adds up, over the rider's distance to the border, how likely it is that each ring is read.</summary>
+    /// <summary>Integrates, over the rider's distance to the border, the probability that each ring is read.</summary>
     [Theory]
     [InlineData(5.0)]
     [InlineData(1.0)]

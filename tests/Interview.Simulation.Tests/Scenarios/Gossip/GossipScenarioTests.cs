@@ -19,7 +19,7 @@ public sealed class GossipScenarioTests
         Assert.Equal(rounds, Ran.Fact(Id, $"nodes={nodes}", "expected-rounds"));
 
     [Theory]
-    // Two nodes: the contact of the one that knows arrives half of the time, so 7 rounds are enough in 99 of 100 cases.
+    // With two nodes, each round succeeds half the time, so 7 rounds suffice in 99% of cases.
     [InlineData("nodes=2&loss=50&deadline=6", "7", false)]
     [InlineData("nodes=2&loss=50&deadline=7", "7", true)]
     [InlineData("nodes=3&fanout=2&deadline=1", "1", true)]
@@ -67,7 +67,7 @@ public sealed class GossipScenarioTests
     [Fact]
     public void Contacts_that_bring_no_news_are_counted()
     {
-        // In round 7, all 13 nodes that know contact one that knows already.
+        // In round 7, all 13 informed nodes contact a node that's already informed.
         var told = Ran.Lines(Id, "");
 
         Assert.Equal("N1 local: 1 2 16 0 1", told[3]);
@@ -77,7 +77,7 @@ public sealed class GossipScenarioTests
     [Fact]
     public void The_verdict_gives_its_reason_in_numbers()
     {
-        // The chance and the rounds are held against sampling and hand computation in the tests of the formulas.
+        // The formula tests check the probability and the rounds against sampling and worked examples.
         Assert.Matches(
             @"^After 8 rounds, all nodes know with a chance of 82\.[0-9]+%; 99% takes [0-9]+ rounds, and the mean is "
             + @"7\.41\.$",

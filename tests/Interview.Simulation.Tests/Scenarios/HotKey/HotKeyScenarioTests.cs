@@ -11,7 +11,7 @@ public sealed class HotKeyScenarioTests
     [InlineData("keys=1000&shards=100", "14.00%")]
     [InlineData("keys=1000&shards=1000", "13.36%")]
     [InlineData("remedy=more-shards", "13.36%")]
-    // Once the most popular key is no problem, the shard of the second one is the hottest: 6.68% and some other keys.
+    // With the top key salted, the second key's shard is the hottest: 6.68% plus its other keys.
     [InlineData("remedy=salt&k=10", "7.11%")]
     [InlineData("remedy=salt&k=20", "7.11%")]
     [InlineData("remedy=local-cache", "7.11%")]
@@ -36,7 +36,7 @@ public sealed class HotKeyScenarioTests
     public void The_hot_key_has_its_share_by_Zipfs_law(string query, string share) =>
         Assert.True(Ran.Value("hot-key", query, "top-share").IsSaidBy(share));
 
-    // Adds up the shares key by key: 1/i over the 1,000th harmonic number, at the place that the mixer gives.
+    // Sums each key's share (1/i over the 1,000th harmonic number) on the shard that it hashes to.
     [Theory, InlineData(7), InlineData(100), InlineData(1000)]
     public void The_hottest_share_is_the_largest_sum_of_shares_on_one_shard(int shards)
     {

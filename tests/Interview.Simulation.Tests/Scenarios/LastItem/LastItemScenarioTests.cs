@@ -39,7 +39,9 @@ public sealed class LastItemScenarioTests
         }
     }
 
-    /// <summary>Counted over all orders by a program of its own: A tries twice, every other buyer once.</summary>
+    /// <summary>
+    /// A separate program counted all interleavings. A tries twice, and every other buyer tries once.
+    /// </summary>
     [Theory]
     [InlineData(1, 2, 0, 3)]
     [InlineData(1, 3, 0, 30)]

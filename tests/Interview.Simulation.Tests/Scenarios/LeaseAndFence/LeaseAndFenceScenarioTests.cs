@@ -20,7 +20,7 @@ public sealed class LeaseAndFenceScenarioTests
     [InlineData("pause=10&fencing=on", "B", "yes", "10", "A")]
     // Announcing to a storage that does not compare changes nothing.
     [InlineData("announce=on", "A", "yes", "10", "B")]
-    // Without a pause there is nothing to fear, until the lease is shorter than the work.
+    // Without a pause, the run is safe unless the lease is shorter than the work.
     [InlineData("pause=0", "B", "yes", "10", "none")]
     [InlineData("ttl=5&pause-start=10&pause=0", "A", "yes", "5", "B")]
     // B is granted only after the end of the run.

@@ -46,7 +46,9 @@ public sealed class LogicalClocksScenarioTests
         }
     }
 
-    /// <summary>Without m3 the event c knows of a and b only: six more pairs, with d, e, f, g, h and i.</summary>
+    /// <summary>
+    /// Without m3, only a and b precede c, which adds six concurrent pairs: c with each of d through i.
+    /// </summary>
     [Fact]
     public void A_lost_message_makes_pairs_concurrent()
     {

@@ -66,7 +66,9 @@ public sealed class LsmTreeScenarioTests
         var other => throw new InvalidOperationException($"{fact} is {other.Text}."),
     };
 
-    /// <summary>One run on each level, which a full level leaves for the next one.</summary>
+    /// <summary>
+    /// Simulates leveled compaction: each level has one run, which merges into the next level when full.
+    /// </summary>
     private static Costs Leveled(int levels, int ratio)
     {
         var (data, period) = Sizes(levels, ratio);
@@ -93,7 +95,9 @@ public sealed class LsmTreeScenarioTests
         return new Costs((double)written / period, runs, (double)space / data);
     }
 
-    /// <summary>As many runs on a level as the ratio become one on the next.</summary>
+    /// <summary>
+    /// Simulates tiered compaction: every <paramref name="ratio"/> runs merge into one on the next level.
+    /// </summary>
     private static Costs Tiered(int levels, int ratio)
     {
         var (data, period) = Sizes(levels, ratio);

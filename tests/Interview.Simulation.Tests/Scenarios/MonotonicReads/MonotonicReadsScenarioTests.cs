@@ -29,7 +29,7 @@ public sealed class MonotonicReadsScenarioTests
         Assert.Equal(drops == "0" ? "no" : "yes", run.Find("can-go-back")!.Value.Text);
     }
 
-    /// <summary>Of four ways to route two neighbouring reads one goes back: 9 / 4 of nine pairs.</summary>
+    /// <summary>One of the four routings of two consecutive reads goes backward, so nine pairs average 9/4.</summary>
     [Theory]
     [InlineData("routing=random", "1/4", "9/4")]
     [InlineData("routing=random&lag-b=2", "1/4", "9/4")]

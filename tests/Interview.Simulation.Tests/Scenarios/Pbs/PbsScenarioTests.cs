@@ -47,7 +47,7 @@ public sealed class PbsScenarioTests
     [InlineData("spreads=on&read-delay=300", false)]
     [InlineData("spreads=on&read-delay=1000", true)]
     [InlineData("spreads=on&read-delay=1000&target=100", false)]
-    // However late the read is, a delay without a bound can be longer.
+    // An unbounded replication delay can exceed any read delay.
     [InlineData("spreads=on&read-delay=10000&target=100", false)]
     [InlineData("spreads=on&delay=0", true)]
     [InlineData("target=50", false)]

@@ -124,7 +124,7 @@ public sealed class QuorumScenarioTests
         }
     }
 
-    /// <summary>A run of each setting, with a seed of its own; made once, as each draws 20,000 samples.</summary>
+    /// <summary>One run per setting, each with its own seed. Cached, because each draws 20,000 samples.</summary>
     internal static ImmutableArray<ScenarioRun> EveryRun { get; } =
         [.. EverySetting().Select((query, index) => Run(query, (ulong)index))];
 

@@ -158,7 +158,8 @@ public sealed class QuorumInversionTests
             "writer return", run.Trace.Lines());
     }
 
-    // The write is at S1. Reader 1 hears S1 and S2, reader 2 hears S2 and S3: 4 questions, 4 answers, one word between.
+    // The write is at S1. Reader 1 reads S1 and S2, and reader 2 reads S2 and S3: 4 requests, 4 replies, and 1 message
+    // between the readers.
     [Fact]
     public void The_shortest_run_that_goes_back_takes_9_steps_and_says_so_at_the_last()
     {

@@ -34,7 +34,7 @@ public sealed class RaftElectionScenarioTests
     public void The_first_follower_stands_after_the_known_mean(string query, string mean) =>
         Assert.True(Run(query).Find("mean-earliest")!.Value.IsSaidBy(mean));
 
-    /// <summary>Drawn 400,000 times by a program of its own: 1.58 %, 47.12 % and 57.79 %.</summary>
+    /// <summary>A separate program got 1.58%, 47.12%, and 57.79% from 400,000 samples.</summary>
     [Theory]
     [InlineData("n=7&w=200&d=20", "1.585 %")]
     [InlineData("n=6&w=100&d=30", "47.178 %")]
@@ -42,13 +42,13 @@ public sealed class RaftElectionScenarioTests
     public void Votes_split_where_rivals_take_the_majority_away(string query, string split) =>
         Assert.True(Run(query).Find("split")!.Value.IsSaidBy(split));
 
-    /// <summary>Counted over all orders of the timeouts by a program of its own.</summary>
+    /// <summary>A separate program counted all orders of the timeouts.</summary>
     [Theory]
-    // S4 lacks an entry that S2 and S3 have, so it loses whenever it's the only one that stands: once in 4 rounds.
+    // S4 lacks an entry that S2 and S3 have, so it loses whenever it's the only candidate: 1 round in 4.
     [InlineData("logs=different&d=0", "25 %")]
     [InlineData("logs=different&d=10", "32.2469 %")]
     [InlineData("logs=different&d=10&leader-up=on", "24.0684 %")]
-    // Of five that wait, the first one can lose two to rivals and still has a majority.
+    // With five followers, the first candidate can lose two votes to rivals and still win.
     [InlineData("leader-up=on", "0.2675 %")]
     [InlineData("n=3&logs=different&d=0&leader-up=on", "0 %")]
     public void A_round_has_no_winner_as_often_as_these_logs_and_servers_say(string query, string split)

@@ -85,7 +85,7 @@ public sealed class RaftFigure8ScenarioTests
         }
     }
 
-    // S1 crashes, S5 comes back and stands, and two votes with its own are a majority of five.
+    // S1 crashes, S5 restarts and starts an election, and two votes plus its own are a majority of five.
     [Fact]
     public void From_the_moment_before_the_crash_the_break_is_found_five_steps_away()
     {

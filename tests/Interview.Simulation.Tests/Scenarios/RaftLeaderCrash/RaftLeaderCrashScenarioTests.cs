@@ -63,7 +63,8 @@ public sealed class RaftLeaderCrashScenarioTests
         }
     }
 
-    // The command, its copy to S2, the crash, S2 stands, two votes, the command again, and its copy to two.
+    // The steps: the command, replication to S2, the crash, S2's candidacy, two votes, the retry, and replication to
+    // two servers.
     [Fact]
     public void The_shortest_way_to_run_a_command_twice_takes_9_steps()
     {

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Tests.Scenarios.ReadYourWrites;
 
 public sealed class ReadYourWritesScenarioTests
 {
-    /// <summary>By hand: a read is stale from the second that a replica serves until it has the write.</summary>
+    /// <summary>Reads are stale from when a replica starts serving them until it receives the write.</summary>
     [Theory]
     [InlineData("strategy=leader-window&lag=12&window=10", "2", "10", "11", "10")]
     [InlineData("strategy=leader-window&lag=8&window=10", "0", "none", "none", "10")]

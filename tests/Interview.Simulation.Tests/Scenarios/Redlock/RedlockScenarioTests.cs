@@ -32,7 +32,7 @@ public sealed class RedlockScenarioTests
     }
 
     [Theory]
-    // Exactly a majority granted the lock, and one of it forgets the key.
+    // A bare majority granted the lock, and one of those servers loses the key.
     [InlineData("", 3, 2)]
     [InlineData("n=3", 2, 2)]
     [InlineData("n=7", 4, 2)]
@@ -43,7 +43,7 @@ public sealed class RedlockScenarioTests
     // One more server down, or client 1 on all servers.
     [InlineData("down=1", 2, 1)]
     [InlineData("reached=all", 1, 1)]
-    // A clock jump of at least what is left of the key counts as forgetting it.
+    // A clock jump of at least the key's remaining TTL has the same effect as losing the key.
     [InlineData("restart=none&jump=9880", 3, 2)]
     [InlineData("restart=none&jump=9879", 2, 1)]
     [InlineData("down=1&jump=9880", 3, 2)]

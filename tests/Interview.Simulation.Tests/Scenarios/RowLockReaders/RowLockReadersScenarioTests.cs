@@ -38,7 +38,7 @@ public sealed class RowLockReadersScenarioTests
     public void The_row_holds_every_acknowledged_change(string query, string final) =>
         Assert.Equal(final, Ran.Scenario(Scenario, query).Find("final")!.Value.Text);
 
-    /// <summary>T1 has the row from w up to its commit at w + 5; at equal times it goes first.</summary>
+    /// <summary>T1 locks the row from w until it commits at w + 5, and wins ties.</summary>
     [Fact]
     public void At_every_time_only_who_needs_the_row_while_T1_has_it_waits()
     {

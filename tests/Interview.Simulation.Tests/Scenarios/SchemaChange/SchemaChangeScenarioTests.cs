@@ -31,7 +31,7 @@ public sealed class SchemaChangeScenarioTests
         Ran.Check(run);
     }
 
-    /// <summary>Asks each request whether it arrives during a try, at times that are no whole milliseconds.</summary>
+    /// <summary>Checks whether each request arrives during an attempt, using fractional milliseconds.</summary>
     [Theory]
     [InlineData(7, 60, 500, 10)]
     [InlineData(333, 59, 250, 1)]

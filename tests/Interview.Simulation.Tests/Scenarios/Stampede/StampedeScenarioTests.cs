@@ -17,7 +17,7 @@ public sealed class StampedeScenarioTests
     public void So_many_requests_compute_the_value_of_one_key(string query, string recomputes) =>
         Assert.Equal(recomputes, Ran.Fact(Id, query, "recomputes"));
 
-    /// <summary>Summed over which request is the first, by a program of its own.</summary>
+    /// <summary>A separate program computed these values by summing over which request refreshes first.</summary>
     [Theory]
     [InlineData("rate=10&recompute=3000&ttl=600", "2.629")]
     [InlineData("rate=1000&recompute=200&ttl=60", "2.705")]
@@ -74,7 +74,7 @@ public sealed class StampedeScenarioTests
         Assert.Equal(survives, Ran.Holds(Id, query, "store-survives"));
     }
 
-    /// <summary>Draws the expiries of all keys, and counts those in the time of one computation after each.</summary>
+    /// <summary>Samples every key's expiry, and counts the expiries within one recompute time after each.</summary>
     [Fact]
     public void More_keys_than_that_overlap_once_in_a_hundred_cases()
     {

@@ -41,8 +41,8 @@ public sealed class TwoPhaseCommitScenarioTests
     }
 
     /// <summary>
-    /// By hand: those that know that all have voted yes commit, others abort. At p2 nobody knows but the coordinator,
-    /// which goes on telling those that it reaches.
+    /// Participants commit if they know that all voted yes, and otherwise abort. At p2, only the coordinator knows, and
+    /// it keeps notifying the participants that it can reach.
     /// </summary>
     [Theory]
     [InlineData("p0", "abort", "abort")]

@@ -41,7 +41,8 @@ public sealed class RaftFiguresTests
 
         run.Stand(2).Deliver(0, 1, 2, 3, 4, 5, 6);
 
-        // Only f, with term 3 at its end, and itself: (b) ends in term 4 and all others later or longer.
+        // Server (b) gets only its own vote and that of (f), whose log ends in term 3. Its log ends in term 4, and all
+        // the others are newer or longer.
         Assert.Equal(RaftRole.Candidate, run[2].Role);
         Assert.Equal(0b_1000100u, run[2].Votes);
     }

@@ -2,7 +2,7 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols.Raft;
 
-/// <summary>Watches a run and remembers what no later state may contradict, crashes or not.</summary>
+/// <summary>Checks Raft's safety invariants across a run's history, including crashes.</summary>
 internal sealed class RaftMonitor(int servers)
 {
     private readonly RaftProcess[] _before = new RaftProcess[servers];
@@ -16,8 +16,8 @@ internal sealed class RaftMonitor(int servers)
     /// <summary>How many entries were committed.</summary>
     public int Committed => _committed.LastIndex;
 
-    /// <summary>Looks at the states after a step.</summary>
-    /// <returns>The name of the promise that does not hold, or null.</returns>
+    /// <summary>Checks the states after a step.</summary>
+    /// <returns>The name of the violated invariant, or null.</returns>
     public string? Look(ReadOnlySpan<RaftProcess> processes)
     {
         for (var i = 0; i < servers; i++)

@@ -4,15 +4,15 @@ using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols.Raft;
 
-/// <summary>Raft with a mistake in it, which the promises must bring to light.</summary>
+/// <summary>Raft with an injected bug that the invariants must detect.</summary>
 internal sealed class RaftMutant(RaftOptions options) : INode<RaftProcess, RaftMessage>
 {
     private readonly RaftNode _right = new(options);
 
-    /// <summary>What a server takes its state for before it handles a message.</summary>
+    /// <summary>Corrupts a server's state before it handles a message.</summary>
     public Func<RaftServer, RaftMessage, RaftServer> Mistakes { get; init; } = (server, _) => server;
 
-    /// <summary>What is left of a server after a crash.</summary>
+    /// <summary>Returns the part of a server's state that survives a crash.</summary>
     public Func<RaftServer, RaftServer> Keeps { get; init; } = server => server;
 
     public RaftProcess Start(int self, Effects<RaftMessage> effects) => _right.Start(self, effects);

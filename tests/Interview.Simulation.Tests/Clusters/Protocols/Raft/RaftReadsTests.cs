@@ -99,7 +99,7 @@ public sealed class RaftReadsTests
                 [.. run.Operations.Where(operation => operation.Client == Writer && operation.Result is not null)]));
     }
 
-    /// <summary>Both clients do one thing after the other, so that one walk along both lists is enough.</summary>
+    /// <summary>Each client is sequential, so a single pass over both lists is enough.</summary>
     private static int CountStale(RecordedOperation[] reads, RecordedOperation[] writes)
     {
         var (written, stale) = (0, 0);

@@ -3,7 +3,7 @@ using Interview.Simulation.Clusters.Protocols.Raft;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols.Raft;
 
-/// <summary>Leads a cluster of Raft step by step through the driver without time.</summary>
+/// <summary>Drives a Raft cluster step by step with the untimed driver.</summary>
 internal sealed class RaftScript
 {
     private readonly ClusterSystem<RaftProcess, RaftMessage> _system;
@@ -31,7 +31,7 @@ internal sealed class RaftScript
 
     public RaftScript Restart(int server) => Take(new(ClusterActionKind.Restart, server));
 
-    /// <summary>Delivers all that is under way among some processes, and what comes of it, to the end.</summary>
+    /// <summary>Delivers messages among the given processes until none are in flight.</summary>
     public RaftScript Deliver(params int[] among)
     {
         while (true)

@@ -6,8 +6,7 @@ using Interview.Simulation.Kernel.Search;
 namespace Interview.Simulation.Tests.Clusters.Protocols.Raft;
 
 /// <summary>
-/// The four promises in every state within a bound. Messages arrive in any order or never; a server whose term passes
-/// the bound is where the search ends.
+/// Checks the four safety invariants in every state up to a term bound. Messages arrive in any order, or never.
 /// </summary>
 public sealed class RaftSearchTests
 {
@@ -18,7 +17,9 @@ public sealed class RaftSearchTests
         Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 7, 0, 0)], MostTries: 1)],
     };
 
-    /// <summary>Every server may stand in term 1, every message may arrive again and again, two may crash.</summary>
+    /// <summary>
+    /// Any server may be a candidate in term 1, messages may be duplicated, and two servers may crash.
+    /// </summary>
     [Fact]
     public void Elections_of_three_servers_are_safe_up_to_term_1_with_two_crashes()
     {
@@ -27,7 +28,9 @@ public sealed class RaftSearchTests
         Assert.All(search.Verdicts, verdict => Assert.Equal(Outcome.Holds, verdict.Outcome));
     }
 
-    /// <summary>S1 stands in term 1 and S2 in term 2; at most five messages are under way; one may crash.</summary>
+    /// <summary>
+    /// S1 is a candidate in term 1 and S2 in term 2, with at most five messages in flight and one crash.
+    /// </summary>
     [Fact]
     [Trait("Category", "Slow")]
     public void All_promises_hold_for_three_servers_two_terms_one_client_entry_and_one_crash()
@@ -47,7 +50,7 @@ public sealed class RaftSearchTests
         Assert.All(search.Verdicts[4..], verdict => Assert.Equal(Outcome.Witness, verdict.Outcome));
     }
 
-    /// <summary>As before, with an entry of each leader and at most four messages under way.</summary>
+    /// <summary>The same candidates, with one entry per leader and at most four messages in flight.</summary>
     [Fact]
     public void All_promises_hold_for_three_servers_two_terms_with_an_entry_each_and_one_crash()
     {
@@ -103,7 +106,7 @@ public sealed class RaftSearchTests
         Assert.Equal(outcome, search.Verdicts[2].Outcome);
     }
 
-    /// <summary>That is why a search need not lose any.</summary>
+    /// <summary>This is why the searches don't need to drop messages.</summary>
     [Fact]
     public void Losing_messages_leads_servers_nowhere_that_late_messages_do_not()
     {
@@ -149,7 +152,9 @@ public sealed class RaftSearchTests
         state => state.InFlight.Count <= underWay
             && StandInTurn(state, (server, term) => server < 2 && term == server + 1));
 
-    /// <summary>Whether only those stand who may; the others keep to terms that somebody stood in.</summary>
+    /// <summary>
+    /// Determines whether only permitted servers are candidates, and the others' terms come from those elections.
+    /// </summary>
     private static bool StandInTurn(ClusterState<RaftProcess, RaftMessage> state, Func<int, int, bool> mayStand)
     {
         for (var i = 0; i < Servers; i++)

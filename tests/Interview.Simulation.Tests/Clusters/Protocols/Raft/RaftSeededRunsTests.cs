@@ -5,8 +5,8 @@ using Interview.Simulation.Clusters.Timed;
 namespace Interview.Simulation.Tests.Clusters.Protocols.Raft;
 
 /// <summary>
-/// Runs in virtual time: two seconds of three or five servers and a client, with slow and lost messages, repeated ones,
-/// crashes and partitions.
+/// Runs three or five servers and a client for two virtual seconds, with crashes, partitions, and delayed, lost, and
+/// duplicated messages.
 /// </summary>
 public sealed class RaftSeededRunsTests
 {
