@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 
 namespace Interview.Simulation;
 
@@ -6,7 +7,15 @@ namespace Interview.Simulation;
 /// <param name="Value">The result.</param>
 /// <param name="Steps">The derivation steps, in order; never empty.</param>
 /// <typeparam name="T">The result type.</typeparam>
-public readonly record struct Explained<T>(T Value, ImmutableArray<FormulaStep> Steps);
+public readonly record struct Explained<T>(T Value, ImmutableArray<FormulaStep> Steps)
+{
+    /// <summary>Formats the value, followed by one indented line for each step.</summary>
+    public override string ToString()
+    {
+        var lines = Steps.IsDefault ? [] : Steps.Select(step => $"\n  {step.Text} {step.Formula}");
+        return string.Create(CultureInfo.InvariantCulture, $"{Value}{string.Concat(lines)}");
+    }
+}
 
 /// <summary>One line of a derivation.</summary>
 /// <param name="Text">The step's description, such as "Read sets that avoid every written replica".</param>

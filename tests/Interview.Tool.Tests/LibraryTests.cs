@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Interview.Tool.Tests;
 
 /// <summary>
-/// Runs the samples in the docs. A file name followed by a code block defines a file, and <c>text</c> blocks hold the
-/// expected output.
+/// Runs the examples in the library's docs against its package. A code block with a file name above it is that file,
+/// other C# blocks are top-level statements, and the <c>text</c> blocks hold the output.
 /// </summary>
 public sealed partial class LibraryTests(EmptyMachine machine)
 {
@@ -43,10 +43,15 @@ public sealed partial class LibraryTests(EmptyMachine machine)
                 Path.Combine(folder, file.Groups["name"].Value), file.Groups["text"].Value, Cancel);
         }
 
+        var program = Path.Combine(folder, "Program.cs");
+        var lastStatements = File.Exists(program) ? await File.ReadAllTextAsync(program, Cancel) : "";
+        var lines = Statements().Matches(text).SelectMany(block => block.Groups["text"].Value.Split('\n'));
+        var usingsFirst = lines.OrderBy(line => !line.StartsWith("using ", StringComparison.Ordinal));
+        await File.WriteAllLinesAsync(program, usingsFirst.Append(lastStatements), Cancel);
+
         var printed = await machine.Dotnet(folder, "run");
 
         Assert.Equal(string.Concat(Printed().Matches(text).Select(block => block.Groups["text"].Value)), printed);
-        Assert.Equal(text.Split("```csharp").Length, text.Split(".cs`\n\n```csharp").Length);
     }
 
     /// <summary>NuGet reuses a cached version even if the package has changed.</summary>
@@ -68,6 +73,9 @@ public sealed partial class LibraryTests(EmptyMachine machine)
 
     [GeneratedRegex(@"^`(?<name>[^`\n]+)`\n\n```\w+\n(?<text>.*?)^```$", Lines, 1000)]
     private static partial Regex Files();
+
+    [GeneratedRegex(@"(?<!\.cs`\n\n)^```csharp\n(?<text>.*?)^```$", Lines, 1000)]
+    private static partial Regex Statements();
 
     [GeneratedRegex(@"^```text\n(?<text>.*?)^```$", Lines, 1000)]
     private static partial Regex Printed();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clocks;
@@ -14,8 +15,16 @@ namespace Interview.Simulation.Clocks;
 /// </remarks>
 public sealed record VectorClock
 {
+    [JsonConstructor]
     private VectorClock(ImmutableArray<int> entries)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(entries.AsSpan().Length, 1, nameof(entries));
+        if (entries.Any(entry => entry < 0))
+        {
+            throw new ArgumentOutOfRangeException(
+                nameof(entries), string.Join(',', entries), "Every entry must be at least 0.");
+        }
+
         Entries = entries;
     }
 
@@ -34,14 +43,7 @@ public sealed record VectorClock
     /// <summary>Creates a clock with the given entries.</summary>
     /// <param name="entries">One number for each process, at least 0; at least one entry.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no entry, or one is negative.</exception>
-    public static VectorClock Of(params ImmutableArray<int> entries)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(entries.Length, 1, nameof(entries));
-        return entries.Any(entry => entry < 0)
-            ? throw new ArgumentOutOfRangeException(
-                nameof(entries), string.Join(',', entries), "Every entry must be at least 0.")
-            : new VectorClock(entries);
-    }
+    public static VectorClock Of(params ImmutableArray<int> entries) => new(entries);
 
     /// <summary>Returns the clock after a local or send event on a process.</summary>
     /// <param name="process">The index of the process.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Clocks;
@@ -12,22 +13,30 @@ namespace Interview.Simulation.Clocks;
 /// </remarks>
 public sealed record VersionVector
 {
-    private readonly ImmutableSortedDictionary<int, long> _counts;
-
+    [JsonConstructor]
     private VersionVector(ImmutableSortedDictionary<int, long> counts)
     {
-        _counts = counts;
+        ArgumentNullException.ThrowIfNull(counts);
+        foreach (var (_, count) in counts)
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(count, 1, nameof(counts));
+        }
+
+        Counts = counts;
     }
 
     /// <summary>The vector with no updates.</summary>
     public static VersionVector Empty { get; } = new(ImmutableSortedDictionary<int, long>.Empty);
 
     /// <summary>The total number of updates across all nodes.</summary>
-    public long Total => _counts.Values.Sum();
+    public long Total => Counts.Values.Sum();
+
+    [JsonInclude]
+    private ImmutableSortedDictionary<int, long> Counts { get; }
 
     /// <summary>The number of updates seen from a node, or 0 if it has no entry.</summary>
     /// <param name="node">The node ID.</param>
-    public long this[int node] => _counts.GetValueOrDefault(node);
+    public long this[int node] => Counts.GetValueOrDefault(node);
 
     /// <summary>Returns a copy with a node's update count increased.</summary>
     /// <param name="node">The node ID.</param>
@@ -36,12 +45,12 @@ public sealed record VersionVector
     public VersionVector Increment(int node, long by = 1)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(by, 1);
-        return new VersionVector(_counts.SetItem(node, checked(this[node] + by)));
+        return new VersionVector(Counts.SetItem(node, checked(this[node] + by)));
     }
 
     /// <summary>Returns the element-wise maximum of the two vectors.</summary>
     public VersionVector Merge(VersionVector other) => new(
-        _counts.SetItems(other._counts.Where(entry => entry.Value > this[entry.Key])));
+        Counts.SetItems(other.Counts.Where(entry => entry.Value > this[entry.Key])));
 
     /// <summary>Determines whether this vector includes an update.</summary>
     /// <param name="dot">The update.</param>
@@ -57,14 +66,14 @@ public sealed record VersionVector
     };
 
     /// <inheritdoc/>
-    public bool Equals(VersionVector? other) => other is not null && _counts.SequenceEqual(other._counts);
+    public bool Equals(VersionVector? other) => other is not null && Counts.SequenceEqual(other.Counts);
 
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Fingerprint.Of(ToString()));
 
     /// <summary>Formats the entries by node, such as <c>{1:2, 3:1}</c>.</summary>
     public override string ToString() =>
-        $"{{{string.Join(", ", _counts.Select(entry => $"{entry.Key}:{entry.Value}"))}}}";
+        $"{{{string.Join(", ", Counts.Select(entry => $"{entry.Key}:{entry.Value}"))}}}";
 
-    private bool KnowsAllOf(VersionVector other) => other._counts.All(entry => this[entry.Key] >= entry.Value);
+    private bool KnowsAllOf(VersionVector other) => other.Counts.All(entry => this[entry.Key] >= entry.Value);
 }

@@ -39,7 +39,7 @@ public sealed record PhiAccrualDetector
         : this(before)
     {
         _intervals = intervals;
-        _count = before._count + 1 - (removed > 0 ? 1 : 0);
+        _count = Math.Min(before._count + 1, Samples);
         _sum += added - removed;
         _squares += ((double)added * added) - ((double)removed * removed);
         _lastMs = atMs;

@@ -76,6 +76,16 @@ public sealed class DetectionTests
     }
 
     [Fact]
+    public void An_interval_of_zero_leaves_the_window_like_any_other()
+    {
+        long[] arrivals = [0, 0, 100, 300, 600];
+
+        var detector = arrivals.Aggregate(new PhiAccrualDetector(2, 100, 0, 1000), (last, at) => last.Heartbeat(at));
+
+        Assert.Equal((200 + 300) / 2.0, detector.MeanMs);
+    }
+
+    [Fact]
     public void An_acceptable_pause_is_no_reason_for_suspicion()
     {
         var detector = new PhiAccrualDetector(10, 100, 3_000, 1000).Heartbeat(0);
