@@ -13,6 +13,9 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
 
     public string Text => Event.Text;
 
+    /// <inheritdoc cref="TraceEvent.Data"/>
+    public object? Data => Event.Data;
+
     public double Seconds => (Event.AtMicroseconds ?? 0) / 1e6;
 
     /// <summary>The send event for the message that this event delivers or drops, if any.</summary>

@@ -83,6 +83,9 @@ public sealed class TraceBuilder
     /// <summary>Gives the latest event its <see cref="TraceEvent.Name"/>.</summary>
     internal void Name(string? name) => _events[^1] = _events[^1] with { Name = name };
 
+    /// <summary>Sets the latest event's <see cref="TraceEvent.Data"/>.</summary>
+    internal void SetData(object data) => _events[^1] = _events[^1] with { Data = data };
+
     private TraceEvent GetSendEvent(int sending) =>
         sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send
             ? _events[sending]

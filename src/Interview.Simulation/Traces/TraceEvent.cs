@@ -25,6 +25,12 @@ public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int?
     /// </summary>
     public string? Name { get; init; }
 
+    /// <summary>
+    /// A scenario-defined record with the facts in <see cref="Text"/>, so that code needn't parse the sentence. It
+    /// isn't part of the digest.
+    /// </summary>
+    internal object? Data { get; init; }
+
     internal void AddTo(Fingerprint digest)
     {
         digest.Add(Lane).Add((int)Kind).Add(Text).Add(Cause ?? -1).Add(AtMicroseconds ?? -1).Add(Stamp.Length);

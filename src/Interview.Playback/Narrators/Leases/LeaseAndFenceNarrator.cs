@@ -21,9 +21,10 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     private IReadOnlyList<RunEvent> Timeline => field ??=
         RunEvent.CreateAll(LeaseAndFenceTrace.Of(LeaseStory.Create(Settings, LeaseSceneBuilder.GetDurationMs(Story))));
 
-    private RunEvent[] Writes => field ??= [.. Timeline.Where(runEvent => runEvent.Cause?.Mentions("writes") == true)];
+    private RunEvent[] Writes => field ??= [.. Timeline.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult)];
 
-    private RunEvent Granted => Timeline.First(runEvent => runEvent.Cause?.Mentions("B reads") == true);
+    private RunEvent Granted =>
+        Timeline.First(runEvent => runEvent.Cause?.Data is LeaseEvent.Request { Kind: StorageStepKind.Read });
 
     private double Lateness => GetFact("a-writes") - GetFact("lease-ends");
 

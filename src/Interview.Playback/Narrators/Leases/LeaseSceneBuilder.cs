@@ -26,8 +26,8 @@ internal sealed class LeaseSceneBuilder(
     public LeaseScene Build()
     {
         // A token that B shows first is part of its read's label, unless it's dropped and no read follows.
-        var requests = events.Where(runEvent => runEvent is { Lane: "storage", Cause: { } request }
-            && (runEvent.Kind == TraceEventKind.Drop || !request.Mentions("shows")));
+        var requests = events.Where(runEvent => runEvent is { Lane: "storage", Cause.Data: LeaseEvent.Request request }
+            && (runEvent.Kind == TraceEventKind.Drop || request.Kind != StorageStepKind.Announce));
         return new LeaseScene(
             ["Lock service", $"{labels.Worker} A", labels.Store, $"{labels.Worker} B"],
             Duration,
@@ -60,9 +60,9 @@ internal sealed class LeaseSceneBuilder(
     {
         var start = GetInstant(events[0]);
         var pause = Find("A", TraceEventKind.Pause);
-        var write = events.FirstOrDefault(runEvent => runEvent.Lane == "A" && runEvent.Mentions("writes"));
+        var write = events.FirstOrDefault(runEvent => runEvent is { Lane: "A", Data: LeaseEvent.Request });
         var end = (write ?? Find("A", TraceEventKind.Crash))?.Seconds ?? Duration;
-        var renewal = events.LastOrDefault(runEvent => runEvent.Mentions("renews"));
+        var renewal = events.LastOrDefault(runEvent => runEvent.Data is LeaseEvent.Renewal);
         var leaseEnd = GetLeaseEnd(renewal ?? events[0]);
         yield return new Bar(LockLane, start, leaseEnd, Style.WorkerA, ListLeaseLabels("A", LeaseStory.TokenOfA));
         yield return new Bar(WorkerALane, start, pause?.Seconds ?? end, Style.WorkerA, "works");
@@ -94,7 +94,7 @@ internal sealed class LeaseSceneBuilder(
 
     private IEnumerable<Bar> ListStoredData()
     {
-        var writes = events.Where(runEvent => runEvent.Mentions("Storage applies")).ToList();
+        var writes = events.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult { IsApplied: true }).ToList();
         var hasLoss = Find("storage", TraceEventKind.Violation) is not null;
         foreach (var (index, write) in writes.Index())
         {
@@ -112,12 +112,13 @@ internal sealed class LeaseSceneBuilder(
     private Mark CreateRequest(RunEvent arrival)
     {
         var request = arrival.Cause!;
-        var token = story.Fences ? $" ({request.Numbers[0]})" : "";
+        var data = (LeaseEvent.Request)request.Data!;
+        var token = story.Fences ? $" ({data.Token})" : "";
         var (style, text) = arrival switch
         {
             { Kind: TraceEventKind.Drop } => (Style.Dropped, "dropped"),
-            _ when request.Mentions("reads") => (Style.Read, story.Announces ? $"read{token}" : "read"),
-            _ when arrival.Mentions("refuses") => (Style.Rejected, $"rejected{token}"),
+            _ when data.Kind == StorageStepKind.Read => (Style.Read, story.Announces ? $"read{token}" : "read"),
+            { Data: LeaseEvent.WriteResult { IsApplied: false } } => (Style.Rejected, $"rejected{token}"),
             _ when request.Lane == "A" && arrival.Number > Expiry?.Number => (Style.Late, $"late write{token}"),
             _ => (GetStyle(request.Lane), $"write{token}"),
         };

@@ -85,6 +85,9 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
         _lane = from;
     }
 
+    /// <inheritdoc cref="TraceBuilder.SetData"/>
+    public void SetData(object data) => _trace.SetData(data);
+
     /// <summary>Returns the trace recorded so far.</summary>
     public Trace Build() => _trace.Build();
 

@@ -83,6 +83,7 @@ internal sealed class LeaseAndFenceTrace
     private void Renew()
     {
         var sent = _trace.Add(A, TraceEventKind.Send, "A renews its lease.");
+        _trace.SetData(new LeaseEvent.Renewal());
         _trace.Receive(Locks, sent, "The lock service counts the time to live of A from now.");
     }
 
@@ -96,7 +97,13 @@ internal sealed class LeaseAndFenceTrace
             _ => "writes to storage",
         };
         var sent = _trace.Add(client, TraceEventKind.Send, $"{name} {request}, token {step.Token}.");
+        _trace.SetData(new LeaseEvent.Request(step.Kind, step.Token));
         _trace.Receive(Storage, sent, Answer(step, name), Changes(step));
+        if (step.Kind == StorageStepKind.Write)
+        {
+            _trace.SetData(new LeaseEvent.WriteResult(step.Applied));
+        }
+
         if (step.IsOutOfOrder)
         {
             _trace.Add(Storage, TraceEventKind.Violation, "Storage has applied token 33 after token 34.");

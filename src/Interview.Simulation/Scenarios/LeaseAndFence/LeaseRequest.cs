@@ -78,6 +78,10 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
                 telling.Send(Storage, "answer", "Storage answers B.");
                 telling.Receive(B, "answer", "B gets the answer.");
             }
+            else
+            {
+                telling.SetData(new LeaseEvent.WriteResult(accepts));
+            }
         });
     }
 

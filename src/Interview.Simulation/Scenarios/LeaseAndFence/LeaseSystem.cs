@@ -86,6 +86,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
                 yield return Can("A renews its lease", now with { Renewals = now.Renewals + 1 }, telling =>
                 {
                     telling.Send(A, "renewal", "A renews its lease.");
+                    telling.SetData(new LeaseEvent.Renewal());
                     telling.Receive(Locks, "renewal", "The lock service counts the time to live of A from now.");
                 });
                 break;
@@ -120,10 +121,12 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             : Cannot(Looks, now, $"A sees that its lease ended at {LeaseWords.Time(_times.EndOfLease(now))}.");
     }
 
-    private static GuardedCommand<LeaseState> Write(LeaseState now, string name) => Can(
-        name,
-        now with { A = HolderStep.Written },
-        telling => telling.Send(A, "A", $"{name}, token {LeaseStory.TokenOfA}."));
+    private static GuardedCommand<LeaseState> Write(LeaseState now, string name) =>
+        Can(name, now with { A = HolderStep.Written }, telling =>
+        {
+            telling.Send(A, "A", $"{name}, token {LeaseStory.TokenOfA}.");
+            telling.SetData(new LeaseEvent.Request(StorageStepKind.Write, LeaseStory.TokenOfA));
+        });
 
     private IEnumerable<GuardedCommand<LeaseState>> ActB(LeaseState now)
     {
@@ -140,16 +143,17 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         }
         else
         {
-            var (name, next) = now.B switch
+            var (name, next, kind) = now.B switch
             {
-                HolderStep.Announces => ("B shows its token to storage", HolderStep.Announced),
-                HolderStep.Reads => ("B reads from storage", HolderStep.Asked),
-                _ => ("B writes to storage", HolderStep.Written),
+                HolderStep.Announces => ("B shows its token to storage", HolderStep.Announced, StorageStepKind.Announce),
+                HolderStep.Reads => ("B reads from storage", HolderStep.Asked, StorageStepKind.Read),
+                _ => ("B writes to storage", HolderStep.Written, StorageStepKind.Write),
             };
-            yield return Can(
-                name,
-                now with { B = next },
-                telling => telling.Send(B, "B", $"{name}, token {LeaseStory.TokenOfB}."));
+            yield return Can(name, now with { B = next }, telling =>
+            {
+                telling.Send(B, "B", $"{name}, token {LeaseStory.TokenOfB}.");
+                telling.SetData(new LeaseEvent.Request(kind, LeaseStory.TokenOfB));
+            });
         }
     }
 
