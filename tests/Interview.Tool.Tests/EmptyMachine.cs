@@ -21,7 +21,7 @@ public sealed class EmptyMachine : IAsyncLifetime
 
     public string Packages => Folder("packages");
 
-    private string Tools => Folder("tools");
+    public string Tools => Folder("tools");
 
     public async ValueTask InitializeAsync()
     {
