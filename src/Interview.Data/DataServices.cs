@@ -90,6 +90,10 @@ public static class DataServices
         .AddService<BestScores>()
         .AddService<SeenQuestions>()
         .AddService<MockSessions>()
+        .AddService<MockInvitations>()
+        .AddService<MockDocuments>()
+        .AddService<MockShareLinks>()
+        .AddService<MockSummaries>()
         .AddService<OperatingData>()
         .AddService<SiteStates>()
         .AddService<Announcements>();

@@ -59,7 +59,9 @@ public static class DatabaseMove
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {
             throw new DatabaseUnavailableException(
-                $"'{file.Path}' cannot be moved to {server.DescribeLocation()}: {cause.Message.ReplaceLineEndings(" ")}", reason);
+                $"'{file.Path}' cannot be moved to {server.DescribeLocation()}: "
+                    + cause.Message.ReplaceLineEndings(" "),
+                reason);
         }
     }
 

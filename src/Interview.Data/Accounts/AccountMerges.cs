@@ -25,8 +25,7 @@ public sealed class AccountMerges
     /// <param name="kept">The account to keep, and one of its sign-ins.</param>
     /// <param name="other">The account to delete, and one of its sign-ins.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False, with nothing changed, unless the accounts differ and both sign-ins are still valid.</returns>
-    public Task<bool> Merge(
+    public Task<AccountOutcome> Merge(
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -36,11 +35,15 @@ public sealed class AccountMerges
                 await db.LockUser(account);
             }
 
-            if (to == from
-                || !await _signIns.QueryActive(db, to).AnyAsync(row => row.Id == kept.SignIn)
+            if (to == from)
+            {
+                return AccountOutcome.SameAccount;
+            }
+
+            if (!await _signIns.QueryActive(db, to).AnyAsync(row => row.Id == kept.SignIn)
                 || !await _signIns.QueryActive(db, from).AnyAsync(row => row.Id == other.SignIn))
             {
-                return false;
+                return AccountOutcome.NotSignedIn;
             }
 
             var both = await db.Accounts.Where(row => row.Id == to || row.Id == from).ToDictionaryAsync(row => row.Id);
@@ -50,7 +53,7 @@ public sealed class AccountMerges
             var now = _time.GetNow();
             await UserActs.WriteAuditEntry(db, UserAct.Merge, to, to, now);
             await MergeLog.AddFormerId(db, to, from, now);
-            return true;
+            return AccountOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Moves the rows of the account being merged away, then deletes it.</summary>

@@ -24,13 +24,17 @@ public sealed class UsedCodes
 
     /// <summary>Marks a valid code as used. Only one of several concurrent calls succeeds.</summary>
     /// <param name="code">The code as it was typed.</param>
-    /// <returns>True on first use; false if the code was already used or isn't numeric.</returns>
-    public Task<bool> Use(Guid account, string code, CancellationToken cancel = default) =>
-        int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? _transactions.Run(db => TryMarkUsed(db, account, number), cancel)
-            : Task.FromResult(false);
+    public async Task<AccountOutcome> Use(Guid account, string code, CancellationToken cancel = default)
+    {
+        if (!int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+        {
+            return AccountOutcome.InvalidCode;
+        }
 
-    private async Task<bool> TryMarkUsed(InterviewDb db, Guid account, int number)
+        return await _transactions.Run(db => MarkUsed(db, account, number), cancel);
+    }
+
+    private async Task<AccountOutcome> MarkUsed(InterviewDb db, Guid account, int number)
     {
         // Stored as a number, so 012345 and 12345 are the same code.
         var code = number.ToString(CultureInfo.InvariantCulture);
@@ -44,7 +48,7 @@ public sealed class UsedCodes
             VALUES ({account}, {code}, {Name}, {at})
             ON CONFLICT DO NOTHING
             """);
-        return added == 1;
+        return added == 1 ? AccountOutcome.Succeeded : AccountOutcome.CodeAlreadyUsed;
     }
 
     /// <summary>Formats Unix seconds, which have ten digits until 2286, so the strings sort chronologically.</summary>

@@ -53,21 +53,24 @@ public sealed class UserActs
     /// </summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False if there's no such account, or if operators would lock themselves out.</returns>
-    public Task<bool> Perform(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
+    public Task<AccountOutcome> Perform(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             await db.LockUser(account);
-            if ((by == account && act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator)
-                || !await db.Accounts.AnyAsync(row => row.Id == account))
+            if (by == account && act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator)
             {
-                return false;
+                return AccountOutcome.SelfLockout;
+            }
+
+            if (!await db.Accounts.AnyAsync(row => row.Id == account))
+            {
+                return AccountOutcome.NotFound;
             }
 
             var now = _time.GetNow();
             await Apply(db, act, account, now);
             await WriteAuditEntry(db, act, account, by, now);
-            return true;
+            return AccountOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Applies an action without validating or logging it.</summary>

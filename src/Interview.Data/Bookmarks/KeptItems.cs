@@ -114,18 +114,17 @@ public sealed class KeptItems
             cancel);
 
     /// <summary>Saves a note, replacing any previous one. Blank text deletes the note.</summary>
-    /// <returns>False, with nothing changed, if the note is too long.</returns>
-    public async Task<bool> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
+    public async Task<NoteOutcome> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
     {
         if (note.Length > MaxNoteLength)
         {
-            return false;
+            return NoteOutcome.TooLong;
         }
 
         var text = string.IsNullOrWhiteSpace(note) ? null : note;
         await _transactions.Run(
             db => Change(db, user, [item], row => row.SetProperty(kept => kept.Note, text)), cancel);
-        return true;
+        return NoteOutcome.Succeeded;
     }
 
     /// <summary>

@@ -25,17 +25,24 @@ public sealed class CodeAttempts
         (_transactions, _contexts, _time) = (transactions, contexts, time);
     }
 
-    /// <summary>
-    /// Saves judged code as an answer. Returns false if the code was refused, has an unknown verdict, or repeats the
-    /// previous attempt.
-    /// </summary>
+    /// <summary>Saves judged code as an answer.</summary>
     /// <param name="code">The code, as it was typed.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<bool> Record(
-        Guid user, CodeQuestion exercise, string code, Verdict verdict, CancellationToken cancel = default) =>
-        verdict is not (Verdict.Refused or Verdict.Unknown)
-        && exercise.Read(code).Response is { } response
-        && await _transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
+    public async Task<CodeAttemptOutcome> Record(
+        Guid user, CodeQuestion exercise, string code, Verdict verdict, CancellationToken cancel = default)
+    {
+        if (verdict is Verdict.Refused or Verdict.Unknown)
+        {
+            return CodeAttemptOutcome.NotJudged;
+        }
+
+        if (exercise.Read(code).Response is not { } response)
+        {
+            return CodeAttemptOutcome.InvalidCode;
+        }
+
+        return await _transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
+    }
 
     /// <summary>Lists a learner's latest attempts at an exercise, newest first.</summary>
     /// <param name="exercise">The exercise's id.</param>
@@ -77,14 +84,19 @@ public sealed class CodeAttempts
         .OrderByDescending(row => row.At)
         .ThenByDescending(row => row.Try);
 
-    private async Task<bool> Add(InterviewDb db, Guid user, CodeQuestion exercise, string response, Verdict verdict)
+    private async Task<CodeAttemptOutcome> Add(
+        InterviewDb db, Guid user, CodeQuestion exercise, string response, Verdict verdict)
     {
         await db.LockUser(user);
         var last = await QueryNewestFirst(db, user, exercise.Id).FirstOrDefaultAsync();
-        if ((last?.Response, last?.ContentHash) == (response, exercise.ContentHash)
-            || !await db.Users.AnyAsync(row => row.Id == user))
+        if ((last?.Response, last?.ContentHash) == (response, exercise.ContentHash))
         {
-            return false;
+            return CodeAttemptOutcome.Unchanged;
+        }
+
+        if (!await db.Users.AnyAsync(row => row.Id == user))
+        {
+            return CodeAttemptOutcome.NotFound;
         }
 
         var now = _time.GetNow();
@@ -108,6 +120,6 @@ public sealed class CodeAttempts
             MovesSchedule = false,
             Verdict = verdict.Word(),
         });
-        return true;
+        return CodeAttemptOutcome.Succeeded;
     }
 }

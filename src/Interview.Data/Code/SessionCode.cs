@@ -51,7 +51,7 @@ public sealed partial class SessionCode
     }
 
     /// <summary>Judges a session's pending code answers. Returns false if the judge was too busy to finish.</summary>
-    public async Task<bool> Judge(Guid session, CancellationToken cancel = default)
+    public async Task<bool> TryJudge(Guid session, CancellationToken cancel = default)
     {
         foreach (var (row, exercise) in await LoadPending(session, cancel))
         {
@@ -85,7 +85,7 @@ public sealed partial class SessionCode
     private static partial void LogFault(ILogger log, Exception fault, string exercise);
 
     /// <summary>Rows are immutable, so this replaces the row, unless newer text has already replaced it.</summary>
-    private static async Task<bool> SaveVerdict(InterviewDb db, AttemptRow judged, Verdict verdict)
+    private static async Task SaveVerdict(InterviewDb db, AttemptRow judged, Verdict verdict)
     {
         await db.LockSession(judged.SessionId!.Value);
         var same = QueryPending(db, judged.SessionId.Value)
@@ -107,22 +107,19 @@ public sealed partial class SessionCode
                 Verdict = counted.Word(),
             });
         }
-
-        return true;
     }
 
-    private async Task<bool> SavePassingCode(InterviewDb db, Guid session, CodeQuestion exercise, string code)
+    private async Task SavePassingCode(InterviewDb db, Guid session, CodeQuestion exercise, string code)
     {
         await db.LockSession(session);
         var row = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == session);
         if (row?.AcceptsText(_time.GetNow()) != true)
         {
-            return false;
+            return;
         }
 
         await db.SessionItems.Where(item => item.SessionId == session && item.ContentHash == exercise.ContentHash)
             .ExecuteUpdateAsync(items => items.SetProperty(item => item.PassingCode, code));
-        return true;
     }
 
     private async Task<List<(AttemptRow Row, CodeQuestion? Exercise)>> LoadPending(

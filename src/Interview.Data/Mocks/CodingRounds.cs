@@ -44,7 +44,7 @@ public sealed class CodingRounds
         const string Closed = "This round doesn't accept any more attempts.";
         if (await _sessions.Find(user, id, cancel) is not { } session
             || _bank.FindExercise(session) is not { } exercise
-            || !MockRules.Allows(session, new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, "{}")))
+            || MockRules.FindRefusal(session, new(MockRole.Candidate, MockEventKind.Judged, "{}")) is not null)
         {
             return Closed;
         }
@@ -67,9 +67,8 @@ public sealed class CodingRounds
 
         var judged = new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, attempt.ToJson());
         await _attempts.Record(user, exercise, code, attempt.Verdict, cancel);
-        return await _sessions.Add(user, id, now => IsSameAsLastAttempt(now, code) ? [] : [judged], cancel)
-            ? null
-            : Closed;
+        var outcome = await _sessions.Add(user, id, now => IsSameAsLastAttempt(now, code) ? [] : [judged], cancel);
+        return outcome == MockOutcome.Succeeded ? null : Closed;
     }
 
     /// <summary>Returns the IDs of a user's coding rounds that have a passing attempt.</summary>

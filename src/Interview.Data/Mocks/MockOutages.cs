@@ -19,9 +19,7 @@ internal static class MockOutages
         var active = db.MockEvents.Where(row => row.At > since && row.Kind != MockEventKind.Resumed);
         foreach (var id in await active.Select(row => row.SessionId).Distinct().ToListAsync())
         {
-            // Writing the row locks the round.
-            var round = db.MockSessions.Where(row => row.Id == id);
-            await round.ExecuteUpdateAsync(set => set.SetProperty(row => row.LastChange, row => row.LastChange));
+            await MockSessionStore.Lock(db, id);
             var events = await db.MockEvents.Where(row => row.SessionId == id)
                 .Where(row => ClockEvents.Contains(row.Kind) || row.Kind == MockEventKind.Stage)
                 .OrderBy(row => row.Number)
@@ -29,12 +27,12 @@ internal static class MockOutages
             var clock = events.FindLast(row => ClockEvents.Contains(row.Kind));
             if (clock?.Kind is MockEventKind.Started or MockEventKind.Resumed)
             {
-                var number = await round.Select(row => row.LastChange).SingleAsync();
+                var number = await MockSessionStore.GetLastChange(db, id);
                 var pausedAt = events[^1].At > start ? events[^1].At : start;
                 db.MockEvents.Add(CreateEvent(id, number + 1, MockEventKind.Paused, pausedAt));
                 db.MockEvents.Add(CreateEvent(id, number + 2, MockEventKind.Resumed, end));
                 await db.SaveChangesAsync();
-                await MockSessions.SetLastChange(db, id, number + 2);
+                await MockSessionStore.SetLastChange(db, id, number + 2);
             }
         }
     }

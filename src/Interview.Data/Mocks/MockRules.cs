@@ -19,12 +19,26 @@ internal static class MockRules
 
     private const int MaxPositionLength = 10;
 
-    /// <summary>Determines whether an event is allowed in the session's current state.</summary>
-    public static bool Allows(MockSession session, NewMockEvent next) =>
-        session.Events.Length < MaxEvents
-            && HasValidText(next)
-            && IsAllowedNow(session, next)
-            && IsAllowedForRole(session, next);
+    /// <summary>Returns the reason why an event can't be added to the session, or null if it can.</summary>
+    public static MockOutcome? FindRefusal(MockSession session, NewMockEvent next)
+    {
+        if (session.Events.Length >= MaxEvents)
+        {
+            return MockOutcome.TooManyEvents;
+        }
+
+        if (!HasValidText(next))
+        {
+            return MockOutcome.InvalidText;
+        }
+
+        if (!IsAllowedNow(session, next))
+        {
+            return MockOutcome.WrongState;
+        }
+
+        return IsAllowedForRole(session, next) ? null : MockOutcome.WrongRole;
+    }
 
     /// <summary>Determines whether a role can edit a document. Interviewers edit only their private notes.</summary>
     public static bool CanWrite(MockRole role, MockPaper paper) =>

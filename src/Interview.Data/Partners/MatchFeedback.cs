@@ -15,14 +15,19 @@ public sealed class MatchFeedback
     }
 
     /// <summary>Submits a user's feedback on the round they conducted. It can be sent only once.</summary>
-    /// <returns>False if no feedback is due from the user or the feedback is incomplete.</returns>
-    public Task<bool> Send(Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
+    public Task<MatchOutcome> Send(
+        Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             var view = await MatchViewBuilder.Build(work, seat);
-            if (view.RoundToRate is null || !feedback.IsComplete)
+            if (view.RoundToRate is null)
             {
-                return false;
+                return MatchOutcome.FeedbackNotDue;
+            }
+
+            if (feedback.FindRefusal() is { } refusal)
+            {
+                return refusal;
             }
 
             // Feedback from someone who was reported is saved but never shown, so they don't learn of the report.
@@ -38,7 +43,7 @@ public sealed class MatchFeedback
                 seat.Match.Seats.ForEach(row => Release(row, work.Now));
             }
 
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Lists the feedback revealed to a user, oldest first, with the time each was revealed.</summary>

@@ -49,7 +49,7 @@ public sealed class MatchRooms
             }
 
             seat.IsUnaware = false;
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Declines a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
@@ -57,7 +57,7 @@ public sealed class MatchRooms
         _store.Update(user, match, async (work, seat) =>
         {
             await Leave(work, seat, canMiss: true);
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
@@ -72,7 +72,7 @@ public sealed class MatchRooms
                 (seat.Other!.IsUnaware, seat.Other.News) = (true, MatchNews.Canceled);
             }
 
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     internal static bool IsPresent(MatchSeatRow? seat, DateTimeOffset now) => now < seat?.SeenAt + Deadlines.Silence;

@@ -76,15 +76,12 @@ internal static class MatchRounds
         return MockSeats.NotifyRooms(db, db.MockSessions.Where(row => ids.Contains(row.Id)));
     }
 
-    /// <summary>Pauses or resumes a round's clock.</summary>
-    /// <returns>True if the clock's state changed.</returns>
-    public static Task<bool> SetClock(MatchContext work, MatchRound round, Guid by, bool runs) =>
-        MockSessions.Add(
-            work.Db,
-            by,
-            round.Id,
-            _ => [new(MockRole.Interviewer, runs ? MockEventKind.Resumed : MockEventKind.Paused)],
-            work.Now);
+    /// <summary>Pauses or resumes a round's clock, unless it's already in that state.</summary>
+    public static Task SetClock(MatchContext work, MatchRound round, Guid by, bool runs)
+    {
+        var change = new NewMockEvent(MockRole.Interviewer, runs ? MockEventKind.Resumed : MockEventKind.Paused);
+        return MockEventStore.Add(work.Db, by, round.Id, change, work.Now);
+    }
 
     /// <summary>
     /// Hands a running round to the built-in interviewer, at the same point and with the same documents. A round that
@@ -112,12 +109,8 @@ internal static class MatchRounds
                 .SetProperty(row => row.MatchId, (Guid?)null));
             var candidate = round.Candidate.UserId;
             await SetClock(work, round, candidate, runs: round.Candidate == stays);
-            await MockSessions.Add(
-                db,
-                candidate,
-                round.Id,
-                _ => [new(MockRole.Interviewer, MockEventKind.Remarked, TakeoverRemark)],
-                work.Now);
+            var remark = new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, TakeoverRemark);
+            await MockEventStore.Add(db, candidate, round.Id, remark, work.Now);
         }
     }
 }

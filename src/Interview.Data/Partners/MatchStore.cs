@@ -46,21 +46,15 @@ internal sealed class MatchStore(
         },
         cancel);
 
-    /// <summary>Updates a user's own seat if a condition holds.</summary>
-    public Task<bool> UpdateSeatIf(
-        Guid user, Guid match, Predicate<MatchSeatRow> may, Action<MatchSeatRow> set, CancellationToken cancel) =>
-        Update(
-            user,
-            match,
-            (_, seat) =>
-            {
-                var isAllowed = may(seat);
-                if (isAllowed)
-                {
-                    set(seat);
-                }
+    /// <summary>Runs an update that has no result.</summary>
+    public Task Update(Func<MatchContext, Task> change, CancellationToken cancel) => Update<bool>(async work =>
+    {
+        await change(work);
+        return true;
+    }, cancel);
 
-                return Task.FromResult(isAllowed);
-            },
-            cancel);
+    /// <summary>Updates a user's own seat with a change that needs no further queries.</summary>
+    public Task<MatchOutcome> UpdateSeat(
+        Guid user, Guid match, Func<MatchSeatRow, MatchOutcome> change, CancellationToken cancel) =>
+        Update(user, match, (_, seat) => Task.FromResult(change(seat)), cancel);
 }

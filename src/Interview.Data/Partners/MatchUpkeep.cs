@@ -58,12 +58,12 @@ public sealed class MatchUpkeep
         }
     }
 
-    private Task<bool> AdvanceMatch(Guid id, HashSet<Guid> barred, CancellationToken cancel) =>
+    private Task AdvanceMatch(Guid id, HashSet<Guid> barred, CancellationToken cancel) =>
         _store.Update(async work =>
         {
             if (await work.Matches.SingleOrDefaultAsync(row => row.Id == id) is not { } match)
             {
-                return false;
+                return;
             }
 
             await MatchTimeouts.Advance(work, match);
@@ -73,8 +73,6 @@ public sealed class MatchUpkeep
                 await MatchBooking.End(
                     work, match, match.State == MatchState.Agreed ? MatchState.Canceled : MatchState.Withdrawn);
             }
-
-            return true;
         }, cancel);
 
     private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
@@ -87,7 +85,7 @@ public sealed class MatchUpkeep
             // Another node may have sent it, or the match may have changed since the email was written.
             if (await work.FindSeat(user, match) is not { } seat || await LoadEmailData(work, seat) != letter)
             {
-                return false;
+                return;
             }
 
             seat.News = null;
@@ -96,8 +94,6 @@ public sealed class MatchUpkeep
             {
                 work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, lifetime, user));
             }
-
-            return true;
         }, cancel);
     }
 

@@ -4,7 +4,6 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Reads a user's matches, and handles their actions before and after the rounds.</summary>
-/// <remarks>Commands return false if the user isn't a participant or the match's state doesn't allow them.</remarks>
 public sealed class Matches
 {
     /// <summary>The maximum length of a meeting link.</summary>
@@ -45,7 +44,7 @@ public sealed class Matches
     /// <param name="designs">The available design problems, most commonly asked first.</param>
     /// <param name="isShort">Whether an instant match should use short rounds.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Accept(
+    public Task<MatchOutcome> Accept(
         Guid user,
         Guid match,
         IReadOnlyList<string> designs,
@@ -63,64 +62,102 @@ public sealed class Matches
                 (seat.RemindAt, seat.News) = (null, null);
             }
 
-            return seat.Match.EndedAt is null;
+            return seat.Match.EndedAt is null ? MatchOutcome.Succeeded : MatchOutcome.Ended;
         }, cancel);
 
     /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
-    public Task<bool> Reschedule(Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
+    public Task<MatchOutcome> Reschedule(
+        Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             var both = await work.FindPair(seat);
             var times = MatchViewBuilder.ListAlternativeTimes(seat, both, work.Now);
             if (times.Where(time => time.Start == start).ToList() is not [var slot])
             {
-                return false;
+                return MatchOutcome.TimeUnavailable;
             }
 
             seat.Match.Moves++;
             MatchBooking.ProposeTime(work, seat.Match, slot, wantedBy: user, both!.Value.Other.Seeker.GetsEmails);
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Sends the partner a predefined status message.</summary>
-    public Task<bool> SendNote(
-        Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) => _store.UpdateSeatIf(
-        user,
-        match,
-        seat => seat.Match.State == MatchState.Agreed && Enum.IsDefined(note),
-        seat => seat.Note = note,
-        cancel);
+    public Task<MatchOutcome> SendNote(Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) =>
+        _store.UpdateSeat(user, match, seat =>
+        {
+            if (seat.Match.State != MatchState.Agreed)
+            {
+                return MatchOutcome.NotBooked;
+            }
+
+            if (!Enum.IsDefined(note))
+            {
+                return MatchOutcome.InvalidChoice;
+            }
+
+            seat.Note = note;
+            return MatchOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>Sets the meeting link, or removes it if null. Allowed only when partners are colleagues.</summary>
-    public Task<bool> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
+    public Task<MatchOutcome> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
             var address = Uri.TryCreate(link, UriKind.Absolute, out var uri) && uri is { Scheme: "https", UserInfo: "" }
                 ? uri.AbsoluteUri
                 : null;
-            if (!work.Options.AreColleagues || seat.Match.State != MatchState.Agreed
-                || (link is not null && address is not { Length: <= MaxLinkLength }))
+            if (!work.Options.AreColleagues)
             {
-                return false;
+                return MatchOutcome.LinksNotAllowed;
+            }
+
+            if (seat.Match.State != MatchState.Agreed)
+            {
+                return MatchOutcome.NotBooked;
+            }
+
+            if (link is not null && address is not { Length: <= MaxLinkLength })
+            {
+                return address is null ? MatchOutcome.InvalidLink : MatchOutcome.LinkTooLong;
             }
 
             seat.Match.Link = address;
             await MatchRounds.NotifyRooms(work.Db, seat.Match);
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
-    public Task<bool> ExplainNoShow(
-        Guid user, Guid match, Excuse excuse, CancellationToken cancel = default) => _store.UpdateSeatIf(
-        user,
-        match,
-        seat => seat is { IsKept: false, Excuse: null } && Enum.IsDefined(excuse),
-        seat => (seat.Excuse, seat.IsKept) = (excuse, excuse == Excuse.Connection ? null : false),
-        cancel);
+    public Task<MatchOutcome> ExplainNoShow(Guid user, Guid match, Excuse excuse, CancellationToken cancel = default) =>
+        _store.UpdateSeat(user, match, seat =>
+        {
+            if (seat is not { IsKept: false, Excuse: null })
+            {
+                return MatchOutcome.NothingToExplain;
+            }
+
+            if (!Enum.IsDefined(excuse))
+            {
+                return MatchOutcome.InvalidChoice;
+            }
+
+            seat.Excuse = excuse;
+            seat.IsKept = excuse == Excuse.Connection ? null : false;
+            return MatchOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>
     /// Blocks or unblocks future matches with a partner, who isn't notified. A report makes the block permanent.
     /// </summary>
-    public Task<bool> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
-        _store.UpdateSeatIf(user, match, seat => seat.Report is null, seat => seat.IsNeverAgain = isBlocked, cancel);
+    public Task<MatchOutcome> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
+        _store.UpdateSeat(user, match, seat =>
+        {
+            if (seat.Report is not null)
+            {
+                return MatchOutcome.AlreadyReported;
+            }
+
+            seat.IsNeverAgain = isBlocked;
+            return MatchOutcome.Succeeded;
+        }, cancel);
 }

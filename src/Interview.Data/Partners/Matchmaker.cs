@@ -28,8 +28,8 @@ public sealed class Matchmaker
     public async Task<Guid?> StartSearch(
         Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)
     {
-        var partner = chosen is null ? null : await _store.Read(FindChosenPartner, cancel);
-        return await _store.Update(async work =>
+        var partner = chosen is null ? null : await _store.Read(work => FindPartner(work, user, chosen), cancel);
+        return await _store.Update<Guid?>(async work =>
         {
             var people = await work.People.Read(row => row.UserId == user || row.UserId == partner);
             if (people.Find(partnerUser => partnerUser.Id == user)
@@ -40,35 +40,30 @@ public sealed class Matchmaker
 
             (own.Row.IsLooking, own.Row.ActiveUntil) = (true, work.Now + ActiveDuration);
             own.Row.WaitsSince ??= work.Now;
-            return people.Find(partnerUser => partnerUser.Id == partner) is { IsWaiting: true } other && own.IsWaiting
-                && Fit.Offer(own.Seeker, other.Seeker, work.Now) is { } offer && offer.Slot.Start == chosen?.Start
-                    ? MatchBooking.Propose(work, MatchOrigin.Paired, (own, other), offer.Slot, isWanted: true).Id
-                    : (Guid?)null;
-        }, cancel);
+            var other = people.Find(partnerUser => partnerUser.Id == partner);
+            if (other is not { IsWaiting: true } || !own.IsWaiting)
+            {
+                return null;
+            }
 
-        async Task<Guid?> FindChosenPartner(MatchContext work)
-        {
-            var all = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
-            return all.Find(partnerUser => partnerUser.Id == user) is { } own
-                ? Fit.Offers(
-                    own.Seeker,
-                    all.Where(partnerUser => partnerUser.IsWaiting).Select(partnerUser => partnerUser.Seeker),
-                    work.Now)
-                    .FirstOrDefault(offer =>
-                        (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id
-                : null;
-        }
+            if (Fit.Offer(own.Seeker, other.Seeker, work.Now) is not { } offer || offer.Slot.Start != chosen?.Start)
+            {
+                return null;
+            }
+
+            return MatchBooking.Propose(work, MatchOrigin.Paired, (own, other), offer.Slot, isWanted: true).Id;
+        }, cancel);
     }
 
     /// <summary>Stops a user's search and withdraws their open proposals. Agreed matches are kept.</summary>
     public Task Stop(Guid user, CancellationToken cancel = default) =>
         _store.Update(work => StopSearching(work, user), cancel);
 
-    internal static async Task<bool> StopSearching(MatchContext work, Guid user)
+    internal static async Task StopSearching(MatchContext work, Guid user)
     {
         if (await work.People.Find(user) is not { } own)
         {
-            return false;
+            return;
         }
 
         foreach (var seat in own.Seats.Where(seat => seat.Match is { State: MatchState.Proposed, WasAgreed: false }))
@@ -77,7 +72,6 @@ public sealed class Matchmaker
         }
 
         (own.Row.IsLooking, own.Row.WaitsSince, own.Row.ActiveUntil) = (false, null, work.Now);
-        return true;
     }
 
     /// <summary>Pairs waiting users, and invites partners for the rest. Safe to run on several nodes at once.</summary>
@@ -90,7 +84,7 @@ public sealed class Matchmaker
         foreach (var offer in pairs)
         {
             await WorkItem.Run(
-                _log, offer.Seeker.Id, () => _store.Update(work => TryPair(work, offer), cancel), cancel);
+                _log, offer.Seeker.Id, () => _store.Update(work => PairIfAvailable(work, offer), cancel), cancel);
         }
 
         foreach (var offers in questions.GroupBy(offer => offer.Seeker.Id))
@@ -116,29 +110,42 @@ public sealed class Matchmaker
         return (pairs, questions);
     }
 
+    private static async Task<Guid?> FindPartner(
+        MatchContext work, Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen)
+    {
+        var people = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
+        if (people.Find(person => person.Id == user) is not { } own)
+        {
+            return null;
+        }
+
+        var waiting = people.Where(person => person.IsWaiting).Select(person => person.Seeker);
+        return Fit.Offers(own.Seeker, waiting, work.Now)
+            .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id;
+    }
+
     private static bool IsDueForInvitations(PartnerUser person, DateTimeOffset now) =>
         person.IsWaiting && now >= person.Row.AskedAroundAt + AskingAround.RetryInterval;
 
-    private static async Task<bool> TryPair(MatchContext work, Offer planned)
+    private static async Task PairIfAvailable(MatchContext work, Offer planned)
     {
         if (await work.FindPair(planned.Seeker.Id, planned.Partner.Id)
                 is not ({ IsWaiting: true } seeker, { IsWaiting: true } partner)
             || Fit.Offer(seeker.Seeker, partner.Seeker, work.Now) is not { } offer)
         {
-            return false;
+            return;
         }
 
         MatchBooking.Propose(work, MatchOrigin.Paired, (seeker, partner), offer.Slot, isWanted: false);
-        return true;
     }
 
-    private static async Task<bool> SendInvitations(MatchContext work, IGrouping<Guid, Offer> offers)
+    private static async Task SendInvitations(MatchContext work, IGrouping<Guid, Offer> offers)
     {
         var ids = offers.Select(offer => offer.Partner.Id).Append(offers.Key).ToList();
         var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(person => person.Id);
         if (!people.TryGetValue(offers.Key, out var seeker) || !IsDueForInvitations(seeker, work.Now))
         {
-            return false;
+            return;
         }
 
         foreach (var offer in offers)
@@ -147,7 +154,6 @@ public sealed class Matchmaker
         }
 
         seeker.Row.AskedAroundAt = work.Now;
-        return true;
     }
 
     private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, Slot slot)

@@ -21,8 +21,20 @@ public sealed record PartnerFeedback(
     /// <summary>The interviewer's name at the time.</summary>
     public string From { get; init; } = "";
 
-    internal bool IsComplete => Enum.IsDefined(Hire) && Strengths is [var first, var other] && first != other
-        && Change.Length > 0 && Words.Length <= MaxCommentLength;
+    internal MatchOutcome? FindRefusal()
+    {
+        if (!Enum.IsDefined(Hire) || Change.Length == 0)
+        {
+            return MatchOutcome.FeedbackIncomplete;
+        }
+
+        if (Strengths is not [var first, var second] || first == second)
+        {
+            return MatchOutcome.NeedsTwoStrengths;
+        }
+
+        return Words.Length > MaxCommentLength ? MatchOutcome.CommentTooLong : null;
+    }
 
     internal static PartnerFeedback FromJson(string json) => JsonSerializer.Deserialize<PartnerFeedback>(json, Json)!;
 

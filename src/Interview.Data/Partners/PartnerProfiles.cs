@@ -57,30 +57,34 @@ public sealed class PartnerProfiles
         }, cancel);
 
     /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
-    /// <returns>False without a profile, or for an unknown time zone.</returns>
-    public Task<bool> SetAvailability(
+    public Task<MatchOutcome> SetAvailability(
         Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
         _store.Update(async work =>
         {
-            if (TimeZones.Find(zone) is not { } clocks || await work.People.Find(user) is not { Row: var row } own)
+            if (TimeZones.Find(zone) is not { } timeZone)
             {
-                return false;
+                return MatchOutcome.UnknownTimeZone;
             }
 
-            var there = TimeZoneInfo.ConvertTime(work.Now, clocks).DateTime;
-            var coming = hours.Where(hour => hour > there && hour < there + AvailabilityHorizon).ToList();
+            if (await work.People.Find(user) is not { Row: var row } own)
+            {
+                return MatchOutcome.NotFound;
+            }
+
+            var localNow = TimeZoneInfo.ConvertTime(work.Now, timeZone).DateTime;
+            var coming = hours.Where(hour => hour > localNow && hour < localNow + AvailabilityHorizon).ToList();
             row.Hours =
                 string.Join(' ', coming.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal));
             row.TimeZone = zone;
             row.ActiveUntil = row.IsLooking ? work.Now + Matchmaker.ActiveDuration : row.ActiveUntil;
-            var free = FreeTime.Of(coming, clocks);
+            var free = FreeTime.Of(coming, timeZone);
             foreach (var seat in own.Seats.Where(
                 seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period)))
             {
                 await MatchBooking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
             }
 
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Rotates the key in a user's calendar URL. The old URL stops working.</summary>

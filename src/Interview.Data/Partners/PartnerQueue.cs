@@ -28,8 +28,9 @@ public sealed class PartnerQueue
     public async Task<PartnerQueueStatus?> JoinOrRenew(Guid user, CancellationToken cancel = default)
     {
         var (line, now) = await LoadQueue(user, cancel);
-        if (await AdvanceDueMatches(line, now, cancel))
+        if (ListDueMatches(line, now) is { Count: > 0 } due)
         {
+            await AdvanceMatches(due, cancel);
             (line, now) = await LoadQueue(user, cancel);
         }
 
@@ -80,9 +81,12 @@ public sealed class PartnerQueue
         }
 
         var areAvailable = IsAvailable(own, work.Now) && IsAvailable(other, work.Now);
-        return areAvailable && WaitingLine.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], work.Now) is { } offer
-            ? MatchBooking.Propose(work, MatchOrigin.Now, (own, other), offer.Slot, isWanted: false).Id
-            : FindCurrentMatch(own, work.Now);
+        if (areAvailable && WaitingLine.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], work.Now) is { } offer)
+        {
+            return MatchBooking.Propose(work, MatchOrigin.Now, (own, other), offer.Slot, isWanted: false).Id;
+        }
+
+        return FindCurrentMatch(own, work.Now);
     }
 
     private static bool IsAvailable(PartnerUser person, DateTimeOffset now) =>
@@ -95,22 +99,20 @@ public sealed class PartnerQueue
         async work => (await work.People.Read(row => row.UserId == user || row.InLineUntil > work.Now), work.Now),
         cancel);
 
-    private async Task<bool> AdvanceDueMatches(List<PartnerUser> line, DateTimeOffset now, CancellationToken cancel)
-    {
-        var due = line.SelectMany(person => person.Seats)
+    private static List<Guid> ListDueMatches(List<PartnerUser> queue, DateTimeOffset now) =>
+    [
+        .. queue.SelectMany(person => person.Seats)
             .Where(seat => seat.Match.Kind == MatchOrigin.Now && MatchTimeouts.IsDue(seat.Match, now))
-            .Select(seat => seat.MatchId)
-            .ToList();
-        return due.Count > 0 && await _store.Update(async work =>
-        {
-            foreach (var match in await work.Matches.Where(row => due.Contains(row.Id)).ToListAsync())
-            {
-                await MatchTimeouts.Advance(work, match);
-            }
+            .Select(seat => seat.MatchId),
+    ];
 
-            return true;
-        }, cancel);
-    }
+    private Task AdvanceMatches(List<Guid> ids, CancellationToken cancel) => _store.Update(async work =>
+    {
+        foreach (var match in await work.Matches.Where(row => ids.Contains(row.Id)).ToListAsync())
+        {
+            await MatchTimeouts.Advance(work, match);
+        }
+    }, cancel);
 
     /// <summary>Does nothing if the user has left the queue since their row was read.</summary>
     private Task<int> RenewQueueEntry(

@@ -1,3 +1,4 @@
+using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Partners;
@@ -18,15 +19,13 @@ public sealed class PartnerReports
     /// <summary>
     /// Reports a partner, ends the match, and blocks rematches. The partner sees only that the user left.
     /// </summary>
-    /// <returns>False if the match was never agreed, was already reported, or the text is too long.</returns>
-    public Task<bool> Send(
+    public Task<MatchOutcome> Send(
         Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
-            if (seat is not { Report: null, Other: not null, Match.WasAgreed: true }
-                || !Enum.IsDefined(reason) || text.Length > MaxTextLength)
+            if (FindRefusal(seat, reason, text) is { } refusal)
             {
-                return false;
+                return refusal;
             }
 
             (seat.Report, seat.ReportText, seat.IsReportUnread, seat.IsNeverAgain) = (reason, text, true, true);
@@ -35,7 +34,7 @@ public sealed class PartnerReports
             seat.FeedbackDueAt = null;
             await MatchRooms.Leave(work, seat, canMiss: false);
             seat.OwesInterview = false;
-            return true;
+            return MatchOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Lists the reports that no operator has read, oldest first.</summary>
@@ -59,7 +58,21 @@ public sealed class PartnerReports
 
     /// <summary>Marks a report as read, which lifts any pause in matching that it caused.</summary>
     public Task MarkRead(Guid match, Guid reporter, CancellationToken cancel = default) =>
-        _store.UpdateSeatIf(reporter, match, _ => true, seat => seat.IsReportUnread = false, cancel);
+        _store.UpdateSeat(reporter, match, seat =>
+        {
+            seat.IsReportUnread = false;
+            return MatchOutcome.Succeeded;
+        }, cancel);
+
+    private static MatchOutcome? FindRefusal(MatchSeatRow seat, ReportReason reason, string text) => seat switch
+    {
+        { Report: not null } => MatchOutcome.AlreadyReported,
+        { Other: null } => MatchOutcome.PartnerDeleted,
+        { Match.WasAgreed: false } => MatchOutcome.NotBooked,
+        _ when !Enum.IsDefined(reason) => MatchOutcome.InvalidChoice,
+        _ when text.Length > MaxTextLength => MatchOutcome.ReportTooLong,
+        _ => null,
+    };
 }
 
 /// <summary>A report about a partner.</summary>

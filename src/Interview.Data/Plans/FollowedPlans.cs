@@ -96,9 +96,13 @@ public sealed class FollowedPlans
                     .RemoveRange(before.Keys.Where(isRemoved).Except(added, StringComparer.Ordinal))
                     .AddRange(added.Except(before.Keys, StringComparer.Ordinal)
                         .Select(tick => KeyValuePair.Create(tick, _time.GetNow())));
-                return ticks == before
-                    ? 0
-                    : await QueryActive(db, user).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, ticks));
+                if (ticks == before)
+                {
+                    return 0;
+                }
+
+                return await QueryActive(db, user)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, ticks));
             },
             cancel);
 

@@ -24,10 +24,15 @@ public sealed class ProblemReports
 
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
     public async Task<ProblemOutcome> Send(
-        string item, ProblemKind kind, string text, CancellationToken cancel = default) =>
-        string.IsNullOrWhiteSpace(text) || text.Length > MaxTextLength
-            ? ProblemOutcome.BadText
-            : await _transactions.Run(db => Add(db, item, kind, text), cancel);
+        string item, ProblemKind kind, string text, CancellationToken cancel = default)
+    {
+        if (string.IsNullOrWhiteSpace(text) || text.Length > MaxTextLength)
+        {
+            return ProblemOutcome.BadText;
+        }
+
+        return await _transactions.Run(db => Add(db, item, kind, text), cancel);
+    }
 
     /// <summary>Counts the open reports.</summary>
     public async Task<int> Count(CancellationToken cancel = default)

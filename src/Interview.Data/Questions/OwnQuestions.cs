@@ -94,14 +94,11 @@ public sealed class OwnQuestions : IDisposable
         return row is null ? null : _parser.FindCached(row.ContentHash) ?? _parser.Parse(id, row.Source).Question;
     }
 
-    /// <summary>
-    /// Saves questions and their images. Returns false and saves nothing if that would exceed <see cref="MaxQuestions"/> or
-    /// <see cref="OwnPictures.MaxMegabytes"/>.
-    /// </summary>
+    /// <summary>Saves questions and their images. If any is refused, nothing is saved.</summary>
     /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="pictures">The questions' images, keyed by file name.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Add(
+    public Task<OwnQuestionOutcome> Add(
         Guid user,
         IReadOnlyCollection<Question> questions,
         IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
@@ -118,43 +115,29 @@ public sealed class OwnQuestions : IDisposable
             ContentHash = question.ContentHash,
             ChangedAt = now,
         }).ToList();
-        return _transactions.Run(async db =>
-        {
-            // Another tab may add questions concurrently.
-            await db.LockUser(user);
-            var keys = rows.ConvertAll(row => row.Id);
-            if (await QueryByOwner(db, user).CountAsync() + rows.Count > MaxQuestions
-                || !await db.Users.AnyAsync(row => row.Id == user)
-                || await db.OwnQuestions.AnyAsync(row => keys.Contains(row.Id))
-                || !await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), pictures))
-            {
-                return false;
-            }
-
-            db.OwnQuestions.AddRange(rows);
-            await db.SaveChangesAsync();
-            return true;
-        }, cancel);
+        return _transactions.Run(db => AddRows(db, user, rows, pictures), cancel);
     }
 
-    /// <summary>Saves questions that have no new images. Returns false if that would exceed the limit.</summary>
+    /// <summary>Saves questions that have no new images.</summary>
     /// <param name="questions">The questions returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Add(Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
+    public Task<OwnQuestionOutcome> Add(
+        Guid user, IReadOnlyCollection<Question> questions, CancellationToken cancel = default) =>
         Add(user, questions, ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty, cancel);
 
-    /// <summary>Updates a question's source. Returns false if the learner has no such question.</summary>
+    /// <summary>Updates a question's source.</summary>
     /// <param name="question">The updated question returned by <see cref="Parse"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Update(Guid user, Question question, CancellationToken cancel = default)
+    public async Task<OwnQuestionOutcome> Update(Guid user, Question question, CancellationToken cancel = default)
     {
         var (key, now) = (ParseKey(question.Id), _time.GetNow());
-        return _transactions.Run(async db => await QueryByOwner(db, user)
+        var updated = await _transactions.Run(db => QueryByOwner(db, user)
             .Where(row => row.Id == key)
             .ExecuteUpdateAsync(row => row
                 .SetProperty(it => it.Source, question.Source)
                 .SetProperty(it => it.ContentHash, question.ContentHash)
-                .SetProperty(it => it.ChangedAt, now)) == 1, cancel);
+                .SetProperty(it => it.ChangedAt, now)), cancel);
+        return updated == 1 ? OwnQuestionOutcome.Succeeded : OwnQuestionOutcome.NotFound;
     }
 
     /// <summary>Deletes a learner's custom questions. Past answers and their question snapshots are kept.</summary>
@@ -208,4 +191,35 @@ public sealed class OwnQuestions : IDisposable
 
     internal static Guid? ParseKey(string id) =>
         IsOwn(id) && Guid.TryParseExact(id[Prefix.Length..], "N", out var key) && FormatId(key) == id ? key : null;
+
+    private static async Task<OwnQuestionOutcome> AddRows(
+        InterviewDb db, Guid user, List<OwnQuestionRow> rows, IReadOnlyDictionary<string, ReadOnlyMemory<byte>> images)
+    {
+        // Another tab may add questions concurrently.
+        await db.LockUser(user);
+        if (await QueryByOwner(db, user).CountAsync() + rows.Count > MaxQuestions)
+        {
+            return OwnQuestionOutcome.TooManyQuestions;
+        }
+
+        if (!await db.Users.AnyAsync(row => row.Id == user))
+        {
+            return OwnQuestionOutcome.NotFound;
+        }
+
+        var keys = rows.ConvertAll(row => row.Id);
+        if (await db.OwnQuestions.AnyAsync(row => keys.Contains(row.Id)))
+        {
+            return OwnQuestionOutcome.AlreadyExists;
+        }
+
+        if (!await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), images))
+        {
+            return OwnQuestionOutcome.PicturesTooLarge;
+        }
+
+        db.OwnQuestions.AddRange(rows);
+        await db.SaveChangesAsync();
+        return OwnQuestionOutcome.Succeeded;
+    }
 }

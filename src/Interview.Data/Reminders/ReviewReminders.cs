@@ -46,19 +46,20 @@ public sealed class ReviewReminders
     }
 
     /// <summary>
-    /// Queues a reminder and records it in one transaction. Returns false if another node was faster, or the learner
-    /// has turned emails off.
+    /// Queues a reminder and records it in one transaction. Returns false if the learner is no longer due for one, for
+    /// example because another node was faster.
     /// </summary>
-    public Task<bool> Enqueue(Guid user, Email email, TimeSpan lifetime, CancellationToken cancel = default)
+    public Task<bool> TryEnqueue(Guid user, Email email, TimeSpan lifetime, CancellationToken cancel = default)
     {
         var now = _time.GetNow();
         var cutoff = now - EmailInterval;
         var encrypted = _emails.Protect(email);
         return _transactions.Run(async db =>
         {
-            if (await db.Settings
+            var claimed = await db.Settings
                 .Where(row => row.UserId == user && row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.RemindedAt, now)) == 0)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.RemindedAt, now));
+            if (claimed == 0)
             {
                 return false;
             }

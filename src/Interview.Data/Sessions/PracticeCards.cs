@@ -100,9 +100,12 @@ public sealed class PracticeCards
 
         // An answer's tries share its time, which keeps them together in the log.
         var wasRevealed = previous.Response == AttemptRow.GaveUp;
-        return AnswerRules.IsSettled(QuizMode.Practice, question, previous.ToGivenAnswer(), wasRevealed)
-            ? new AnswerResult(AnswerOutcome.Closed, null)
-            : await Save(db, question, attempt with { Try = previous.Try + 1, At = previous.At });
+        if (AnswerRules.IsSettled(QuizMode.Practice, question, previous.ToGivenAnswer(), wasRevealed))
+        {
+            return new AnswerResult(AnswerOutcome.Closed, null);
+        }
+
+        return await Save(db, question, attempt with { Try = previous.Try + 1, At = previous.At });
     }
 
     /// <summary>Saves an attempt, after deducting for its hints and earlier tries.</summary>

@@ -61,13 +61,11 @@ public sealed class PracticeSessions
         }, cancel);
     }
 
-    /// <summary>
-    /// Appends a question to a session. Returns false if another tab appended first, the last question is still open,
-    /// or the session has ended or belongs to another learner.
-    /// </summary>
+    /// <summary>Appends a question to a session.</summary>
     /// <param name="session">The session, as it was when the question was chosen.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Ask(Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
+    public Task<SessionOutcome> Ask(
+        Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             await db.LockSession(session.Id);
@@ -75,32 +73,56 @@ public sealed class PracticeSessions
             var hasRoom = next.Reason == ChosenQuestion.RetryReason
                 ? session.PendingRetries.Contains(next.Question.Id, StringComparer.Ordinal)
                 : place < session.Length;
-            if (session.Items is [.., { IsSettled: false, CanBeAnswered: true }]
-                || !hasRoom
-                || !await db.Sessions.WhereRunning(user, _time.GetNow()).AnyAsync(row => row.Id == session.Id)
-                || await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == place))
+            if (session.Items is [.., { IsSettled: false, CanBeAnswered: true }])
             {
-                return false;
+                return SessionOutcome.NotAnswered;
+            }
+
+            if (!hasRoom)
+            {
+                return SessionOutcome.NoQuestionsLeft;
+            }
+
+            if (!await db.Sessions.WhereRunning(user, _time.GetNow()).AnyAsync(row => row.Id == session.Id))
+            {
+                return await db.ExplainRefusal(user, session.Id, _time.GetNow());
+            }
+
+            if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == place))
+            {
+                return SessionOutcome.AlreadyAsked;
             }
 
             await Add(db, session.Id, place, next);
             await db.Sessions.Where(row => row.Id == session.Id)
                 .ExecuteUpdateAsync(row => row.SetProperty(it => it.Position, place));
-            return true;
+            return SessionOutcome.Succeeded;
         }, cancel);
 
-    /// <summary>Records a hint; only the first is free. Returns false if the item allows no more hints.</summary>
-    public Task<bool> RecordHint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
-        _transactions.Run(async db => await QueryOpenItem(db, user, session, place)
-            .Where(item => item.Hints < MaxHints)
-            .ExecuteUpdateAsync(item => item.SetProperty(it => it.Hints, it => it.Hints + 1)) == 1, cancel);
+    /// <summary>Records a hint. Only the first is free.</summary>
+    public Task<SessionOutcome> RecordHint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            var updated = await QueryOpenItem(db, user, session, place)
+                .Where(item => item.Hints < MaxHints)
+                .ExecuteUpdateAsync(item => item.SetProperty(it => it.Hints, it => it.Hints + 1));
+            if (updated == 1)
+            {
+                return SessionOutcome.Succeeded;
+            }
 
-    /// <summary>
-    /// Records that the answer was revealed, which ends the item's tries. Returns false if not allowed.
-    /// </summary>
+            if (await _queries.FindItem(db, user, session, place) is not var (row, asked))
+            {
+                return SessionOutcome.NotFound;
+            }
+
+            return FindHelpRefusal(row, asked, _time.GetNow()) ?? SessionOutcome.NoHintsLeft;
+        }, cancel);
+
+    /// <summary>Records that the answer was revealed, which ends the item's tries.</summary>
     /// <remarks>Revealing without trying first counts as a wrong answer in the review schedule.</remarks>
-    public async Task<bool> Show(Guid user, Guid session, int place, CancellationToken cancel = default) =>
-        await _transactions.Run(db => SaveShown(db, user, session, place), cancel) is not null;
+    public async Task<SessionOutcome> Show(Guid user, Guid session, int place, CancellationToken cancel = default) =>
+        (await _transactions.Run(db => SaveShown(db, user, session, place), cancel)).Outcome;
 
     /// <summary>Reveals the answer like <see cref="Show"/>, and returns an updated copy of the item.</summary>
     /// <returns>Null if it was refused or the copy is outdated. Then the session has to be reloaded.</returns>
@@ -108,7 +130,7 @@ public sealed class PracticeSessions
         Guid user, Guid session, SessionItem item, CancellationToken cancel = default)
     {
         var stored = await _transactions.Run(db => SaveShown(db, user, session, item.Index), cancel);
-        var isCurrent = stored is ({ Draft: null } row, var lastTry)
+        var isCurrent = stored.Value is ({ Draft: null } row, var lastTry)
             && row.Hints == item.Hints
             && lastTry == item.Answer?.Try;
         return isCurrent ? item with { IsSettled = true } : null;
@@ -154,6 +176,16 @@ public sealed class PracticeSessions
         await db.SaveChangesAsync();
     }
 
+    /// <summary>Returns the reason why an item offers neither a hint nor its answer, if there is one.</summary>
+    private static SessionOutcome? FindHelpRefusal(SessionRow session, SessionItemRow item, DateTimeOffset now) =>
+        session switch
+        {
+            { Mode: QuizMode.Exam } => SessionOutcome.WrongMode,
+            _ when item.IsShown => SessionOutcome.AlreadyRevealed,
+            _ when session.EndedAt(now) is not null => SessionOutcome.Closed,
+            _ => null,
+        };
+
     private static AttemptRow CreateGiveUpAttempt(SessionRow session, SessionItemRow item, DateTimeOffset now)
     {
         var nothing = new Submission(
@@ -161,16 +193,21 @@ public sealed class PracticeSessions
         return AnswerRecorder.CreateAttempt(nothing, session, item, AttemptRow.GaveUp, score: 0, now);
     }
 
-    /// <summary>Returns the item as it was before, or null if its answer can't be shown.</summary>
-    private async Task<(SessionItemRow Item, int? LastTry)?> SaveShown(
+    /// <summary>Marks the answer as revealed, and returns the item as it was before.</summary>
+    private async Task<SessionCommandResult<(SessionItemRow Item, int? LastTry)?>> SaveShown(
         InterviewDb db, Guid user, Guid session, int place)
     {
         await db.LockSession(session);
         var now = _time.GetNow();
         var asked = await _queries.FindItem(db, user, session, place);
-        if (asked is not ({ Mode: not QuizMode.Exam } row, { IsShown: false } item) || row.EndedAt(now) is not null)
+        if (asked is not var (row, item))
         {
-            return null;
+            return new(SessionOutcome.NotFound);
+        }
+
+        if (FindHelpRefusal(row, item, now) is { } refusal)
+        {
+            return new(refusal);
         }
 
         await db.Database.ExecuteSqlAsync(
@@ -181,7 +218,7 @@ public sealed class PracticeSessions
             await AttemptLog.Add(db, CreateGiveUpAttempt(row, item, now));
         }
 
-        return (item, lastAttempt?.Try);
+        return new(SessionOutcome.Succeeded, (item, lastAttempt?.Try));
     }
 
     private IQueryable<SessionItemRow> QueryOpenItem(InterviewDb db, Guid user, Guid session, int place)

@@ -47,11 +47,8 @@ public sealed class QuizSessions
         Guid user, Quiz quiz, QuizMode mode, bool asksCertainty, CancellationToken cancel = default) =>
         _starter.Start(user, quiz, mode, asksCertainty, cancel);
 
-    /// <summary>
-    /// Starts a session that retries a finished session's wrong or unanswered questions. Returns null if there are
-    /// none, or the session is still running or belongs to another learner.
-    /// </summary>
-    public Task<Guid?> StartRetry(Guid user, Guid session, CancellationToken cancel = default) =>
+    /// <summary>Starts a session that retries a finished session's missed questions, and returns its ID.</summary>
+    public Task<SessionCommandResult<Guid?>> StartRetry(Guid user, Guid session, CancellationToken cancel = default) =>
         _starter.StartRetry(user, session, cancel);
 
     /// <summary>Returns a learner's session, or null if they have no session with that ID.</summary>
@@ -82,30 +79,32 @@ public sealed class QuizSessions
     public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default) =>
         _recorder.Record(submission, cancel);
 
-    /// <summary>Saves the learner's position. Returns false unless the item is in their running session.</summary>
-    public Task<bool> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
+    /// <summary>Saves the learner's position in a running session.</summary>
+    public Task<SessionOutcome> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
         _transactions.Run(db => MoveTo(db, user, session, index), cancel);
 
-    /// <summary>
-    /// Flags or unflags an item for review. Returns false unless it's in the learner's running session.
-    /// </summary>
-    public Task<bool> Flag(Guid user, Guid session, int index, bool flagged, CancellationToken cancel = default) =>
+    /// <summary>Flags or unflags an item of a running session for review.</summary>
+    public Task<SessionOutcome> Flag(
+        Guid user, Guid session, int index, bool flagged, CancellationToken cancel = default) =>
         _transactions.Run(db => Flag(db, user, session, index, flagged), cancel);
 
-    /// <summary>
-    /// Ends a session, scoring unanswered questions as 0. The call is idempotent, and returns false only if the learner
-    /// has no such session.
-    /// </summary>
-    public async Task<bool> Finish(Guid user, Guid session, CancellationToken cancel = default)
+    /// <summary>Ends a session, scoring unanswered questions as 0. The call is idempotent.</summary>
+    public async Task<SessionOutcome> Finish(Guid user, Guid session, CancellationToken cancel = default)
     {
         await _heartbeat.ConfirmDeadline(session, cancel);
-        var (isFound, hasCode) = await _transactions.Run(db => Finish(db, user, session), cancel);
-        if (hasCode && await _code.Judge(session, cancel))
+        var (outcome, hasCode) = await _transactions.Run(db => Finish(db, user, session), cancel);
+        if (!hasCode)
+        {
+            return outcome;
+        }
+
+        // If the judge is busy, a background service publishes the result later.
+        if (await _code.TryJudge(session, cancel))
         {
             await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, _time.GetNow()), cancel);
         }
 
-        return isFound;
+        return outcome;
     }
 
     /// <summary>Returns a page of a learner's session history.</summary>
@@ -119,24 +118,28 @@ public sealed class QuizSessions
     public Task<IReadOnlyDictionary<string, string>> ListQuizzesTaken(Guid user, CancellationToken cancel = default) =>
         _history.ListQuizzesTaken(user, cancel);
 
-    private async Task<bool> MoveTo(InterviewDb db, Guid user, Guid session, int index) =>
-        await db.Sessions
+    private async Task<SessionOutcome> MoveTo(InterviewDb db, Guid user, Guid session, int index)
+    {
+        var updated = await db.Sessions
             .WhereRunning(user, _time.GetNow())
             .Where(row => row.Id == session
                 && db.SessionItems.Any(item => item.SessionId == session && item.Place == index))
-            .ExecuteUpdateAsync(row => row.SetProperty(it => it.Position, index)) == 1;
+            .ExecuteUpdateAsync(row => row.SetProperty(it => it.Position, index));
+        return updated == 1 ? SessionOutcome.Succeeded : await db.ExplainRefusal(user, session, _time.GetNow());
+    }
 
-    private async Task<bool> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
+    private async Task<SessionOutcome> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
     {
         var running = db.Sessions.WhereRunning(user, _time.GetNow());
-        return await db.SessionItems
+        var updated = await db.SessionItems
             .Where(item => item.SessionId == session
                 && item.Place == index
                 && running.Any(row => row.Id == session))
-            .ExecuteUpdateAsync(item => item.SetProperty(it => it.IsFlagged, flagged)) == 1;
+            .ExecuteUpdateAsync(item => item.SetProperty(it => it.IsFlagged, flagged));
+        return updated == 1 ? SessionOutcome.Succeeded : await db.ExplainRefusal(user, session, _time.GetNow());
     }
 
-    private async Task<(bool IsFound, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
+    private async Task<(SessionOutcome Outcome, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
     {
         var now = _time.GetNow();
         var ended = await db.Sessions
@@ -146,9 +149,11 @@ public sealed class QuizSessions
                 .SetProperty(it => it.FinishedAt, it => it.Deadline < now ? it.Deadline : now));
         if (ended == 1)
         {
-            return (true, !await AttemptCompletion.TryPublish(db, session, now));
+            var isPublished = await AttemptCompletion.TryPublish(db, session, now);
+            return (SessionOutcome.Succeeded, HasCode: !isPublished);
         }
 
-        return (await db.Sessions.AnyAsync(row => row.Id == session && row.UserId == user), false);
+        var exists = await db.Sessions.AnyAsync(row => row.Id == session && row.UserId == user);
+        return (exists ? SessionOutcome.Succeeded : SessionOutcome.NotFound, HasCode: false);
     }
 }

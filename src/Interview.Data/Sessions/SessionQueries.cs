@@ -14,6 +14,14 @@ internal static class SessionQueries
             && session.FinishedAt == null
             && (session.Deadline == null || session.Deadline > now));
 
+    /// <summary>Explains why a command on a running session matched no row.</summary>
+    public static async Task<SessionOutcome> ExplainRefusal(
+        this InterviewDb db, Guid user, Guid session, DateTimeOffset now)
+    {
+        var found = await db.Sessions.SingleOrDefaultAsync(row => row.Id == session && row.UserId == user);
+        return found?.EndedAt(now) is null ? SessionOutcome.NotFound : SessionOutcome.Closed;
+    }
+
     /// <summary>Saves a locked session's deadline, end, and paused time.</summary>
     public static Task SaveClock(this InterviewDb db, SessionRow session) =>
         db.Sessions.Where(row => row.Id == session.Id).ExecuteUpdateAsync(set => set

@@ -37,19 +37,17 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
         return transactions.Run(db => Write(db, session, [.. asked]), cancel);
     }
 
-    /// <summary>
-    /// Starts a practice session with the missed and unanswered questions. Returns null if there are none.
-    /// </summary>
-    public Task<Guid?> StartRetry(Guid user, Guid session, CancellationToken cancel) =>
+    /// <summary>Starts a practice session with the missed and unanswered questions.</summary>
+    public Task<SessionCommandResult<Guid?>> StartRetry(Guid user, Guid session, CancellationToken cancel) =>
         transactions.Run(db => StartRetry(db, user, session), cancel);
 
-    private async Task<Guid?> StartRetry(InterviewDb db, Guid user, Guid session)
+    private async Task<SessionCommandResult<Guid?>> StartRetry(InterviewDb db, Guid user, Guid session)
     {
         var now = time.GetNow();
         var ended = await db.Sessions.SingleOrDefaultAsync(row => row.Id == session && row.UserId == user);
         if (ended?.EndedAt(now) is null)
         {
-            return null;
+            return new(ended is null ? SessionOutcome.NotFound : SessionOutcome.StillRunning);
         }
 
         var right = db.QueryLatestAttempts()
@@ -63,7 +61,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
         wrong.RemoveAll(item => asked[item.ContentHash] is CodeQuestion || QuestionIds.IsReserved(item.QuestionId));
         if (wrong.Count == 0)
         {
-            return null;
+            return new(SessionOutcome.NoQuestionsLeft);
         }
 
         var again = new SessionRow
@@ -79,7 +77,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             StartedAt = now,
             Deadline = null,
         };
-        return await Write(db, again, wrong.ConvertAll(ToRetryQuestion));
+        return new(SessionOutcome.Succeeded, await Write(db, again, wrong.ConvertAll(ToRetryQuestion)));
     }
 
     /// <summary>

@@ -60,8 +60,8 @@ public sealed class TypedAnswers
     /// <param name="submission">Converts draft text to the submission that the question parses.</param>
     /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The current draft, or null if the user has no such item or the text is too long.</returns>
-    public async Task<Draft?> Write(
+    /// <returns>The current draft.</returns>
+    public async Task<SessionCommandResult<Draft>> Write(
         Guid browser,
         Guid session,
         int place,
@@ -72,29 +72,50 @@ public sealed class TypedAnswers
     {
         var arrival = receivedAt ?? _time.GetNow();
         await _heartbeat.ConfirmDeadline(session, cancel);
-        return await _transactions.Run(
-            async db => draft.Text.Length <= MaxTextLength && await Find(db, browser, session, place) is { } asked
-                ? await SaveDraft(db, asked, draft, submission, arrival)
-                : null,
-            cancel);
+        return await _transactions.Run<SessionCommandResult<Draft>>(async db =>
+        {
+            if (draft.Text.Length > MaxTextLength)
+            {
+                return new(SessionOutcome.TextTooLong);
+            }
+
+            if (await Find(db, browser, session, place) is not { } asked)
+            {
+                return new(SessionOutcome.NotFound);
+            }
+
+            return new(SessionOutcome.Succeeded, await SaveDraft(db, asked, draft, submission, arrival));
+        }, cancel);
     }
 
-    /// <summary>
-    /// Adds confidence and time spent to a typed exam answer. Returns false if there's no such answer.
-    /// </summary>
+    /// <summary>Adds confidence and time spent to a typed exam answer.</summary>
     /// <param name="place">The item's index.</param>
     /// <param name="certainty">The learner's confidence, if given.</param>
     /// <param name="took">The additional time spent on the question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Annotate(
+    public Task<SessionOutcome> Annotate(
         Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            if (await Find(db, user, session, place) is not ({ Mode: QuizMode.Exam } row, var item, _)
-                || !row.AcceptsText(_time.GetNow())
-                || await DeleteAttempts(db, item) is not { } last)
+            if (await Find(db, user, session, place) is not var (row, item, _))
             {
-                return false;
+                return SessionOutcome.NotFound;
+            }
+
+            if (row.Mode != QuizMode.Exam)
+            {
+                return SessionOutcome.WrongMode;
+            }
+
+            if (!row.AcceptsText(_time.GetNow()))
+            {
+                return SessionOutcome.Closed;
+            }
+
+            var last = await DeleteAttempts(db, item);
+            if (last is null)
+            {
+                return SessionOutcome.NotAnswered;
             }
 
             await AttemptLog.Add(db, last.Row with
@@ -102,7 +123,7 @@ public sealed class TypedAnswers
                 Certainty = row.AsksCertainty ? certainty ?? last.Row.Certainty : null,
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
-            return true;
+            return SessionOutcome.Succeeded;
         }, cancel);
 
     /// <summary>

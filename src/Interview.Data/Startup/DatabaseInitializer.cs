@@ -23,9 +23,14 @@ internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> conte
                 ThrowIfNewer($"{this}", applied, db);
                 if (db.Database.GetMigrations().Except(applied, StringComparer.Ordinal).Any())
                 {
-                    await (applied is [.., var from] && db.Database.GetMigrations().Last() is var to && from != to
-                        ? upgrade.Run(from, to, () => Migrate(db, cancel), cancel)
-                        : db.Database.MigrateAsync(cancel));
+                    if (applied is [.., var from] && db.Database.GetMigrations().Last() is var to && from != to)
+                    {
+                        await upgrade.Run(from, to, () => Migrate(db, cancel), cancel);
+                    }
+                    else
+                    {
+                        await db.Database.MigrateAsync(cancel);
+                    }
                 }
 
                 await NumericAnswerRepair.Repair(db, questions, cancel);

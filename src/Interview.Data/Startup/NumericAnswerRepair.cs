@@ -30,7 +30,14 @@ internal static class NumericAnswerRepair
         await using var transaction = await db.Database.BeginTransactionAsync(cancel);
         foreach (var misread in await ListMisgraded(db, await LoadNumericQuestions(db, frozen, cancel), cancel))
         {
-            await (misread.IsCandidates ? Flag(db, misread, cancel) : Replace(db, misread, cancel));
+            if (misread.IsCandidates)
+            {
+                await Flag(db, misread, cancel);
+            }
+            else
+            {
+                await Replace(db, misread, cancel);
+            }
         }
 
         await waiting.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReaderVersion, 1), cancel);

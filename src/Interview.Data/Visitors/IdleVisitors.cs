@@ -40,7 +40,7 @@ public sealed class IdleVisitors
         {
             await WorkItem.Run(_log, visitor, async () =>
             {
-                if (await _transactions.Run(db => DeleteIfIdle(db, visitor, since), cancel))
+                if (await _transactions.Run(db => TryDeleteIdle(db, visitor, since), cancel))
                 {
                     deleted++;
                 }
@@ -62,7 +62,7 @@ public sealed class IdleVisitors
     }
 
     /// <summary>Deletes a visitor after rechecking that they haven't returned or signed up.</summary>
-    private static async Task<bool> DeleteIfIdle(InterviewDb db, Guid visitor, DateTimeOffset since)
+    private static async Task<bool> TryDeleteIdle(InterviewDb db, Guid visitor, DateTimeOffset since)
     {
         await db.LockUser(visitor);
         if (await db.Accounts.AnyAsync(account => account.Id == visitor))

@@ -9,4 +9,11 @@ internal interface ITransactionRunner
     /// <param name="work">The work. It must use only the given context, and may be retried after a conflict.</param>
     /// <param name="cancel">Cancels the wait. Work that's already queued still runs and commits.</param>
     Task<T> Run<T>(Func<InterviewDb, Task<T>> work, CancellationToken cancel);
+
+    /// <summary>Runs work that has no result in a transaction, and completes after the commit.</summary>
+    Task Run(Func<InterviewDb, Task> work, CancellationToken cancel) => Run<bool>(async db =>
+    {
+        await work(db);
+        return true;
+    }, cancel);
 }

@@ -37,7 +37,7 @@ public abstract class AccountMergeTests(Database database)
         var before = await PersonColumns.Count(db, other);
         Assert.DoesNotContain(before, column => column.Value == 0);
 
-        Assert.True(await Merge(kept, other));
+        Assert.Equal(AccountOutcome.Succeeded, await Merge(kept, other));
 
         var after = await PersonColumns.Count(db, kept);
         var formerId = Assert.Single(await PersonColumns.Count(db, other), column => column.Value > 0);
@@ -81,7 +81,7 @@ public abstract class AccountMergeTests(Database database)
         Assert.True(await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
         Assert.True(await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
 
-        Assert.True(await Merge(team.Reviewer, team.Owner));
+        Assert.Equal(AccountOutcome.Succeeded, await Merge(team.Reviewer, team.Owner));
 
         var seen = await database.Organizations.Find(team.Reviewer, team.Id, Cancel);
         await using var db = database.Context();
@@ -95,17 +95,17 @@ public abstract class AccountMergeTests(Database database)
         var (kept, other) = (await Team.Account(database), await Team.Account(database));
         var (here, there) = (await database.SignIn(kept), await database.SignIn(other));
 
-        Assert.False(await Merges.Merge((kept, here), (kept, here), Cancel));
-        Assert.False(await Merges.Merge((kept, here), (other, here), Cancel));
+        Assert.Equal(AccountOutcome.SameAccount, await Merges.Merge((kept, here), (kept, here), Cancel));
+        Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, here), Cancel));
         await Acts.Perform(UserAct.Block, other, by: null, Cancel);
-        Assert.False(await Merges.Merge((kept, here), (other, there), Cancel));
+        Assert.Equal(AccountOutcome.NotSignedIn, await Merges.Merge((kept, here), (other, there), Cancel));
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
 
     private async Task<Guid> Assessment(Team team) => await team.Assesses(await team.Publishes(
         new FixedPart(database.Bank.Put(SelfGraded.Ask("replication/merged", "Who leads?")).Id)));
 
-    private async Task<bool> Merge(Guid kept, Guid other) =>
+    private async Task<AccountOutcome> Merge(Guid kept, Guid other) =>
         await Merges.Merge((kept, await database.SignIn(kept)), (other, await database.SignIn(other)), Cancel);
 
     private Task<Account> Read(Guid account) => database.Change(account, (_, found) => Task.FromResult(found));

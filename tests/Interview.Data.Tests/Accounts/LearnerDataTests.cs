@@ -153,8 +153,9 @@ public abstract class LearnerDataTests(Database database)
             owner.User, "url-shortener", InterviewLevel.Senior, 45, partner: null, Learner.Cancel);
         await database.Mocks.Add(
             owner.User, mock, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel);
-        await database.Mocks.Write(owner.User, mock, MockPaper.Notes, "Written over", basedOn: null, Learner.Cancel);
-        await database.Mocks.Write(owner.User, mock, MockPaper.Notes, "A note", basedOn: null, Learner.Cancel);
+        await database.MockDocuments.Write(
+            owner.User, mock, MockPaper.Notes, "Written over", basedOn: null, Learner.Cancel);
+        await database.MockDocuments.Write(owner.User, mock, MockPaper.Notes, "A note", basedOn: null, Learner.Cancel);
         await TalksToTeam(owner.User);
         await database.Register(owner.User);
         await database.SignIn(owner.User);

@@ -15,10 +15,12 @@ public abstract class UsedCodeTests(Database database)
         var (owner, other) = (await Account(), await Account());
         await using var second = await database.Start();
 
-        Assert.True(await Codes.Use(owner, "123456", Learner.Cancel));
-        Assert.False(await second.GetRequiredService<UsedCodes>().Use(owner, "123456", Learner.Cancel));
-        Assert.True(await Codes.Use(owner, "654321", Learner.Cancel));
-        Assert.True(await Codes.Use(other, "123456", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(
+            AccountOutcome.CodeAlreadyUsed,
+            await second.GetRequiredService<UsedCodes>().Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "654321", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(other, "123456", Learner.Cancel));
     }
 
     [Fact]
@@ -29,7 +31,7 @@ public abstract class UsedCodeTests(Database database)
         var first = await Task.WhenAll(
             Enumerable.Range(0, 10).Select(_ => Codes.Use(owner, "123456", Learner.Cancel)));
 
-        Assert.Single(first, isFirst => isFirst);
+        Assert.Single(first, AccountOutcome.Succeeded);
     }
 
     [Fact]
@@ -37,23 +39,23 @@ public abstract class UsedCodeTests(Database database)
     {
         var owner = await Account();
 
-        Assert.True(await Codes.Use(owner, "012345", Learner.Cancel));
-        Assert.False(await Codes.Use(owner, "12345", Learner.Cancel));
-        Assert.False(await Codes.Use(owner, "+12346", Learner.Cancel));
-        Assert.False(await Codes.Use(owner, "", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "012345", Learner.Cancel));
+        Assert.Equal(AccountOutcome.CodeAlreadyUsed, await Codes.Use(owner, "12345", Learner.Cancel));
+        Assert.Equal(AccountOutcome.InvalidCode, await Codes.Use(owner, "+12346", Learner.Cancel));
+        Assert.Equal(AccountOutcome.InvalidCode, await Codes.Use(owner, "", Learner.Cancel));
     }
 
     [Fact]
     public async Task Once_it_is_no_longer_valid_an_app_may_show_the_same_code_again()
     {
         var owner = await Account();
-        Assert.True(await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
 
         database.Clock.Advance(TimeSpan.FromMinutes(4));
-        Assert.False(await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(AccountOutcome.CodeAlreadyUsed, await Codes.Use(owner, "123456", Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.True(await Codes.Use(owner, "123456", Learner.Cancel));
+        Assert.Equal(AccountOutcome.Succeeded, await Codes.Use(owner, "123456", Learner.Cancel));
     }
 
     private async Task<Guid> Account()

@@ -115,7 +115,7 @@ public abstract class UserTests(Database database)
     {
         var user = await Team.Account(database);
 
-        Assert.False(await Acts.Perform(act, user, user, Cancel));
+        Assert.Equal(AccountOutcome.SelfLockout, await Acts.Perform(act, user, user, Cancel));
         Assert.Empty(await Users.ListAuditEntries(user, Cancel));
     }
 

@@ -63,9 +63,9 @@ public abstract class KeptItemTests(Database database)
     {
         var user = await Visitor();
         var longest = new string('x', KeptItems.MaxNoteLength);
-        Assert.True(await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
+        Assert.Equal(NoteOutcome.Succeeded, await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
 
-        Assert.False(await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
+        Assert.Equal(NoteOutcome.TooLong, await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
 
         Assert.Equal(longest, (await Kept.GetNotes(user, [Quorum], Learner.Cancel))[Quorum]);
     }

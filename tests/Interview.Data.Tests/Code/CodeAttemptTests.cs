@@ -34,15 +34,16 @@ public abstract class CodeAttemptTests(Database database)
     }
 
     [Theory]
-    [InlineData("b", Verdict.Refused)]
-    [InlineData("b", Verdict.Unknown)]
-    [InlineData("a\r\n", Verdict.Broken)]
-    public async Task Refused_unknown_or_repeated_code_is_no_answer(string code, Verdict verdict)
+    [InlineData("b", Verdict.Refused, CodeAttemptOutcome.NotJudged)]
+    [InlineData("b", Verdict.Unknown, CodeAttemptOutcome.NotJudged)]
+    [InlineData("a\r\n", Verdict.Broken, CodeAttemptOutcome.Unchanged)]
+    public async Task Refused_unknown_or_repeated_code_is_no_answer(
+        string code, Verdict verdict, CodeAttemptOutcome reason)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
         await Record(user, "a", Verdict.Broken);
 
-        Assert.False(await Record(user, code, verdict));
+        Assert.Equal(reason, await Record(user, code, verdict));
         Assert.Single(await Attempts.ListRecent(user, CodeSamples.Id, Learner.Cancel));
     }
 
@@ -85,7 +86,7 @@ public abstract class CodeAttemptTests(Database database)
         Assert.Equal(AnswerOutcome.Unreadable, result.Outcome);
     }
 
-    private Task<bool> Record(Guid user, string code, Verdict verdict) =>
+    private Task<CodeAttemptOutcome> Record(Guid user, string code, Verdict verdict) =>
         Attempts.Record(user, Exercise, code, verdict, Learner.Cancel);
 }
 

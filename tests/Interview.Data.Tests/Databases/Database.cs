@@ -64,6 +64,14 @@ public abstract class Database : IAsyncLifetime
 
     public MockSessions Mocks => Services.GetRequiredService<MockSessions>();
 
+    public MockInvitations MockInvitations => Services.GetRequiredService<MockInvitations>();
+
+    public MockDocuments MockDocuments => Services.GetRequiredService<MockDocuments>();
+
+    public MockShareLinks MockShareLinks => Services.GetRequiredService<MockShareLinks>();
+
+    public MockSummaries MockSummaries => Services.GetRequiredService<MockSummaries>();
+
     public OwnQuestions Own => Services.GetRequiredService<OwnQuestions>();
 
     public OwnPictures OwnPictures => Services.GetRequiredService<OwnPictures>();

@@ -29,7 +29,9 @@ public abstract class DraftTests(Database database)
     {
         var learner = await Start(QuizMode.Exam);
         await Type(learner, "9", basedOn: 0);
-        Assert.True(await Answers.Annotate(learner.User, learner.Session, 0, Certainty.High, Limit, Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await Answers.Annotate(learner.User, learner.Session, 0, Certainty.High, Limit, Cancel));
 
         await Type(learner, Right, basedOn: 1);
         var whole = (await learner.Sees()).Items[0];
@@ -85,8 +87,10 @@ public abstract class DraftTests(Database database)
         var learner = await Start(QuizMode.Exam);
         await Type(learner, Right, basedOn: 0);
 
-        Assert.Equal(new Draft(Right, 1), await Type(learner, "1", basedOn: 0));
-        Assert.Null(await Type((await Start(QuizMode.Exam)).With(learner.Session), "1", basedOn: 1));
+        Assert.Equal(new Draft(Right, 1), (await Type(learner, "1", basedOn: 0)).Value);
+        Assert.Equal(
+            new(SessionOutcome.NotFound),
+            await Type((await Start(QuizMode.Exam)).With(learner.Session), "1", basedOn: 1));
     }
 
     [Fact]
@@ -121,7 +125,7 @@ public abstract class DraftTests(Database database)
     private static QuestionBank Bank([CallerFilePath] string thisFile = "") =>
         QuestionBank.Load(Path.GetFullPath("../../../Interview.Questions.Tests/Promises/Content", thisFile));
 
-    private Task<Draft?> Type(Learner learner, string text, int basedOn) =>
+    private Task<SessionCommandResult<Draft>> Type(Learner learner, string text, int basedOn) =>
         Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, cancel: Cancel);
 
     private async Task<Learner> Start(QuizMode mode)

@@ -38,7 +38,7 @@ public abstract class ClockStepTests(Database database)
         await learner.Answers(0, "1", attempt: 2);
         database.Clock.Advance(Hour);
 
-        Assert.True(await learner.Finishes());
+        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
 
         var answer = (await learner.Sees()).Items[0].Answer!;
         Assert.Equal((2, 1.0), (answer.Try, answer.Score));

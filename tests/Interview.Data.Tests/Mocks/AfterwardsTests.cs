@@ -16,17 +16,23 @@ public abstract class AfterwardsTests(Database database)
     public async Task The_candidate_shares_the_report_and_withdraws_the_link()
     {
         var round = await Round.WithPartner(database);
-        Assert.Null(await Sessions.Share(round.Interviewer, round.Id, isShared: true, Learner.Cancel));
-        var key = await Sessions.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+        Assert.Equal(
+            new(MockOutcome.NotFound),
+            await database.MockShareLinks.Share(round.Interviewer, round.Id, isShared: true, Learner.Cancel));
+        var (_, key) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
 
-        Assert.Null(await Sessions.FindShared(key!, Learner.Cancel));
+        Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        var shared = await Sessions.FindShared(key!, Learner.Cancel);
+        var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
         Assert.Equal((round.Id, MockRole.Candidate), (shared!.Id, shared.Role));
 
-        Assert.Null(await Sessions.Share(round.Candidate, round.Id, isShared: false, Learner.Cancel));
-        Assert.Null(await Sessions.FindShared(key!, Learner.Cancel));
-        Assert.NotEqual(key, await Sessions.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel));
+        Assert.Equal(
+            new(MockOutcome.Succeeded),
+            await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: false, Learner.Cancel));
+        Assert.Null(await database.MockShareLinks.FindShared(key!, Learner.Cancel));
+        Assert.NotEqual(
+            key,
+            (await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel)).Value);
     }
 
     [Fact]
@@ -34,14 +40,15 @@ public abstract class AfterwardsTests(Database database)
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        Assert.Null(await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
+        Assert.Equal(
+            new(MockOutcome.WrongState), await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
         await round.Clock(MockEventKind.Ended);
 
         var swaps = await Task.WhenAll(
             Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel),
             Sessions.Swap(round.Interviewer, round.Id, "payments", Learner.Cancel));
 
-        var next = Assert.Single(swaps, id => id is not null)!.Value;
+        var next = Assert.Single(swaps, swap => swap.Outcome == MockOutcome.Succeeded).Value!.Value;
         Assert.Equal(next, (await round.SeenBy(MockRole.Candidate)).NextRound);
         Assert.Equal(next, (await round.SeenBy(MockRole.Interviewer)).NextRound);
         var second = (await Sessions.Find(round.Interviewer, next, Learner.Cancel))!;
@@ -55,7 +62,8 @@ public abstract class AfterwardsTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
 
-        Assert.Null(await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
+        Assert.Equal(
+            new(MockOutcome.NoPartner), await Sessions.Swap(round.Candidate, round.Id, "payments", Learner.Cancel));
     }
 
     [Fact]
@@ -75,9 +83,9 @@ public abstract class AfterwardsTests(Database database)
     public async Task Only_the_candidate_deletes_an_interview_for_both()
     {
         var round = await Held();
-        Assert.False(await Sessions.Delete(round.Interviewer, round.Id, Learner.Cancel));
+        Assert.Equal(MockOutcome.NotFound, await Sessions.Delete(round.Interviewer, round.Id, Learner.Cancel));
 
-        Assert.True(await Sessions.Delete(round.Candidate, round.Id, Learner.Cancel));
+        Assert.Equal(MockOutcome.Succeeded, await Sessions.Delete(round.Candidate, round.Id, Learner.Cancel));
 
         Assert.Null(await Sessions.Find(round.Interviewer, round.Id, Learner.Cancel));
         await using var db = database.Context();
@@ -111,8 +119,8 @@ public abstract class AfterwardsTests(Database database)
 
         Assert.Equal(MockRole.Candidate, (await Sessions.Find(owner, asked.Id, Learner.Cancel))!.Role);
         Assert.Equal(MockRole.Interviewer, (await Sessions.Find(owner, asking.Id, Learner.Cancel))!.Role);
-        Assert.Empty(await Sessions.ListForUser(visitor, Learner.Cancel));
-        Assert.Equal(2, (await Sessions.ListForUser(friend, Learner.Cancel)).Length);
+        Assert.Empty(await database.MockSummaries.ListForUser(visitor, Learner.Cancel));
+        Assert.Equal(2, (await database.MockSummaries.ListForUser(friend, Learner.Cancel)).Length);
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

@@ -1,3 +1,4 @@
+using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
@@ -16,10 +17,10 @@ public abstract class ConcurrentEventTests(Database database)
 
         var slow = Task.Run(() => database.Mocks.Add(round.Candidate, round.Id, Reply, Learner.Cancel), Learner.Cancel);
         await computing.Task;
-        Assert.True(await round.Note(MockRole.Candidate, MockEventKind.Said, "Hello"));
+        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Candidate, MockEventKind.Said, "Hello"));
         written.Set();
 
-        Assert.True(await slow);
+        Assert.Equal(MockOutcome.Succeeded, await slow);
         Assert.Equal(["", "Hello", "Re: Hello"], (await round.SeenBy(MockRole.Candidate)).Events.Select(e => e.Text));
 
         NewMockEvent[] Reply(MockSession session)

@@ -1,3 +1,4 @@
+using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
@@ -20,8 +21,8 @@ public abstract class FinalPaperTests(Database database)
         var inFlight = await round.Write(MockRole.Candidate, paper, "In flight");
         database.Clock.Advance(TimeSpan.FromSeconds(1));
 
-        var late = await round.Write(MockRole.Candidate, paper, "Late", inFlight!.Number);
-        await round.Write(MockRole.Candidate, paper, "Later", late!.Number);
+        var late = await round.Write(MockRole.Candidate, paper, "Late", inFlight.Value!.Number);
+        await round.Write(MockRole.Candidate, paper, "Later", late.Value!.Number);
 
         var stored = (await round.PapersOf(MockRole.Interviewer))[paper];
         Assert.Equal(("In flight", "Later"), (stored.Text, stored.LateText));
@@ -36,7 +37,8 @@ public abstract class FinalPaperTests(Database database)
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        await database.Mocks.Restore(round.Candidate, round.Id, MockPaper.Notes, first!.Number, Learner.Cancel);
+        await database.MockDocuments.Restore(
+            round.Candidate, round.Id, MockPaper.Notes, first.Value!.Number, Learner.Cancel);
 
         var stored = (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes];
         Assert.Equal(("Final", "The first design"), (stored.Text, stored.LateText));
@@ -47,7 +49,8 @@ public abstract class FinalPaperTests(Database database)
     {
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.True(await round.Note(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
+        Assert.Equal(
+            MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
 
         await round.Write(MockRole.Candidate, MockPaper.Notes, "The rubric");
 

@@ -28,7 +28,7 @@ public abstract class FollowTests(Database database)
             host, "chat", InterviewLevel.Senior, 45, new Partner(MockRole.Interviewer), Learner.Cancel);
         var key = (await sessions.Find(host, id, Learner.Cancel))!.InviteKey!;
 
-        await Follower.Hears(sessions, host, id, () => sessions.Join(partner, key, Learner.Cancel));
+        await Follower.Hears(sessions, host, id, () => database.MockInvitations.Join(partner, key, Learner.Cancel));
     }
 
     [Fact]

@@ -16,8 +16,8 @@ public abstract class PaperTests(Database database)
     {
         var round = await Round.WithPartner(database);
 
-        Assert.Equal("Mine", (await round.Write(owner, paper, "Mine"))!.Text);
-        Assert.Null(await round.Write(other, paper, "Not mine"));
+        Assert.Equal("Mine", (await round.Write(owner, paper, "Mine")).Value!.Text);
+        Assert.Equal(new(MockOutcome.WrongRole), await round.Write(other, paper, "Not mine"));
 
         Assert.Equal("Mine", (await round.PapersOf(owner))[paper].Text);
     }
@@ -50,10 +50,11 @@ public abstract class PaperTests(Database database)
     public async Task A_text_that_is_too_long_is_refused_and_the_earlier_one_stays()
     {
         var round = await Round.Alone(database);
-        var longest = new string('x', MockSessions.MaxDocumentLength);
+        var longest = new string('x', MockDocuments.MaxLength);
         await Notes(round, longest, basedOn: 0);
 
-        Assert.Null(await round.Write(MockRole.Candidate, MockPaper.Notes, longest + "x"));
+        Assert.Equal(
+            new(MockOutcome.DocumentTooLong), await round.Write(MockRole.Candidate, MockPaper.Notes, longest + "x"));
 
         Assert.Equal(longest, (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes].Text);
     }
@@ -65,7 +66,7 @@ public abstract class PaperTests(Database database)
         var notes = await Notes(round, "A cache", basedOn: 0);
         await round.Write(MockRole.Candidate, MockPaper.Sizing, "6M / day");
 
-        var later = await database.Mocks.LoadDocuments(
+        var later = await database.MockDocuments.Load(
             await round.SeenBy(MockRole.Candidate), notes.Number, Learner.Cancel);
 
         Assert.Equal(MockPaper.Sizing, Assert.Single(later).Key);
@@ -84,17 +85,17 @@ public abstract class PaperTests(Database database)
         var said = await Task.WhenAll(Enumerable.Range(0, Each).Select(
             turn => round.Note((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
 
-        Assert.DoesNotContain(false, said);
+        Assert.All(said, outcome => Assert.Equal(MockOutcome.Succeeded, outcome));
         var words = (await round.SeenBy(MockRole.Candidate)).Events
             .Where(other => other.Kind == MockEventKind.Said)
             .ToList();
         Assert.Equal(Each, words.Select(word => word.Text).Distinct(StringComparer.Ordinal).Count());
-        var numbers = (await written).Select(paper => paper!.Number).Concat(words.Select(word => word.Number));
+        var numbers = (await written).Select(paper => paper.Value!.Number).Concat(words.Select(word => word.Number));
         Assert.Equal(Enumerable.Range(start + 1, 2 * Each), numbers.Order());
     }
 
     private static async Task<PaperText> Notes(Round round, string text, int? basedOn) =>
-        await round.Write(MockRole.Candidate, MockPaper.Notes, text, basedOn)
+        (await round.Write(MockRole.Candidate, MockPaper.Notes, text, basedOn)).Value
             ?? throw new InvalidOperationException("not written");
 }
 

@@ -8,11 +8,11 @@ namespace Interview.Data.Tests.Mocks;
 /// <summary>A mock interview and its people, in words that tests read well with.</summary>
 internal sealed class Round
 {
-    private readonly MockSessions _sessions;
+    private readonly Database _database;
 
-    private Round(MockSessions sessions, Guid id, Guid candidate, Guid interviewer)
+    private Round(Database database, Guid id, Guid candidate, Guid interviewer)
     {
-        (_sessions, Id, Candidate, Interviewer) = (sessions, id, candidate, interviewer);
+        (_database, Id, Candidate, Interviewer) = (database, id, candidate, interviewer);
     }
 
     public Guid Id { get; }
@@ -27,7 +27,7 @@ internal sealed class Round
         var person = await database.Visitors.Create(Learner.Cancel);
         var sessions = database.Mocks;
         var id = await sessions.Create(person, "chat", InterviewLevel.Senior, 45, partner: null, Learner.Cancel);
-        return new Round(sessions, id, person, person);
+        return new Round(database, id, person, person);
     }
 
     public static async Task<Round> WithPartner(Database database)
@@ -42,32 +42,33 @@ internal sealed class Round
         var id = await sessions.Create(
             candidate, "chat", InterviewLevel.Senior, 45, new Partner(MockRole.Candidate), Learner.Cancel);
         var key = (await sessions.Find(candidate, id, Learner.Cancel))!.InviteKey!;
-        Assert.Equal(id, await sessions.Join(interviewer, key, Learner.Cancel));
-        return new Round(sessions, id, candidate, interviewer);
+        Assert.Equal(id, await database.MockInvitations.Join(interviewer, key, Learner.Cancel));
+        return new Round(database, id, candidate, interviewer);
     }
 
     public Guid Person(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 
     /// <summary>Notes something, and says whether it could happen.</summary>
-    public Task<bool> Note(MockRole by, MockEventKind kind, string text = "") =>
-        _sessions.Add(Person(by), Id, _ => [new NewMockEvent(by, kind, text)], Learner.Cancel);
+    public Task<MockOutcome> Note(MockRole by, MockEventKind kind, string text = "") =>
+        _database.Mocks.Add(Person(by), Id, _ => [new NewMockEvent(by, kind, text)], Learner.Cancel);
 
     /// <summary>The interviewer starts, stops or ends the clock.</summary>
     public async Task Clock(params MockEventKind[] kinds)
     {
         foreach (var kind in kinds)
         {
-            Assert.True(await Note(MockRole.Interviewer, kind), $"{kind}");
+            Assert.Equal(MockOutcome.Succeeded, await Note(MockRole.Interviewer, kind));
         }
     }
 
     public async Task<MockSession> SeenBy(MockRole role) =>
-        await _sessions.Find(Person(role), Id, Learner.Cancel) ?? throw new InvalidOperationException("no interview");
+        await _database.Mocks.Find(
+            Person(role), Id, Learner.Cancel) ?? throw new InvalidOperationException("no interview");
 
     /// <summary>Writes a paper over whatever is there, or based on what was read.</summary>
-    public Task<PaperText?> Write(MockRole by, MockPaper paper, string text, int? basedOn = null) =>
-        _sessions.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
+    public Task<MockCommandResult<PaperText>> Write(MockRole by, MockPaper paper, string text, int? basedOn = null) =>
+        _database.MockDocuments.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
 
     public async Task<IReadOnlyDictionary<MockPaper, PaperText>> PapersOf(MockRole role) =>
-        await _sessions.LoadDocuments(await SeenBy(role), cancel: Learner.Cancel);
+        await _database.MockDocuments.Load(await SeenBy(role), cancel: Learner.Cancel);
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Mocks.Rounds;
 
@@ -61,7 +62,7 @@ public abstract class RuleTests(Database database)
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
 
-        Assert.False(await database.Mocks.Add(
+        Assert.Equal(MockOutcome.WrongRole, await database.Mocks.Add(
             round.Person(self),
             round.Id,
             _ => [new NewMockEvent(other, MockEventKind.Said, "Hello")],
@@ -83,8 +84,8 @@ public abstract class RuleTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
 
-        Assert.False(await round.Note(MockRole.Interviewer, kind, text));
-        Assert.False(await round.Note(MockRole.Candidate, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await round.Note(MockRole.Interviewer, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await round.Note(MockRole.Candidate, kind, text));
 
         Assert.Single((await round.SeenBy(MockRole.Candidate)).Events);
     }
@@ -95,15 +96,16 @@ public abstract class RuleTests(Database database)
         const string Text = "4.0 lost-update?style=atomic-increment";
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        Assert.False(await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
 
-        Assert.True(await round.Note(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
+        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
 
-        Assert.True(await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
-        Assert.False(await round.Note(MockRole.Interviewer, MockEventKind.Repaired, Text));
-        Assert.False(await round.Note(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
+        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongRole, await round.Note(MockRole.Interviewer, MockEventKind.Repaired, Text));
+        Assert.Equal(
+            MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
         await round.Clock(MockEventKind.Ended);
-        Assert.False(await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
     }
 
     [Fact]
@@ -111,7 +113,7 @@ public abstract class RuleTests(Database database)
     {
         var round = await Round.Alone(database);
 
-        Assert.False(await database.Mocks.Add(
+        Assert.Equal(MockOutcome.WrongState, await database.Mocks.Add(
             round.Candidate,
             round.Id,
             _ =>
@@ -147,7 +149,7 @@ public abstract class RuleTests(Database database)
         {
             var round = await arrive(database);
             await round.Clock(past);
-            return await round.Note(role, kind, text);
+            return await round.Note(role, kind, text) == MockOutcome.Succeeded;
         }
     }
 }

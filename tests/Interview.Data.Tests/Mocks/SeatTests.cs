@@ -32,8 +32,8 @@ public abstract class SeatTests(Database database)
         var (id, key) = await Invite(host, own);
         Assert.False((await Sessions.Find(host, id, Learner.Cancel))!.HasPartner);
 
-        Assert.Equal(id, await Sessions.Join(partner, key, Learner.Cancel));
-        Assert.Equal(id, await Sessions.Join(partner, key, Learner.Cancel));
+        Assert.Equal(id, await database.MockInvitations.Join(partner, key, Learner.Cancel));
+        Assert.Equal(id, await database.MockInvitations.Join(partner, key, Learner.Cancel));
 
         Assert.Equal(other, (await Sessions.Find(partner, id, Learner.Cancel))!.Role);
         var seen = (await Sessions.Find(host, id, Learner.Cancel))!;
@@ -47,10 +47,10 @@ public abstract class SeatTests(Database database)
         var host = await Visitor();
         var (id, key) = await Invite(host, MockRole.Interviewer);
 
-        Assert.Equal(id, await Sessions.Join(host, key, Learner.Cancel));
+        Assert.Equal(id, await database.MockInvitations.Join(host, key, Learner.Cancel));
 
         Assert.False((await Sessions.Find(host, id, Learner.Cancel))!.HasPartner);
-        Assert.True(await Sessions.CanJoin(null, key, Learner.Cancel));
+        Assert.True(await database.MockInvitations.CanJoin(null, key, Learner.Cancel));
     }
 
     [Fact]
@@ -59,7 +59,8 @@ public abstract class SeatTests(Database database)
         var (id, key) = await Invite(await Visitor(), MockRole.Candidate);
         var guests = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Visitor()));
 
-        var joined = await Task.WhenAll(guests.Select(guest => Sessions.Join(guest, key, Learner.Cancel)));
+        var joined =
+            await Task.WhenAll(guests.Select(guest => database.MockInvitations.Join(guest, key, Learner.Cancel)));
 
         Assert.Equal(id, Assert.Single(joined, item => item is not null));
         var seated = new List<Guid>();
@@ -72,16 +73,16 @@ public abstract class SeatTests(Database database)
         }
 
         Assert.Equal(guests[Array.FindIndex(joined, item => item is not null)], Assert.Single(seated));
-        Assert.False(await Sessions.CanJoin(await Visitor(), key, Learner.Cancel));
-        Assert.True(await Sessions.CanJoin(seated[0], key, Learner.Cancel));
+        Assert.False(await database.MockInvitations.CanJoin(await Visitor(), key, Learner.Cancel));
+        Assert.True(await database.MockInvitations.CanJoin(seated[0], key, Learner.Cancel));
     }
 
     [Fact]
     public async Task A_link_that_names_no_interview_leads_nowhere()
     {
-        Assert.Null(await Sessions.Join(await Visitor(), "none", Learner.Cancel));
-        Assert.False(await Sessions.CanJoin(null, "none", Learner.Cancel));
-        Assert.Null(await Sessions.FindAppointment("none", Learner.Cancel));
+        Assert.Null(await database.MockInvitations.Join(await Visitor(), "none", Learner.Cancel));
+        Assert.False(await database.MockInvitations.CanJoin(null, "none", Learner.Cancel));
+        Assert.Null(await database.MockInvitations.FindAppointment("none", Learner.Cancel));
     }
 
     [Fact]
@@ -92,13 +93,17 @@ public abstract class SeatTests(Database database)
 
         Assert.Null(await Sessions.Find(stranger, round.Id, Learner.Cancel));
         Assert.Null(await Sessions.Find(null, round.Id, Learner.Cancel));
-        Assert.Empty(await Sessions.ListForUser(stranger, Learner.Cancel));
-        Assert.False(await Sessions.Add(
+        Assert.Empty(await database.MockSummaries.ListForUser(stranger, Learner.Cancel));
+        Assert.Equal(MockOutcome.NotFound, await Sessions.Add(
             stranger, round.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
-        Assert.Null(await Sessions.Write(stranger, round.Id, MockPaper.Notes, "Mine", null, Learner.Cancel));
-        Assert.Null(await Sessions.Swap(stranger, round.Id, "chat", Learner.Cancel));
-        Assert.Equal(round.Id, Assert.Single(await Sessions.ListForUser(round.Candidate, Learner.Cancel)).Id);
-        Assert.Equal(round.Id, Assert.Single(await Sessions.ListForUser(round.Interviewer, Learner.Cancel)).Id);
+        Assert.Equal(
+            new(MockOutcome.NotFound),
+            await database.MockDocuments.Write(stranger, round.Id, MockPaper.Notes, "Mine", null, Learner.Cancel));
+        Assert.Equal(new(MockOutcome.NotFound), await Sessions.Swap(stranger, round.Id, "chat", Learner.Cancel));
+        Assert.Equal(
+            round.Id, Assert.Single(await database.MockSummaries.ListForUser(round.Candidate, Learner.Cancel)).Id);
+        Assert.Equal(
+            round.Id, Assert.Single(await database.MockSummaries.ListForUser(round.Interviewer, Learner.Cancel)).Id);
     }
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
@@ -17,12 +18,12 @@ public abstract class SecretTests(Database database)
         var round = await Interviewed();
         Assert.DoesNotContain(await Marks(MockRole.Candidate), mark => mark.By == MockRole.Interviewer);
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Interviewer)).Text);
-        Assert.Empty(await database.Mocks.ListGrades(round.Candidate, Learner.Cancel));
+        Assert.Empty(await database.MockSummaries.ListGrades(round.Candidate, Learner.Cancel));
 
         await round.Clock(MockEventKind.Ended);
 
         Assert.Equal(Mark, Assert.Single(await Marks(MockRole.Candidate)).Text);
-        Assert.Single(await database.Mocks.ListGrades(round.Candidate, Learner.Cancel));
+        Assert.Single(await database.MockSummaries.ListGrades(round.Candidate, Learner.Cancel));
 
         async Task<IEnumerable<MockEvent>> Marks(MockRole role) =>
             (await round.SeenBy(role)).Events.Where(other => other.Kind == MockEventKind.Marked);
@@ -38,9 +39,9 @@ public abstract class SecretTests(Database database)
         await round.Clock(MockEventKind.Ended);
 
         Assert.Empty(await round.PapersOf(MockRole.Candidate));
-        var key = await database.Mocks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
-        var shared = await database.Mocks.FindShared(key!, Learner.Cancel);
-        Assert.Empty(await database.Mocks.LoadDocuments(shared!, cancel: Learner.Cancel));
+        var (_, key) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+        var shared = await database.MockShareLinks.FindShared(key!, Learner.Cancel);
+        Assert.Empty(await database.MockDocuments.Load(shared!, cancel: Learner.Cancel));
     }
 
     [Fact]
@@ -61,8 +62,8 @@ public abstract class SecretTests(Database database)
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        Assert.True(await round.Note(MockRole.Interviewer, MockEventKind.Marked, Mark));
-        Assert.NotNull(await round.Write(MockRole.Interviewer, MockPaper.Private, Thought));
+        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Marked, Mark));
+        Assert.NotNull((await round.Write(MockRole.Interviewer, MockPaper.Private, Thought)).Value);
         return round;
     }
 

@@ -29,7 +29,7 @@ public sealed class TwoServerTests(PostgreSqlDatabase database) : IClassFixture<
         Follower.Hears(
             follower.GetRequiredService<MockSessions>(),
             round,
-            () => writer.GetRequiredService<MockSessions>().Write(
+            () => writer.GetRequiredService<MockDocuments>().Write(
                 round.Candidate, round.Id, MockPaper.Notes, notes, basedOn: null, Learner.Cancel));
 
     private static Task Listen(ServiceProvider server) =>

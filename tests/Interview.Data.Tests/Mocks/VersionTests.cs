@@ -41,7 +41,7 @@ public abstract class VersionTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
         await Write(round, "Aliases");
-        Assert.True(await round.Note(MockRole.Interviewer, MockEventKind.Stage, "1"));
+        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Stage, "1"));
 
         await Write(round, "Aliases: yes", "Aliases: yes!");
 
@@ -80,8 +80,8 @@ public abstract class VersionTests(Database database)
         await Write(round, Notes, "Oops");
         var lost = Assert.Single(await Versions(round, MockRole.Candidate));
         Assert.Empty(await Versions(round, MockRole.Interviewer));
-        Assert.Null(await Restore(round, round.Interviewer, lost.Number));
-        Assert.Null(await Restore(round, round.Candidate, lost.Number + 100));
+        Assert.Equal(new(MockOutcome.WrongRole), await Restore(round, round.Interviewer, lost.Number));
+        Assert.Equal(new(MockOutcome.NotFound), await Restore(round, round.Candidate, lost.Number + 100));
 
         await Restore(round, round.Candidate, lost.Number);
 
@@ -113,15 +113,15 @@ public abstract class VersionTests(Database database)
         }
     }
 
-    private Task<PaperText?> Restore(Round round, Guid person, int version) =>
-        database.Mocks.Restore(person, round.Id, MockPaper.Notes, version, Learner.Cancel);
+    private Task<MockCommandResult<PaperText>> Restore(Round round, Guid person, int version) =>
+        database.MockDocuments.Restore(person, round.Id, MockPaper.Notes, version, Learner.Cancel);
 
     private async Task<IEnumerable<string>> Versions(Round round, MockPaper paper = MockPaper.Notes) =>
         (await Versions(round, MockRole.Candidate, paper)).Select(version => version.Text);
 
     private async Task<IEnumerable<DocumentVersion>> Versions(
         Round round, MockRole role, MockPaper paper = MockPaper.Notes) =>
-        await database.Mocks.ListVersions(await round.SeenBy(role), paper, Learner.Cancel);
+        await database.MockDocuments.ListVersions(await round.SeenBy(role), paper, Learner.Cancel);
 }
 
 public sealed class VersionsOnSqlite(SqliteDatabase database) : VersionTests(database), IClassFixture<SqliteDatabase>;

@@ -95,7 +95,8 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Get(learner.User, Learner.Cancel);
         await database.Reminders.ListRecipients(Learner.Cancel);
-        await database.Reminders.Enqueue(learner.User, new("name@example.org", "", ""), TimeSpan.Zero, Learner.Cancel);
+        await database.Reminders.TryEnqueue(
+            learner.User, new("name@example.org", "", ""), TimeSpan.Zero, Learner.Cancel);
         await database.Reminders.TurnOff(learner.User, Learner.Cancel);
         await database.Skills.GetForUser(learner.User, Learner.Cancel);
         await Keep(database, learner.User);

@@ -51,7 +51,7 @@ public abstract class BookingTests(Database database)
         club.PassTo(9 + hours, minutes: 1);
         await club.Tick();
 
-        Assert.False(await club.Yes(ben, first));
+        Assert.Equal(MatchOutcome.Ended, await club.Yes(ben, first));
         Assert.Equal(
             (await club.Open(cy)).Single(summary => summary.Kind == MatchOrigin.Paired).Id,
             (await club.Open(ana)).Single().Id);
@@ -74,8 +74,8 @@ public abstract class BookingTests(Database database)
 
         Assert.Equal(new[] { busy, other, idle }.Order(), questions.Keys.Order());
         Assert.Equal([cy], second.Select(letter => letter.User));
-        Assert.True(await club.Yes(busy, questions[busy]));
-        Assert.False(await club.Yes(idle, questions[idle]));
+        Assert.Equal(MatchOutcome.Succeeded, await club.Yes(busy, questions[busy]));
+        Assert.Equal(MatchOutcome.Ended, await club.Yes(idle, questions[idle]));
         Assert.Equal([MatchState.Agreed], (await club.Open(cy)).Select(match => match.State));
         var both = await Task.WhenAll((await club.Open(busy)).Select(match => club.View(busy, match.Id)));
         Assert.Equal(2, both.Select(match => match.CallKey).OfType<string>().Distinct(StringComparer.Ordinal).Count());
@@ -119,7 +119,7 @@ public abstract class BookingTests(Database database)
 
         await club.Looks(ana, Evening + 24);
 
-        Assert.False(await club.Yes(ben, question));
+        Assert.Equal(MatchOutcome.Ended, await club.Yes(ben, question));
     }
 
     [Fact]
@@ -129,8 +129,9 @@ public abstract class BookingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         var key = (await club.Home(ben)).CalendarKey;
 
-        Assert.False(await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel));
-        Assert.True(await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel));
+        Assert.Equal(
+            MatchOutcome.TimeUnavailable, await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel));
         Assert.Empty((await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!);
         await club.Yes(ben, match);
         var moved = (await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!.Single();
@@ -185,7 +186,7 @@ public abstract class BookingTests(Database database)
         var third = await Miss(Evening + 216, lateCancel: true);
         Assert.Equal(club.At(Evening + 216).AddDays(14), (await club.Home(ana)).OnlyNowUntil);
         Assert.NotNull(await club.Of<PartnerQueue>().JoinOrRenew(ana, Cancel));
-        Assert.True(await club.Matches.ExplainNoShow(ana, third, Excuse.Connection, Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await club.Matches.ExplainNoShow(ana, third, Excuse.Connection, Cancel));
         Assert.True(await club.Home(ana) is { OnlyNowUntil: null, Record: (0, 2) });
 
         async Task<Guid> Miss(int start, bool lateCancel)

@@ -76,7 +76,7 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> Looks(Guid user, params int[] starts)
     {
         var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
-        Assert.True(await Of<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await Of<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
         await Of<Matchmaker>().StartSearch(user, cancel: Cancel);
         _database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // so that they've waited longer than the next one
         return user;
@@ -105,7 +105,7 @@ internal sealed class Club : IAsyncDisposable
 
     public async Task<MatchView> View(Guid user, Guid match) => (await Matches.Find(user, match, Cancel))!;
 
-    public Task<bool> Yes(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
+    public Task<MatchOutcome> Yes(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
 
     /// <summary>Has the first ask the second for a time, who agrees.</summary>
     public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
@@ -114,7 +114,7 @@ internal sealed class Club : IAsyncDisposable
         await Looks(one, start, start + 24);
         var offer = (await Home(one)).Offers[0];
         var match = (await Of<Matchmaker>().StartSearch(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
-        Assert.True(await Yes(other, match));
+        Assert.Equal(MatchOutcome.Succeeded, await Yes(other, match));
         return match;
     }
 
@@ -130,11 +130,11 @@ internal sealed class Club : IAsyncDisposable
     {
         await Rooms.Enter(candidate, match, Cancel);
         var round = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
-        Assert.True(await Note(interviewer, round, MockEventKind.Started));
+        Assert.Equal(MockOutcome.Succeeded, await Note(interviewer, round, MockEventKind.Started));
         return round;
     }
 
-    public Task<bool> Note(Guid interviewer, Guid round, MockEventKind kind) =>
+    public Task<MockOutcome> Note(Guid interviewer, Guid round, MockEventKind kind) =>
         Of<MockSessions>().Add(interviewer, round, _ => [new(MockRole.Interviewer, kind)], Cancel);
 
     public Task<MockSession?> Round(Guid user, Guid round) => Of<MockSessions>().Find(user, round, Cancel);

@@ -25,7 +25,7 @@ public abstract class MeetingTests(Database database)
         Assert.Null(await club.Rooms.Enter(ana, match, Cancel));
         club.PassTo(Evening, minutes: -10);
         var first = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
-        Assert.False(await club.Note(ana, first, MockEventKind.Started));
+        Assert.Equal(MockOutcome.WrongState, await club.Note(ana, first, MockEventKind.Started));
 
         club.PassTo(Evening, late);
         Assert.Equal(late > 5, (await club.View(ana, match)).IsPartnerLate);
@@ -62,7 +62,7 @@ public abstract class MeetingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         club.PassTo(Evening);
         var round = await club.Start(ana, ben, match);
-        await club.Of<MockSessions>().Write(ben, round, MockPaper.Board, "boxes", basedOn: null, Cancel);
+        await club.Of<MockDocuments>().Write(ben, round, MockPaper.Board, "boxes", basedOn: null, Cancel);
 
         Assert.True((await Pulse(2, ben)).IsPaused);
         Assert.False((await Pulse(4, ana, ben)).IsPaused);
@@ -73,7 +73,7 @@ public abstract class MeetingTests(Database database)
         Assert.True(alone is { IsAlone: true, IsPaused: false, IsEnded: false });
         Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Of(alone, database.Clock.Now).Total);
         Assert.Equal(
-            "boxes", (await club.Of<MockSessions>().LoadDocuments(alone, cancel: Cancel))[MockPaper.Board].Text);
+            "boxes", (await club.Of<MockDocuments>().Load(alone, cancel: Cancel))[MockPaper.Board].Text);
         Assert.Null(await club.Round(ana, round));
         Assert.Equal((1, 1), (await club.Home(ana)).Record);
 
@@ -113,11 +113,13 @@ public abstract class MeetingTests(Database database)
         var feedback = club.Of<MatchFeedback>();
         club.PassTo(Evening);
         var round = await club.Start(ana, ben, match);
-        Assert.False(await feedback.Send(ana, match, Feedback, Cancel));
+        Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
         await club.Note(ana, round, MockEventKind.Ended);
-        Assert.False(await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));
-        Assert.True(await feedback.Send(ana, match, Feedback, Cancel));
-        Assert.False(await feedback.Send(ana, match, Feedback, Cancel));
+        Assert.Equal(
+            MatchOutcome.NeedsTwoStrengths,
+            await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await feedback.Send(ana, match, Feedback, Cancel));
+        Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
         await club.Note(ben, await club.Start(ben, ana, match), MockEventKind.Ended);
         club.PassTo(Evening + 24, minutes: -1);
         await club.Tick();

@@ -22,11 +22,13 @@ internal sealed class QuickMatch(IServiceProvider services)
         Assert.Null(await Of<PartnerProfiles>().Save(candidate, profile, Cancel));
         await Of<PartnerQueue>().JoinOrRenew(interviewer, Cancel);
         var match = (await Of<PartnerQueue>().JoinOrRenew(candidate, Cancel))!.Match!.Value;
-        Assert.True(await Of<Matches>().Accept(interviewer, match, ["url-shortener"], cancel: Cancel));
-        Assert.True(await Of<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel));
+        Assert.Equal(
+            MatchOutcome.Succeeded, await Of<Matches>().Accept(interviewer, match, ["url-shortener"], cancel: Cancel));
+        Assert.Equal(
+            MatchOutcome.Succeeded, await Of<Matches>().Accept(candidate, match, ["url-shortener"], cancel: Cancel));
         await Of<MatchRooms>().Enter(candidate, match, Cancel);
         var round = (await Of<MatchRooms>().Enter(interviewer, match, Cancel))!.Value;
-        Assert.True(await Of<MockSessions>().Add(
+        Assert.Equal(MockOutcome.Succeeded, await Of<MockSessions>().Add(
             interviewer,
             round,
             _ => [new(MockRole.Interviewer, MockEventKind.Started), new(MockRole.Interviewer, MockEventKind.Ended)],

@@ -57,8 +57,9 @@ public abstract class SafetyTests(Database database)
 
         Assert.Null(await club.Matches.Find(eve, match, Cancel));
         Assert.Null(await club.Rooms.Enter(eve, match, Cancel));
-        Assert.Null(await club.Of<MockSessions>().Join(eve, round.InviteKey!, Cancel));
-        Assert.False(await club.Of<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
+        Assert.Null(await club.Of<MockInvitations>().Join(eve, round.InviteKey!, Cancel));
+        Assert.Equal(
+            MatchOutcome.NotFound, await club.Of<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
         Assert.Equal(MatchState.Agreed, (await club.View(ana, match)).State);
     }
 
@@ -111,8 +112,9 @@ public abstract class SafetyTests(Database database)
 
         var match = await club.Book(ana, ben);
 
-        Assert.False(await club.Matches.SetLink(ana, match, "javascript:alert(1)", Cancel));
-        Assert.True(await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+        Assert.Equal(MatchOutcome.InvalidLink, await club.Matches.SetLink(ana, match, "javascript:alert(1)", Cancel));
+        Assert.Equal(
+            MatchOutcome.Succeeded, await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
         Assert.Equal("https://meet.example/abc", (await club.View(ben, match)).Link);
     }
 
@@ -122,7 +124,8 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, _, match) = await club.Pair();
 
-        Assert.False(await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
+        Assert.Equal(
+            MatchOutcome.LinksNotAllowed, await club.Matches.SetLink(ana, match, "https://meet.example/abc", Cancel));
     }
 
     [Theory]
@@ -196,14 +199,17 @@ public abstract class SafetyTests(Database database)
         Assert.Null(await club.Of<PartnerQueue>().JoinOrRenew(hal, Cancel));
         await reports.MarkRead(unread[0].Match, unread[0].By, Cancel);
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
-        Assert.False(await club.Matches.SetBlocked(unread[0].By, first, isBlocked: false, Cancel));
+        Assert.Equal(
+            MatchOutcome.AlreadyReported, await club.Matches.SetBlocked(unread[0].By, first, isBlocked: false, Cancel));
 
         async Task<Guid> Report(Guid reporter, int start)
         {
             var match = await club.Book(hal, reporter, start);
             club.PassTo(start);
             var round = await club.Start(hal, reporter, match);
-            Assert.True(await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel));
+            Assert.Equal(
+                MatchOutcome.Succeeded,
+                await reports.Send(reporter, match, ReportReason.Soliciting, "Sold a course", Cancel));
             Assert.Null(await club.Round(hal, round));
             return match;
         }
@@ -215,7 +221,8 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         var reports = club.Of<PartnerReports>();
-        Assert.True(await reports.Send(ana, match, ReportReason.Soliciting, "Sold a course", Cancel));
+        Assert.Equal(
+            MatchOutcome.Succeeded, await reports.Send(ana, match, ReportReason.Soliciting, "Sold a course", Cancel));
 
         await database.Data.Delete(ben, Cancel);
 
@@ -231,7 +238,7 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         await HoldFirstRound(club, ana, ben, match);
-        Assert.True(await club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel));
 
         await database.Data.Delete(ana, Cancel);
         club.PassTo(Evening + 25);
@@ -250,15 +257,16 @@ public abstract class SafetyTests(Database database)
         var (ana, ben, match) = await club.Pair();
         await HoldFirstRound(club, ana, ben, match);
 
-        Assert.True(isSentBeforeReport ? await Send() && await Report() : await Report() && await Send());
+        MatchOutcome[] outcomes = isSentBeforeReport ? [await Send(), await Report()] : [await Report(), await Send()];
+        Assert.Equal([MatchOutcome.Succeeded, MatchOutcome.Succeeded], outcomes);
         club.PassTo(Evening + 25);
         await club.Tick();
 
         Assert.Single(await database.Data.Export(ana)["feedback to partners"].ToListAsync(Cancel));
         Assert.Empty(await club.Of<MatchFeedback>().ListReceived(ben, Cancel));
 
-        Task<bool> Send() => club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel);
-        Task<bool> Report() => club.Of<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
+        Task<MatchOutcome> Send() => club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel);
+        Task<MatchOutcome> Report() => club.Of<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
     }
 
     private static async Task HoldFirstRound(Club club, Guid interviewer, Guid candidate, Guid match)

@@ -19,7 +19,7 @@ public abstract class OwnQuestionTests(Database database)
         var (owner, other) = (await Visitor(), await Visitor());
         var questions = Texts("What is a lease?", "What is a quorum?", "What is a term?");
 
-        Assert.True(await Own.Add(owner, questions, Learner.Cancel));
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await Own.Add(owner, questions, Learner.Cancel));
 
         Assert.Equal(questions, await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(questions[1], await Own.Find(owner, questions[1].Id, Learner.Cancel));
@@ -37,11 +37,11 @@ public abstract class OwnQuestionTests(Database database)
         await Own.Add(owner, [question], Learner.Cancel);
         var changed = Own.Parse(question.Id, $"{question.Id}: What is a lock?").Question!;
 
-        Assert.False(await Own.Update(other, changed, Learner.Cancel));
+        Assert.Equal(OwnQuestionOutcome.NotFound, await Own.Update(other, changed, Learner.Cancel));
         Assert.Equal(0, await Own.Delete(other, [question.Id], Learner.Cancel));
         Assert.Equal([question], await Own.ListForUser(owner, Learner.Cancel));
 
-        Assert.True(await Own.Update(owner, changed, Learner.Cancel));
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await Own.Update(owner, changed, Learner.Cancel));
         Assert.Equal([changed], await Own.ListForUser(owner, Learner.Cancel));
         Assert.Equal(1, await Own.Delete(owner, [question.Id], Learner.Cancel));
         Assert.Empty(await Own.ListForUser(owner, Learner.Cancel));
@@ -54,7 +54,7 @@ public abstract class OwnQuestionTests(Database database)
         await Own.Add(
             owner, Texts([.. Enumerable.Range(1, OwnQuestions.MaxQuestions).Select(n => $"{n}?")]), Learner.Cancel);
 
-        Assert.False(await Own.Add(owner, Texts("One more?"), Learner.Cancel));
+        Assert.Equal(OwnQuestionOutcome.TooManyQuestions, await Own.Add(owner, Texts("One more?"), Learner.Cancel));
 
         Assert.Equal(OwnQuestions.MaxQuestions, (await Own.ListForUser(owner, Learner.Cancel)).Length);
     }
@@ -102,7 +102,9 @@ public abstract class OwnQuestionTests(Database database)
     {
         var (owner, other) = (await Visitor(), await Visitor());
         var question = Assert.Single(Texts("![A ring](/pictures/own/ring.png)"));
-        Assert.True(await Own.Add(owner, [question], Files(("ring.png", 3), ("unseen.png", 1)), Learner.Cancel));
+        Assert.Equal(
+            OwnQuestionOutcome.Succeeded,
+            await Own.Add(owner, [question], Files(("ring.png", 3), ("unseen.png", 1)), Learner.Cancel));
 
         Assert.Equal(new byte[3], await database.OwnPictures.Find(owner, "ring.png", Learner.Cancel));
         Assert.Null(await database.OwnPictures.Find(owner, "unseen.png", Learner.Cancel));
@@ -124,8 +126,12 @@ public abstract class OwnQuestionTests(Database database)
         var questions = Texts("/pictures/own/a.png", "/pictures/own/b.png");
         const int Most = OwnPictures.MaxMegabytes << 20;
 
-        Assert.True(await Own.Add(visitor, questions[..1], Files(("a.png", Most)), Learner.Cancel));
-        Assert.False(await Own.Add(visitor, questions[1..], Files(("b.png", 1)), Learner.Cancel));
+        Assert.Equal(
+            OwnQuestionOutcome.Succeeded,
+            await Own.Add(visitor, questions[..1], Files(("a.png", Most)), Learner.Cancel));
+        Assert.Equal(
+            OwnQuestionOutcome.PicturesTooLarge,
+            await Own.Add(visitor, questions[1..], Files(("b.png", 1)), Learner.Cancel));
         Assert.Equal(questions[..1], await Own.ListForUser(visitor, Learner.Cancel));
         await database.SignIn(owner, visitor);
 

@@ -73,7 +73,7 @@ public abstract class ReviewReminderTests(Database database)
         Assert.Equal("Asia/Tokyo", Assert.Single(reminders, reminder => reminder.User == user).TimeZone);
     }
 
-    private Task<bool> Enqueue(Guid user) => database.Reminders.Enqueue(
+    private Task<bool> Enqueue(Guid user) => database.Reminders.TryEnqueue(
         user, new Email("name@example.org", "Reviews are due", $"{user}"), TimeSpan.FromHours(1), Learner.Cancel);
 
     private async Task<Guid> Owner(LearnerSettings settings)

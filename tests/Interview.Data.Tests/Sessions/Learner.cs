@@ -53,7 +53,7 @@ public sealed class Learner
     public async Task<Session> Sees() =>
         await Database.Sessions.Find(User, Session, Cancel) ?? throw new InvalidOperationException("no session");
 
-    public Task<bool> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
+    public Task<SessionOutcome> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
 
     public Task<HistoryPage> LooksBack(int page = 1, int size = 10, HistoryFilter? filter = null) =>
         Database.Sessions.GetHistory(User, filter ?? new HistoryFilter(), page, size, Cancel);

@@ -15,11 +15,11 @@ public abstract class PracticeSessionTests(Database database)
     {
         var learner = await Practising("first", length: 2);
 
-        Assert.False(await Ask(learner, "too early"));
+        Assert.Equal(SessionOutcome.NotAnswered, await Ask(learner, "too early"));
         await learner.Answers(0, "1");
-        Assert.True(await Ask(learner, "second"));
+        Assert.Equal(SessionOutcome.Succeeded, await Ask(learner, "second"));
         await learner.Answers(1, "1");
-        Assert.False(await Ask(learner, "one too many"));
+        Assert.Equal(SessionOutcome.NoQuestionsLeft, await Ask(learner, "one too many"));
 
         var session = await learner.Sees();
         Assert.Equal(["first", "second"], session.Items.Select(item => item.Question.Id));
@@ -36,7 +36,8 @@ public abstract class PracticeSessionTests(Database database)
         var asked = await Task.WhenAll(Enumerable.Range(0, 4).Select(number => database.Practice.Ask(
             learner.User, seen, Chosen($"at-once/{number}"), Learner.Cancel)));
 
-        Assert.Single(asked, isAsked => isAsked);
+        Assert.Single(asked, SessionOutcome.Succeeded);
+        Assert.Equal(3, asked.Count(outcome => outcome == SessionOutcome.AlreadyAsked));
         Assert.Equal(2, (await learner.Sees()).Items.Length);
     }
 
@@ -46,9 +47,15 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("tries", length: 1);
 
         Assert.Equal((0, false), Mark(await learner.Answers(0, "0")));
-        Assert.True(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
-        Assert.True(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
-        Assert.False(await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.NoHintsLeft,
+            await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel));
         var (score, isSettled) = Mark(await learner.Answers(0, "1", attempt: 2));
 
         Assert.Equal(1.0 / 3, score, 12);
@@ -79,7 +86,8 @@ public abstract class PracticeSessionTests(Database database)
         Assert.True((await learner.Answers(0, "0.2", attempt: 3)).IsSettled);
 
         await Ask(learner, "shown");
-        Assert.True(await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded, await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel));
         Assert.Equal(AnswerOutcome.AnsweredElsewhere, (await learner.Answers(1, "1")).Outcome);
         Assert.True((await learner.Sees()).Items[1].IsSettled);
     }
@@ -125,10 +133,12 @@ public abstract class PracticeSessionTests(Database database)
         var learner = await Practising("mine", length: 2);
         var stranger = await database.Visitors.Create(Learner.Cancel);
 
-        Assert.False(await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
-        Assert.False(await database.Practice.Show(stranger, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.NotFound, await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.NotFound, await database.Practice.Show(stranger, learner.Session, 0, Learner.Cancel));
         await learner.Answers(0, "1");
-        Assert.False(await database.Practice.Ask(
+        Assert.Equal(SessionOutcome.NotFound, await database.Practice.Ask(
             stranger, await learner.Sees(), Chosen("theirs"), Learner.Cancel));
     }
 
@@ -165,7 +175,7 @@ public abstract class PracticeSessionTests(Database database)
     private Task<Guid> Start(Guid user, string first, Wish wish, int length) => database.Practice.Start(
         user, new PracticeWishes(wish, length, [], []), asksCertainty: false, Chosen(first), Learner.Cancel);
 
-    private async Task<bool> Ask(Learner learner, string id) =>
+    private async Task<SessionOutcome> Ask(Learner learner, string id) =>
         await database.Practice.Ask(learner.User, await learner.Sees(), Chosen(id), Learner.Cancel);
 
     private ChosenQuestion Chosen(string id) => new(database.Bank.Put(SelfGraded.Ask(id)), Module, "Because.");

@@ -50,13 +50,13 @@ public abstract class SessionTests(Database database)
         var sessions = database.Sessions;
 
         Assert.Null(await sessions.Find(other, owner.Session, Learner.Cancel));
-        Assert.False(await sessions.MoveTo(other, owner.Session, 1, Learner.Cancel));
-        Assert.False(await sessions.Flag(other, owner.Session, 1, true, Learner.Cancel));
-        Assert.False(await sessions.Finish(other, owner.Session, Learner.Cancel));
+        Assert.Equal(SessionOutcome.NotFound, await sessions.MoveTo(other, owner.Session, 1, Learner.Cancel));
+        Assert.Equal(SessionOutcome.NotFound, await sessions.Flag(other, owner.Session, 1, true, Learner.Cancel));
+        Assert.Equal(SessionOutcome.NotFound, await sessions.Finish(other, owner.Session, Learner.Cancel));
         Assert.Null(await sessions.FindRunning(other, "four", Learner.Cancel));
         Assert.Null((await owner.Sees()).FinishedAt);
         await owner.Finishes();
-        Assert.Null(await sessions.StartRetry(other, owner.Session, Learner.Cancel));
+        Assert.Equal(new(SessionOutcome.NotFound), await sessions.StartRetry(other, owner.Session, Learner.Cancel));
     }
 
     [Fact]
@@ -112,10 +112,17 @@ public abstract class SessionTests(Database database)
     {
         var learner = await Learner.InAnExam(database);
 
-        Assert.True(await database.Sessions.MoveTo(learner.User, learner.Session, 3, Learner.Cancel));
-        Assert.True(await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel));
-        Assert.True(await database.Sessions.Flag(learner.User, learner.Session, 2, true, Learner.Cancel));
-        Assert.True(await database.Sessions.Flag(learner.User, learner.Session, 2, false, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded, await database.Sessions.MoveTo(learner.User, learner.Session, 3, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await database.Sessions.Flag(learner.User, learner.Session, 2, true, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded,
+            await database.Sessions.Flag(learner.User, learner.Session, 2, false, Learner.Cancel));
 
         var session = await learner.Sees();
         Assert.Equal(3, session.Position);
@@ -129,8 +136,12 @@ public abstract class SessionTests(Database database)
     {
         var learner = await Learner.InAnExam(database);
 
-        Assert.False(await database.Sessions.MoveTo(learner.User, learner.Session, index, Learner.Cancel));
-        Assert.False(await database.Sessions.Flag(learner.User, learner.Session, index, true, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.NotFound,
+            await database.Sessions.MoveTo(learner.User, learner.Session, index, Learner.Cancel));
+        Assert.Equal(
+            SessionOutcome.NotFound,
+            await database.Sessions.Flag(learner.User, learner.Session, index, true, Learner.Cancel));
     }
 
     [Fact]
@@ -138,11 +149,12 @@ public abstract class SessionTests(Database database)
     {
         var learner = await Learner.InAnExam(database);
         var handedIn = database.Clock.Now;
-        Assert.True(await learner.Finishes());
+        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.True(await learner.Finishes());
-        Assert.False(await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel));
+        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
+        Assert.Equal(
+            SessionOutcome.Closed, await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel));
         Assert.Equal(handedIn, (await learner.Sees()).FinishedAt);
     }
 
@@ -152,7 +164,7 @@ public abstract class SessionTests(Database database)
         var learner = await Learner.InAnExam(database);
         database.Clock.Advance(TimeSpan.FromMinutes(31));
 
-        Assert.True(await learner.Finishes());
+        Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
         var session = await learner.Sees();
         Assert.Equal(session.Deadline, session.FinishedAt);
     }

@@ -57,7 +57,9 @@ public abstract class WrongOnesTests(Database database)
     public async Task There_are_none_while_the_session_runs_or_when_all_was_right()
     {
         var learner = await Learner.Practising(database);
-        Assert.Null(await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
+        Assert.Equal(
+            new(SessionOutcome.StillRunning),
+            await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
 
         foreach (var index in Enumerable.Range(0, 4))
         {
@@ -65,12 +67,14 @@ public abstract class WrongOnesTests(Database database)
         }
 
         await learner.Finishes();
-        Assert.Null(await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
+        Assert.Equal(
+            new(SessionOutcome.NoQuestionsLeft),
+            await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
     }
 
     private async Task<Session> WrongOnes(Learner learner)
     {
-        var id = await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
+        var (_, id) = await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
         return await learner.With(Assert.NotNull(id)).Sees();
     }
 }

@@ -73,6 +73,6 @@ public abstract partial class RestoreTests
     }
 
     private async Task Merge(Guid account, Guid into) =>
-        Assert.True(await database.Services.GetRequiredService<AccountMerges>().Merge(
+        Assert.Equal(AccountOutcome.Succeeded, await database.Services.GetRequiredService<AccountMerges>().Merge(
             (into, await database.SignIn(into)), (account, await database.SignIn(account)), Cancel));
 }

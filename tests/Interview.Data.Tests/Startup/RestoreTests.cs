@@ -105,12 +105,12 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var user = round.Candidate;
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         await database.Register(user);
-        var link = await database.Mocks.Share(user, round.Id, isShared: true, Cancel);
+        var (_, link) = await database.MockShareLinks.Share(user, round.Id, isShared: true, Cancel);
         var passkey = new UserPasskeyInfo([7], [1], database.Clock.Now, 0, [], true, true, true, [2], [3]);
         await database.Change(user, (users, account) => users.AddOrUpdatePasskeyAsync(account, passkey));
         await database.Change(user, (users, account) => users.AddLoginAsync(account, new("GitHub", "1", null)));
         var backup = await BackUp();
-        await database.Mocks.Share(user, round.Id, isShared: false, Cancel);
+        await database.MockShareLinks.Share(user, round.Id, isShared: false, Cancel);
         await database.Change(user, (users, account) => users.RemovePasskeyAsync(account, [7]));
         await database.Change(user, (users, account) => users.RemoveLoginAsync(account, "GitHub", "1"));
         await database.Change(user, (users, account) => users.RemovePasswordAsync(account));
@@ -121,7 +121,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         Assert.Empty(result.Warnings);
         Assert.True(await Users.Find(user, Cancel)
             is { Passkeys: 0, Providers: [], Account: { PasswordHash: null, Email: "new@example.org" } });
-        Assert.Null(await database.Mocks.FindShared(Assert.IsType<string>(link), Cancel));
+        Assert.Null(await database.MockShareLinks.FindShared(Assert.IsType<string>(link), Cancel));
     }
 
     [Fact]

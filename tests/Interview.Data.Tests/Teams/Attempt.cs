@@ -22,5 +22,5 @@ internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, 
         return (await Database.Sessions.Answer(submission, Learner.Cancel)).Outcome;
     }
 
-    public Task<bool> Submits() => Database.Sessions.Finish(Seat.Learner, Seat.Session, Learner.Cancel);
+    public Task<SessionOutcome> Submits() => Database.Sessions.Finish(Seat.Learner, Seat.Session, Learner.Cancel);
 }

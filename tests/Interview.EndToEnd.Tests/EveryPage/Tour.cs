@@ -121,7 +121,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
         var own = Written();
-        Assert.True(await Of<OwnQuestions>().Add(
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await Of<OwnQuestions>().Add(
             _owner, [own], new Dictionary<string, ReadOnlyMemory<byte>>(), Cancel));
         _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
     }
@@ -140,7 +140,7 @@ internal sealed partial class Tour(IServiceProvider services)
         var running = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
         var over = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
         await Note(running, MockEventKind.Started);
-        await mocks.Write(_owner, over, MockPaper.Sizing, "writes = 6M / day", basedOn: null, Cancel);
+        await Of<MockDocuments>().Write(_owner, over, MockPaper.Sizing, "writes = 6M / day", basedOn: null, Cancel);
         await Note(over, MockEventKind.Started, MockEventKind.Ended);
         var exercise = Of<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
@@ -160,7 +160,7 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         foreach (var kind in kinds)
         {
-            Assert.True(await Of<MockSessions>().Add(
+            Assert.Equal(MockOutcome.Succeeded, await Of<MockSessions>().Add(
                 _owner, interview, _ => [new(MockRole.Interviewer, kind)], Cancel));
         }
     }
@@ -200,7 +200,7 @@ internal sealed partial class Tour(IServiceProvider services)
         var held = await Of<CandidateInterviews>().Create(
             _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
         var room = (await Of<MockSessions>().Find(_owner, held!.Value, Cancel))!;
-        await Of<MockSessions>().Join(await Of<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
+        await Of<MockInvitations>().Join(await Of<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
         await Note(room.Id, MockEventKind.Started, MockEventKind.Ended);
         var start = $"/teams/{_team}/assessments/{_assessment}";
         _samples["/teams/{}/import/{}"] = [$"/teams/{_team}/import/{Missing}"];

@@ -49,8 +49,9 @@ internal sealed class Company(IServiceProvider services)
     {
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
-        Assert.True(await Of<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
-        Assert.True(await KeepPicture(owner));
+        Assert.Equal(
+            AccountOutcome.Succeeded, await Of<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await KeepPicture(owner));
         Assert.NotNull(await Of<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
 
@@ -107,13 +108,16 @@ internal sealed class Company(IServiceProvider services)
     {
         var mocks = Of<MockSessions>();
         var id = await mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
-        Assert.True(await mocks.Add(
+        Assert.Equal(MockOutcome.Succeeded, await mocks.Add(
             user, id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Cancel));
-        Assert.NotNull(await mocks.Write(user, id, MockPaper.Notes, "Written over", basedOn: null, Cancel));
-        Assert.NotNull(await mocks.Write(user, id, MockPaper.Notes, "Reads: 4,200/s", basedOn: null, Cancel));
+        foreach (var text in new[] { "Written over", "Reads: 4,200/s" })
+        {
+            var saved = await Of<MockDocuments>().Write(user, id, MockPaper.Notes, text, basedOn: null, Cancel);
+            Assert.Equal(MockOutcome.Succeeded, saved.Outcome);
+        }
     }
 
-    private Task<bool> KeepPicture(Guid user) => Of<OwnQuestions>().Add(
+    private Task<OwnQuestionOutcome> KeepPicture(Guid user) => Of<OwnQuestions>().Add(
         user,
         [],
         ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty.Add("a.png", new byte[] { 1, 2, 3 }),
@@ -177,7 +181,7 @@ internal sealed class Company(IServiceProvider services)
         var browser = await visitors.Create(Cancel);
         var candidate = (await seats.Continue(key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
-        Assert.True(await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
+        Assert.Equal(SessionOutcome.Succeeded, await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
         return candidate;
     }
 

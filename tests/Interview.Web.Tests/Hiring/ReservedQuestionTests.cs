@@ -162,7 +162,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
 
         Assert.Equal(AnswerOutcome.Saved, result.Outcome);
         Assert.Empty(await Get<AnswerLog>().ListForUser(user, Cancel));
-        Assert.Null(await sessions.StartRetry(user, session, Cancel));
+        Assert.Equal(new(SessionOutcome.NoQuestionsLeft), await sessions.StartRetry(user, session, Cancel));
     }
 
     private static string[] ListLikelyUrls(Question question) =>

@@ -84,7 +84,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
         await sessions.Finish(owner.Id, IdOf(run), Cancel);
 
         Has(await owner.Browser.Page($"{run}/result"), "0 of 1", "Stuck", "self.guard.acquire()");
-        Assert.Null(await sessions.StartRetry(owner.Id, IdOf(run), Cancel));
+        Assert.Equal(new(SessionOutcome.NoQuestionsLeft), await sessions.StartRetry(owner.Id, IdOf(run), Cancel));
     }
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);

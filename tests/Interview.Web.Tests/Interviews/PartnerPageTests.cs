@@ -104,6 +104,26 @@ public sealed class PartnerPageTests
     }
 
     [Fact]
+    public async Task A_refused_link_says_why()
+    {
+        await using var app = new AppWithPartners { Settings = [("Site:Partners", "Company")] };
+        var (ana, ben) = (await Seeker(app, "Ana", "UTC", 18), await Seeker(app, "Ben", "UTC", 18));
+        await app.Tick();
+        var match = (await ana.Page("/mock")).QuerySelector(".match-bar a")!.GetAttribute("href")!;
+
+        await AssertRefused("https://calls.example/a", "This interview isn't booked.");
+        await Agree(ana, ben, match);
+        await AssertRefused("calls.example/a", "Paste a link that starts with https://.");
+        await AssertRefused($"https://calls.example/{new string('a', 500)}", "Paste a link of up to 500 characters.");
+
+        async Task AssertRefused(string link, string message)
+        {
+            using var pasted = await ana.Send($"{match}/change", ("what", "link"), ("value", link));
+            Assert.Contains(message, (await ana.Page(pasted.Target()!)).Body!.TextContent, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task Bad_input_changes_nothing_and_strangers_get_no_page()
     {
         await using var app = new AppWithPartners();
@@ -120,6 +140,8 @@ public sealed class PartnerPageTests
         using var left = await eve.Send($"{match}/leave");
 
         Assert.Contains("without digits or links", await named.Text(), StringComparison.Ordinal);
+        Assert.Contains(
+            "recognize your time zone", (await ana.Page(zone.Target()!)).Body!.TextContent, StringComparison.Ordinal);
         Assert.Equal(2, (await ana.Page(Home)).QuerySelectorAll("[name=hours][checked]").Length);
         Assert.Empty((await eve.Page(Home)).QuerySelectorAll("[name=hours][checked]"));
         Assert.Contains(

@@ -154,6 +154,10 @@ class MockRoom extends HTMLElement {
       if (answer) {
         await this.#refresh(); // somebody was faster, or the page is old
       }
+
+      if (answer?.status === 409) {
+        this.#tell(answer.text); // after the refresh, which clears the message
+      }
     }
   }
 

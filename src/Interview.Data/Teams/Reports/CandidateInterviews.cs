@@ -153,7 +153,7 @@ public sealed class CandidateInterviews
         var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Session), cancel);
         return rows.ConvertAll(row => new CandidateInterview(
             row.Interview.CandidateId,
-            MockSessions.ToSession(
+            MockSessionStore.ToSession(
                 row.Session,
                 MockRole.Candidate, // this role shows all papers but the private one
                 events[row.Session.Id],

@@ -74,7 +74,7 @@ public sealed class TimedEvents
 
     private async Task FinishAttempt(Guid session, DateTimeOffset now, CancellationToken cancel)
     {
-        await _code.Judge(session, cancel);
+        await _code.TryJudge(session, cancel);
         await RunInTransaction(db => AttemptCompletion.TryPublish(db, session, now), cancel);
     }
 

@@ -58,7 +58,13 @@ internal sealed class AccountMerge(
         }
 
         var (kept, other) = first.GetVisitorId() == account ? (first, Context.User) : (Context.User, first);
-        if (kept.GetVisitorId() != account || !await merges.Merge(GetSignIn(kept), GetSignIn(other)))
+        if (kept.GetVisitorId() != account)
+        {
+            return false;
+        }
+
+        var outcome = await merges.Merge(GetSignIn(kept), GetSignIn(other));
+        if (outcome != AccountOutcome.Succeeded)
         {
             return false;
         }

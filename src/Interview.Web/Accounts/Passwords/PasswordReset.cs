@@ -46,7 +46,12 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountEmails
         }
 
         check.Invalidate(account.Id);
-        return result.Succeeded ? await accounts.SetLockoutEndDateAsync(account, null) : result;
+        if (!result.Succeeded)
+        {
+            return result;
+        }
+
+        return await accounts.SetLockoutEndDateAsync(account, null);
     }
 
     /// <summary>The URL at which an account's owner sets a new password.</summary>

@@ -84,7 +84,12 @@ internal sealed class ProviderSignIn(
         var learner = await registration.GetOrCreateVisitor();
         var account = new Account { Id = learner, Email = email, EmailConfirmed = email is not null };
         var result = await accounts.CreateAsync(account);
-        return result.Succeeded ? await Connect(account, info) : result;
+        if (!result.Succeeded)
+        {
+            return result;
+        }
+
+        return await Connect(account, info);
     }
 
     /// <summary>Links the external login to the signed-in account.</summary>

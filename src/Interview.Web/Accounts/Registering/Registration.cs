@@ -90,8 +90,11 @@ internal sealed class Registration(
     public async Task<Guid> GetOrCreateVisitor()
     {
         var user = context.HttpContext!.User;
-        return user.GetSignInId() is null && user.GetVisitorId() is { } visitor && await visitors.Exists(visitor)
-            ? visitor
-            : await visitors.Create();
+        if (user.GetSignInId() is null && user.GetVisitorId() is { } visitor && await visitors.Exists(visitor))
+        {
+            return visitor;
+        }
+
+        return await visitors.Create();
     }
 }

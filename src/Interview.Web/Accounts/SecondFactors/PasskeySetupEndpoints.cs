@@ -26,10 +26,16 @@ internal static class PasskeySetupEndpoints
         [FromForm] string? credential, [FromForm] string? returnUrl, SecondFactorSetup setup, AccountSignIn signIn)
     {
         var next = LocalUrl.GetOrDefault(returnUrl, "/account");
-        if (await setup.FindAccountWithoutPasskey() is not { } account
-            || !await PasskeyEndpoints.AddToAccount(account, credential, signIn))
+        var retryUrl = $"{SecondFactorSetup.Page}?returnUrl={Uri.EscapeDataString(next)}";
+        if (await setup.FindAccountWithoutPasskey() is not { } account)
         {
-            return TypedResults.LocalRedirect($"{SecondFactorSetup.Page}?returnUrl={Uri.EscapeDataString(next)}");
+            return TypedResults.LocalRedirect(retryUrl);
+        }
+
+        var isAdded = await PasskeyEndpoints.AddToAccount(account, credential, signIn);
+        if (!isAdded)
+        {
+            return TypedResults.LocalRedirect(retryUrl);
         }
 
         await signIn.SignInWithBothFactors(account);

@@ -90,10 +90,13 @@ internal sealed class AccountSignIn : SignInManager<Account>
     public async Task<SignInResult> SignInWithCode(string code)
     {
         var account = await GetTwoFactorAuthenticationUserAsync();
-        var result = TwoFactorCode.IsAuthenticatorCode(code)
-            ? await TwoFactorAuthenticatorSignInAsync(
-                await ConsumeCode(account, code), isPersistent: true, rememberClient: false)
-            : await TwoFactorRecoveryCodeSignInAsync(code);
+        if (!TwoFactorCode.IsAuthenticatorCode(code))
+        {
+            return LogResult(await TwoFactorRecoveryCodeSignInAsync(code), account, "code");
+        }
+
+        var accepted = await ConsumeCode(account, code);
+        var result = await TwoFactorAuthenticatorSignInAsync(accepted, isPersistent: true, rememberClient: false);
         return LogResult(result, account, "code");
     }
 
@@ -225,12 +228,17 @@ internal sealed class AccountSignIn : SignInManager<Account>
     /// Returns the code only if it's valid and unused. Only a valid code is consumed, so one sent a moment too early
     /// can be resent.
     /// </summary>
-    private async Task<string> ConsumeCode(Account? account, string code) =>
-        account is not null
-        && await UserManager.VerifyTwoFactorTokenAsync(account, Options.Tokens.AuthenticatorTokenProvider, code)
-        && await _codes.Use(account.Id, code)
-            ? code
-            : "";
+    private async Task<string> ConsumeCode(Account? account, string code)
+    {
+        var provider = Options.Tokens.AuthenticatorTokenProvider;
+        if (account is null || !await UserManager.VerifyTwoFactorTokenAsync(account, provider, code))
+        {
+            return "";
+        }
+
+        var outcome = await _codes.Use(account.Id, code);
+        return outcome == AccountOutcome.Succeeded ? code : "";
+    }
 
     private SignInResult LogResult(SignInResult result, Account? account, string factor)
     {

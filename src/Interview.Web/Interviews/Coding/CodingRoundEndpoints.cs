@@ -73,6 +73,7 @@ internal static class CodingRoundEndpoints
         [FromForm] string? code,
         [FromForm] string? number,
         MockSessions sessions,
+        MockDocuments documents,
         CodingRounds rounds,
         HttpContext context)
     {
@@ -84,7 +85,7 @@ internal static class CodingRoundEndpoints
 
         // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
-        await sessions.Write(user, id, MockPaper.Code, text, FormText.ParseInt(number));
+        await documents.Write(user, id, MockPaper.Code, text, FormText.ParseInt(number));
         return await rounds.Submit(user, id, text, context.RequestAborted) is { } problem
             ? TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
             : TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));

@@ -13,13 +13,13 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockSessions sessions, QuestionBank bank, LegacyFixRuns runs, TimeProvider time)
+    MockDocuments documents, QuestionBank bank, LegacyFixRuns runs, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<InterviewReport?> Build(MockSession? session, CancellationToken cancel)
     {
-        var papers = session is null ? null : await sessions.LoadDocuments(session, cancel: cancel);
+        var papers = session is null ? null : await documents.Load(session, cancel: cancel);
         if (session is null || Round.Of(bank, session, papers) is not { } round)
         {
             return null;

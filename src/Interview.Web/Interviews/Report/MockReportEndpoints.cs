@@ -50,13 +50,14 @@ internal static class MockReportEndpoints
         }
 
         var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {word}");
-        return await sessions.Add(user, id, _ => [mark])
+        var outcome = await sessions.Add(user, id, _ => [mark]);
+        return outcome == MockOutcome.Succeeded
             ? TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}")
-            : TypedResults.Conflict();
+            : MockRefusals.ToConflict(outcome);
     }
 
     private static async Task<IResult> Share(
-        Guid id, [FromForm] string? shared, MockSessions sessions, HttpContext context)
+        Guid id, [FromForm] string? shared, MockSessions sessions, MockShareLinks links, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user
             || await sessions.Find(user, id, context.RequestAborted)
@@ -65,13 +66,19 @@ internal static class MockReportEndpoints
             return TypedResults.NotFound();
         }
 
-        await sessions.Share(user, id, shared == "on");
+        await links.Share(user, id, shared == "on");
         return TypedResults.LocalRedirect($"{GetUrl(id)}#{ShareMockReportForm.Anchor}");
     }
 
     private static async Task<IResult> Delete(
-        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context) =>
-        context.User.GetVisitorId() is { } user && await sessions.Delete(user, id)
-            ? TypedResults.LocalRedirect("/mock")
-            : TypedResults.NotFound();
+        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context)
+    {
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await sessions.Delete(user, id);
+        return outcome == MockOutcome.Succeeded ? TypedResults.LocalRedirect("/mock") : TypedResults.NotFound();
+    }
 }

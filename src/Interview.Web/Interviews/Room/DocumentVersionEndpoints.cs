@@ -18,7 +18,12 @@ internal static class DocumentVersionEndpoints
     }
 
     private static async Task<IResult> List(
-        Guid id, MockPaper paper, MockSessions sessions, TimeProvider time, HttpContext context)
+        Guid id,
+        MockPaper paper,
+        MockSessions sessions,
+        MockDocuments documents,
+        TimeProvider time,
+        HttpContext context)
     {
         if (await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted) is not { } session)
         {
@@ -28,15 +33,19 @@ internal static class DocumentVersionEndpoints
         context.Response.Headers.CacheControl = "no-store";
         var now = time.GetUtcNow();
         return TypedResults.Ok(
-            from version in await sessions.ListVersions(session, paper, context.RequestAborted)
+            from version in await documents.ListVersions(session, paper, context.RequestAborted)
             select new { version.Number, version.Text, SecondsAgo = (long)(now - version.Until).TotalSeconds });
     }
 
     private static async Task<IResult> Restore(
-        Guid id, MockPaper paper, [FromForm] string? version, MockSessions sessions, HttpContext context) =>
-        context.User.GetVisitorId() is { } user
-        && FormText.ParseInt(version) is { } number
-        && await sessions.Restore(user, id, paper, number) is { } restored
-            ? TypedResults.Ok(restored)
-            : TypedResults.NotFound();
+        Guid id, MockPaper paper, [FromForm] string? version, MockDocuments documents, HttpContext context)
+    {
+        if (context.User.GetVisitorId() is not { } user || FormText.ParseInt(version) is not { } number)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var restored = await documents.Restore(user, id, paper, number);
+        return restored.Outcome == MockOutcome.Succeeded ? TypedResults.Ok(restored.Value) : TypedResults.NotFound();
+    }
 }

@@ -7,7 +7,7 @@ namespace Interview.Web.Interviews.Room;
 
 /// <summary>Runs the app's turn as the interviewer, using the rules or the operator's model.</summary>
 internal sealed class InterviewerTurnRunner(
-    MockSessions sessions, QuestionBank bank, AiInterviewer model, TimeProvider time)
+    MockSessions sessions, MockDocuments documents, QuestionBank bank, AiInterviewer model, TimeProvider time)
 {
     /// <summary>Whether a turn may have to wait for a model.</summary>
     public bool CanBeSlow => model.IsOn;
@@ -21,7 +21,7 @@ internal sealed class InterviewerTurnRunner(
     public async Task<bool> TakeTurn(Guid user, Guid id, TimeSpan idle, CancellationToken cancel)
     {
         if (await sessions.Find(user, id, cancel) is not { IsAlone: true, IsEnded: false } session
-            || Round.Of(bank, session, await sessions.LoadDocuments(session, cancel: cancel)) is not { } round)
+            || Round.Of(bank, session, await documents.Load(session, cancel: cancel)) is not { } round)
         {
             return false;
         }
@@ -34,6 +34,7 @@ internal sealed class InterviewerTurnRunner(
 
         // The reply is dropped if the candidate has moved on in the meantime.
         var reply = await model.Decide(round, proposed, cancel);
-        return await sessions.Add(user, id, now => now.Events[^1] == session.Events[^1] ? reply : [], cancel);
+        var outcome = await sessions.Add(user, id, now => now.Events[^1] == session.Events[^1] ? reply : [], cancel);
+        return outcome == MockOutcome.Succeeded;
     }
 }

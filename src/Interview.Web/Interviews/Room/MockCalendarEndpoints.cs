@@ -15,15 +15,15 @@ internal static class MockCalendarEndpoints
         routes.MapGet("/mock/room/{key}.ics", Download);
 
     private static async Task<IResult> Download(
-        string key, MockSessions sessions, SiteUrl site, HttpContext context)
+        string key, MockInvitations invitations, SiteUrl site, HttpContext context)
     {
-        if (await sessions.FindAppointment(key, context.RequestAborted) is not { } appointment)
+        if (await invitations.FindAppointment(key, context.RequestAborted) is not { } appointment)
         {
             return TypedResults.NotFound();
         }
 
         var room = new Uri(site.ToAbsolute($"/mock/room/{key}", context.Request).ToString());
-        var host = await sessions.FindHost(key, context.RequestAborted);
+        var host = await invitations.FindHost(key, context.RequestAborted);
         return TypedResults.Text(BuildCalendar(appointment, room, host), "text/calendar; charset=utf-8");
     }
 

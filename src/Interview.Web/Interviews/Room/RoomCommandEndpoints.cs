@@ -20,13 +20,13 @@ internal static class RoomCommandEndpoints
         [AsParameters] RoomCommand move,
         QuestionBank bank,
         MockSessions sessions,
+        MockDocuments documents,
         InterviewerTurnRunner turns,
         TimeProvider time,
         HttpContext context)
     {
         var cancel = context.RequestAborted;
-        if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, cancel) is not { } session)
+        if (context.User.GetVisitorId() is not { } user || await sessions.Find(user, id, cancel) is not { } session)
         {
             return TypedResults.NotFound();
         }
@@ -37,21 +37,16 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        var papers = await SaveAndLoadDocuments(sessions, user, session, move, cancel);
-        var words = FormText.NormalizeLines(move.Text);
-
-        // A partner's script depends on the grades, not on the documents.
-        var known = session.Role == MockRole.Candidate ? papers : null;
-        var design = round is null
-            ? null
-            : FindScriptHandler(round, move, time) ?? FindDesignHandler(round, move, bank, cancel);
-        var step = design is not null
-            ? now => design(Round.Of(bank, now, known)!)
-            : FindClockHandler(move.Act)
-                ?? (round is null ? now => CodingRound.Of(now, bank)!.CreateEvents(move.Act, words) : null);
-        if (step is null || !await sessions.Add(user, id, step))
+        var papers = await SaveAndLoadDocuments(documents, user, session, move, cancel);
+        if (FindHandler(round, move, papers, bank, time, cancel) is not { } handler)
         {
-            return TypedResults.Conflict();
+            return MockRefusals.ToConflict(MockOutcome.WrongState);
+        }
+
+        var outcome = await sessions.Add(user, id, handler);
+        if (outcome != MockOutcome.Succeeded)
+        {
+            return MockRefusals.ToConflict(outcome);
         }
 
         // The page's script shows the candidate's message first, and then requests a slow reply separately.
@@ -68,6 +63,7 @@ internal static class RoomCommandEndpoints
         Guid id,
         [AsParameters] RoomCommand move,
         MockSessions sessions,
+        MockDocuments documents,
         InterviewerTurnRunner turns,
         HttpContext context)
     {
@@ -78,30 +74,58 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        await SaveAndLoadDocuments(sessions, user, session, move, cancel);
-        return session.IsEnded
-            || await turns.TakeTurn(user, id, TimeSpan.FromSeconds(FormText.ParseInt(move.Idle) ?? 0), cancel)
-            ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id))
-            : TypedResults.NoContent();
+        await SaveAndLoadDocuments(documents, user, session, move, cancel);
+        if (session.IsEnded)
+        {
+            return TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));
+        }
+
+        var idle = TimeSpan.FromSeconds(FormText.ParseInt(move.Idle) ?? 0);
+        var hasChanged = await turns.TakeTurn(user, id, idle, cancel);
+        return hasChanged ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id)) : TypedResults.NoContent();
     }
 
     /// <summary>Saves the results posted with the form, then returns the documents.</summary>
     private static async Task<IReadOnlyDictionary<MockPaper, PaperText>> SaveAndLoadDocuments(
-        MockSessions sessions, Guid user, MockSession session, RoomCommand move, CancellationToken cancel)
+        MockDocuments documents, Guid user, MockSession session, RoomCommand move, CancellationToken cancel)
     {
-        var papers = await sessions.LoadDocuments(session, cancel: cancel);
-        return !session.IsEnded
-            && move.Results?.ReplaceLineEndings("\n") is { } results
-            && results != (papers.GetValueOrDefault(MockPaper.Results)?.Text ?? "")
-            && await sessions.Write(user, session.Id, MockPaper.Results, results, basedOn: null, cancel) is not null
-                ? await sessions.LoadDocuments(session, cancel: cancel)
-                : papers;
+        var papers = await documents.Load(session, cancel: cancel);
+        var results = move.Results?.ReplaceLineEndings("\n");
+        if (session.IsEnded || results is null || results == (papers.GetValueOrDefault(MockPaper.Results)?.Text ?? ""))
+        {
+            return papers;
+        }
+
+        var saved = await documents.Write(user, session.Id, MockPaper.Results, results, basedOn: null, cancel);
+        return saved.Outcome == MockOutcome.Succeeded ? await documents.Load(session, cancel: cancel) : papers;
     }
 
     private static string GetUrlAfterEnd(
         MockSession session) => session is { Match: { } match, Role: MockRole.Interviewer }
         ? $"{MatchEndpoints.GetUrl(match)}/feedback"
         : MockReportEndpoints.GetUrl(session.Id);
+
+    /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>
+    /// <param name="round">The design round, or null for a coding round.</param>
+    private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
+        Round? round,
+        RoomCommand move,
+        IReadOnlyDictionary<MockPaper, PaperText> papers,
+        QuestionBank bank,
+        TimeProvider time,
+        CancellationToken cancel)
+    {
+        if (round is null)
+        {
+            var text = FormText.NormalizeLines(move.Text);
+            return FindClockHandler(move.Act) ?? (now => CodingRound.Of(now, bank)!.CreateEvents(move.Act, text));
+        }
+
+        // A partner's script depends on the grades, not on the documents.
+        var known = round.Session.Role == MockRole.Candidate ? papers : null;
+        var handler = FindScriptHandler(round, move, time) ?? FindDesignHandler(round, move, bank, cancel);
+        return handler is null ? FindClockHandler(move.Act) : now => handler(Round.Of(bank, now, known)!);
+    }
 
     /// <summary>The handler for a button in a partner's script, or null for any other button.</summary>
     private static Func<Round, NewMockEvent[]>? FindScriptHandler(Round before, RoomCommand move, TimeProvider time) =>

@@ -47,10 +47,15 @@ internal static class RoomEndpoints
     /// Creates an interview and redirects to its room. Without a partner, the clock starts immediately.
     /// </summary>
     public static async Task<IResult> CreateRoom(
-        MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner) =>
-        TypedResults.LocalRedirect(GetUrl(partner is null
-            ? await sessions.StartSolo(user, mock, level, minutes)
-            : await sessions.Create(user, mock, level, minutes, partner)));
+        MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner)
+    {
+        if (partner is null)
+        {
+            return TypedResults.LocalRedirect(GetUrl(await sessions.StartSolo(user, mock, level, minutes)));
+        }
+
+        return TypedResults.LocalRedirect(GetUrl(await sessions.Create(user, mock, level, minutes, partner)));
+    }
 
     /// <summary>Starts an interview with the app as the interviewer and returns its ID.</summary>
     public static async Task<Guid> StartSolo(
@@ -88,10 +93,11 @@ internal static class RoomEndpoints
     }
 
     private static async Task<IResult> Join(
-        string key, [FromForm] string? _, MockSessions sessions, VisitorAccounts visitors, HttpContext context)
+        string key, [FromForm] string? _, MockInvitations invitations, VisitorAccounts visitors, HttpContext context)
     {
         var user = await context.EnsureVisitor(visitors);
-        return await sessions.Join(user, key) is { } id
+        var joined = await invitations.Join(user, key);
+        return joined is { } id
             ? TypedResults.LocalRedirect(GetUrl(id))
             : TypedResults.LocalRedirect($"/mock/room/{Uri.EscapeDataString(key)}");
     }
@@ -101,33 +107,43 @@ internal static class RoomEndpoints
         MockPaper paper,
         [FromForm(Name = "text")] string? typed,
         [FromForm] string? number,
-        MockSessions sessions,
+        MockDocuments documents,
         HttpContext context)
     {
         var text = (typed ?? "").ReplaceLineEndings("\n");
-        if (text.Length > MockSessions.MaxDocumentLength)
+        if (text.Length > MockDocuments.MaxLength)
         {
             return DraftChange.TooLarge;
         }
 
-        return context.User.GetVisitorId() is { } user
-            && await sessions.Write(user, id, paper, text, FormText.ParseInt(number)) is { } written
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var result = await documents.Write(user, id, paper, text, FormText.ParseInt(number));
+        return result.Value is { } written
             ? TypedResults.Ok(new { written.Number, IsSaved = written.Text == text })
             : TypedResults.NotFound();
     }
 
     private static async Task<IResult> SaveDraft(
-        Guid id, MockPaper paper, DraftChange change, MockSessions sessions, HttpContext context)
+        Guid id, MockPaper paper, DraftChange change, MockDocuments documents, HttpContext context)
     {
         var field = paper == MockPaper.Code ? "code" : "text";
         var text = string.Concat(change.GetValues(field));
-        if (text.Length > MockSessions.MaxDocumentLength)
+        if (text.Length > MockDocuments.MaxLength)
         {
             return DraftChange.TooLarge;
         }
 
-        return context.User.GetVisitorId() is { } user
-            && await sessions.Write(user, id, paper, text, change.Number) is { } written
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var result = await documents.Write(user, id, paper, text, change.Number);
+        return result.Value is { } written
             ? DraftChange.CreateResponse(
                 text,
                 new(written.Text, written.Number),
@@ -147,7 +163,10 @@ internal static class RoomEndpoints
         var next = CodingRound.Of(session, bank) is { } coding
             ? CodingRoundEndpoints.GetNextExercise(coding.Exercise, bank)
             : PickNextMock(bank.Mocks, session.Mock);
-        var round = await sessions.Swap(user, id, next) ?? (await sessions.Find(user, id))?.NextRound;
+        var swap = await sessions.Swap(user, id, next);
+
+        // If the partner swapped first, follow them to the round that they created.
+        var round = swap.Value ?? (await sessions.Find(user, id))?.NextRound;
         return TypedResults.LocalRedirect(GetUrl(round ?? id));
     }
 

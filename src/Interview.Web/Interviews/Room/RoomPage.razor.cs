@@ -24,6 +24,8 @@ public sealed partial class RoomPage
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
+    [Inject] private MockDocuments Documents { get; set; } = null!;
+
     [Inject] private MockSessions Sessions { get; set; } = null!;
 
     [Inject] private Matches Matches { get; set; } = null!;
@@ -46,7 +48,7 @@ public sealed partial class RoomPage
         {
             _mock = Bank.FindMock(session);
             _times = MockTimes.Of(session, Time.GetUtcNow());
-            _papers = await Sessions.LoadDocuments(session, cancel: Context.RequestAborted);
+            _papers = await Documents.Load(session, cancel: Context.RequestAborted);
             _match = session.Match is { } match ? await Matches.Find(Context.User.GetVisitorId()!.Value, match) : null;
         }
     }

@@ -11,7 +11,8 @@ namespace Interview.Web.Interviews.Verdicts;
 /// Updates the review of a finished solo round. Each change is validated against the round's current state and stored
 /// with its result in one transaction. Each method returns false if the change isn't possible.
 /// </summary>
-internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank, AiReviewer model)
+internal sealed class RoundReviewEditor(
+    MockSessions sessions, MockDocuments documents, QuestionBank bank, AiReviewer model)
 {
     /// <summary>One request, plus two retries if the model doesn't respond.</summary>
     public const int MaxRequests = 3;
@@ -67,8 +68,13 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
     /// <param name="visitor">The HTTP request, for rate limiting.</param>
     public async Task<bool> RequestAiReview(Guid user, Guid id, int timesAsked, HttpContext visitor)
     {
+        if (!model.IsOn)
+        {
+            return false;
+        }
+
         Round? asked = null;
-        var isAsked = model.IsOn && await Update(user, id, (round, _) =>
+        var isAsked = await Update(user, id, (round, _) =>
         {
             var log = new ReviewLog((asked = round).Session.Events);
             return log is { Model: null, TimesAsked: < MaxRequests } && log.TimesAsked == timesAsked
@@ -93,18 +99,24 @@ internal sealed class RoundReviewEditor(MockSessions sessions, QuestionBank bank
             return false;
         }
 
-        var (papers, isDone) = (await sessions.LoadDocuments(before), false);
-        return await sessions.Add(user, id, session =>
+        var papers = await documents.Load(before);
+        NewMockEvent[]? changes = null;
+        var outcome = await sessions.Add(user, id, session =>
         {
             var log = new ReviewLog(session.Events);
             var round = Round.Of(bank, session, papers);
-            var changes = round is null ? null : change(round, RoundGrader.Grade(round, log));
-            isDone = changes is not null;
-            return changes is not null && RoundVerdict.Of(round!, BuildLogWith(round!, changes)) is var verdict
-                && verdict.IsReviewed
-                    ? [.. changes, ReviewLog.CreateEvent(verdict.ToResult(isPlanned ?? log.Result?.IsPlanned ?? true))]
-                    : changes ?? [];
-        }) && isDone;
+            changes = round is null ? null : change(round, RoundGrader.Grade(round, log));
+            if (changes is null)
+            {
+                return [];
+            }
+
+            var verdict = RoundVerdict.Of(round!, BuildLogWith(round!, changes));
+            return verdict.IsReviewed
+                ? [.. changes, ReviewLog.CreateEvent(verdict.ToResult(isPlanned ?? log.Result?.IsPlanned ?? true))]
+                : changes;
+        });
+        return outcome == MockOutcome.Succeeded && changes is not null;
     }
 
     private static ReviewLog BuildLogWith(Round round, IEnumerable<NewMockEvent> changes) =>

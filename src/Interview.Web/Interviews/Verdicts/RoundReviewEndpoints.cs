@@ -37,8 +37,8 @@ internal static class RoundReviewEndpoints
         var (mark, number) = (about ?? "", ParseNumber(value));
         var isDone = act switch
         {
-            "pick" => ParseNumber(about) is { } dive && number is { } level
-                && await reviews.SavePick(user, id, new DivePick(dive, level)),
+            "pick" when ParseNumber(about) is { } dive && number is { } level =>
+                await reviews.SavePick(user, id, new DivePick(dive, level)),
             "claim" when !string.IsNullOrEmpty(value) => await reviews.Confirm(user, id, mark, value),
             "claim" or "remove" => await reviews.Reject(user, id, mark),
             "undo" => await reviews.Undo(user, id, mark),

@@ -70,7 +70,8 @@ internal static class DraftEndpoints
         var fields = (change.Fields ?? []).Keys.ToDictionary(field => field, change.GetValues, StringComparer.Ordinal);
         var text = SerializeFields(fields);
         var user = await context.EnsureVisitor(visitors);
-        return await drafts.Write(user, name, new Draft(text, change.Number)) is { } standing
+        var standing = await drafts.Write(user, name, new Draft(text, change.Number));
+        return standing is not null
             ? DraftChange.CreateResponse(text, standing, other => JsonElement.Parse(other.Length == 0 ? "{}" : other))
             : DraftChange.TooLarge;
     }
@@ -96,7 +97,15 @@ internal static class DraftEndpoints
         var draft = new Draft(text, change.Number);
         var reader = CreateReader(text);
         var standing = await pending.Save((user, session, place), text, async receivedAt =>
-            await check.IsValid() ? await answers.Write(user, session, place, draft, reader, receivedAt) : null);
+        {
+            if (!await check.IsValid())
+            {
+                return null;
+            }
+
+            var result = await answers.Write(user, session, place, draft, reader, receivedAt);
+            return result.Value;
+        });
         return standing is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, standing, ToFields);
 
         object ToFields(string other) =>

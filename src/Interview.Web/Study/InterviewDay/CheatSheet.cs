@@ -7,7 +7,7 @@ namespace Interview.Web.Study.InterviewDay;
 
 /// <summary>The personalized content of the interview day page, limited to one printed sheet.</summary>
 /// <param name="TalkingPoints">One quote per topic, starting with the guides that the learner has read.</param>
-/// <param name="RepeatedMisses">The topics missed on two or more days, each with a title and an excerpt from its guide.</param>
+/// <param name="RepeatedMisses">The topics missed on two or more days, each with a title and a guide excerpt.</param>
 /// <param name="Open">The remaining gaps, each with a title and an excerpt from its guide.</param>
 internal sealed record CheatSheet(
     ImmutableArray<(string Topic, RichText Sentence)> TalkingPoints,

@@ -45,7 +45,8 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
             .OfType<Question>()
             .ToLookup(question => known.Contains(question.Prompt.Plain));
         var all = questions[false].Concat(questions[true].Select(same => known[same.Prompt.Plain].First()));
-        return await own.Add(user, [.. questions[false]]) ? [.. all.Select(question => question.Id)] : null;
+        var outcome = await own.Add(user, [.. questions[false]]);
+        return outcome == OwnQuestionOutcome.Succeeded ? [.. all.Select(question => question.Id)] : null;
     }
 
     /// <summary>In Markdown, a backslash makes any ASCII punctuation literal.</summary>
@@ -66,8 +67,8 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
         var guide = bank.Guides.FirstOrDefault(item => item.Topic == topic?.Slug);
         var reading = nearest is null
             ? "Write your best answer here: edit this question."
-            : $"We have no answer to this exact question. The closest is [{EscapeMarkdown(nearest.Title)}]"
-                + $"({(nearest.Category == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!))}).";
+            : $"We have no answer to this exact question. The closest is [{EscapeMarkdown(nearest.Title)}]("
+                + (nearest.Category == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!)) + ").";
         var letters = line.EnumerateRunes().ToList();
         var title = letters.Count > MaxTitleLength ? string.Concat(letters.Take(MaxTitleLength - 1)) + "…" : line;
         return $"""

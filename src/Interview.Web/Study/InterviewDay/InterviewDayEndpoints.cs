@@ -71,12 +71,21 @@ internal static class InterviewDayEndpoints
         HttpContext context)
     {
         var (lines, next) = (DebriefQuestions.ParseLines(asked), plan.ParseInterviewDate(date));
-        var problem = then == "plan" && next is null ? "date" : DebriefQuestions.ExceedsLimits(lines) ? "lines" : null;
-        var user = problem is null ? await context.EnsureVisitor(visitors) : Guid.Empty;
-        if (problem is not null || await questions.Save(user, lines) is not { } ids)
+        if (then == "plan" && next is null)
         {
-            context.Response.Headers.Location = $"{CheatSheet.DebriefUrl}?problem={problem ?? "full"}";
-            return TypedResults.StatusCode(StatusCodes.Status303SeeOther);
+            return RedirectToDebrief(context, "date");
+        }
+
+        if (DebriefQuestions.ExceedsLimits(lines))
+        {
+            return RedirectToDebrief(context, "lines");
+        }
+
+        var user = await context.EnsureVisitor(visitors);
+        var ids = await questions.Save(user, lines);
+        if (ids is null)
+        {
+            return RedirectToDebrief(context, "full");
         }
 
         var held = (await days.Load(user))?.RecentInterview;
@@ -97,5 +106,11 @@ internal static class InterviewDayEndpoints
         }
 
         return TypedResults.LocalRedirect("/");
+    }
+
+    private static StatusCodeHttpResult RedirectToDebrief(HttpContext context, string problem)
+    {
+        context.Response.Headers.Location = $"{CheatSheet.DebriefUrl}?problem={problem}";
+        return TypedResults.StatusCode(StatusCodes.Status303SeeOther);
     }
 }

@@ -72,9 +72,12 @@ internal sealed class QuestionPicker(
     {
         if (!wishes.Questions.IsEmpty)
         {
-            return await FindFirstExisting(user, wishes.Questions) is { } listed
-                ? await practice.Start(user, wishes, asksCertainty, listed)
-                : null;
+            if (await FindFirstExisting(user, wishes.Questions) is not { } listed)
+            {
+                return null;
+            }
+
+            return await practice.Start(user, wishes, asksCertainty, listed);
         }
 
         if (await days.Load(user) is not { } day || await Choose(user, day, wishes, [], Guid.Empty) is not { } first)
@@ -101,7 +104,13 @@ internal sealed class QuestionPicker(
             var wishes => await FindFirstExisting(user, wishes.Questions.Except(asked, StringComparer.Ordinal)),
         };
         next ??= await FindFirstExisting(user, session.PendingRetries, ChosenQuestion.RetryReason);
-        return next is not null && await practice.Ask(user, session, next);
+        if (next is null)
+        {
+            return false;
+        }
+
+        var outcome = await practice.Ask(user, session, next);
+        return outcome == SessionOutcome.Succeeded;
     }
 
     /// <summary>Finds the first of the given questions that still exists.</summary>

@@ -58,8 +58,8 @@ internal static class QuizEndpoints
         }
 
         var again = await sessions.StartRetry(user, session);
-        return again is null
+        return again.Outcome != SessionOutcome.Succeeded
             ? TypedResults.NotFound()
-            : TypedResults.LocalRedirect($"/quiz/{slug}/{again}");
+            : TypedResults.LocalRedirect($"/quiz/{slug}/{again.Value}");
     }
 }

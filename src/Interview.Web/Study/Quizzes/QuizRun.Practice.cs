@@ -23,7 +23,14 @@ public sealed partial class QuizRun
     /// <summary>Gives a hint; after a second one, the answer is worth a third less.</summary>
     public Task TakeHint(int index) => Enqueue(index, async () =>
     {
-        if (Card.HasHint && await _retries.Run(() => practice.RecordHint(user, Session.Id, index)))
+        if (!Card.HasHint)
+        {
+            await ReloadAndShow();
+            return;
+        }
+
+        var outcome = await _retries.Run(() => practice.RecordHint(user, Session.Id, index));
+        if (outcome == SessionOutcome.Succeeded)
         {
             Replace(Item with { Hints = Item.Hints + 1 });
             Draft = Card.DeselectRuledOut(Draft);
@@ -82,10 +89,16 @@ public sealed partial class QuizRun
     }
 
     /// <summary>
-    /// Returns whether there's an item at an index. In adaptive practice, this chooses the next question.
+    /// Returns whether there's a next item. In adaptive practice, this chooses the next question.
     /// </summary>
-    private async Task<bool> EnsureItem(int index)
+    private async Task<bool> PrepareNextItem()
     {
+        if (IsLast)
+        {
+            return false;
+        }
+
+        var index = Index + 1;
         if (index == Session.Items.Length)
         {
             await _retries.Run(() => AskNext(Session));

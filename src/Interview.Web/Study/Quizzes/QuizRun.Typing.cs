@@ -51,7 +51,8 @@ public sealed partial class QuizRun
         if (IsTypingExam)
         {
             var (took, now) = (time.GetElapsedTime(_shownAt), time.GetTimestamp());
-            if (await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Certainty, took)))
+            var outcome = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Certainty, took));
+            if (outcome == SessionOutcome.Succeeded)
             {
                 _shownAt = now;
             }

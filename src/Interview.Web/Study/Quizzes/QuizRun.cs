@@ -103,7 +103,14 @@ public sealed partial class QuizRun(
     public Task SetConfidence(int index, Certainty certainty) => EnqueueAnswer(index, async () =>
     {
         Certainty = certainty;
-        await (IsTypingExam ? SaveConfidenceAndTime() : SaveExamAnswer());
+        if (IsTypingExam)
+        {
+            await SaveConfidenceAndTime();
+        }
+        else
+        {
+            await SaveExamAnswer();
+        }
     });
 
     /// <summary>
@@ -120,8 +127,11 @@ public sealed partial class QuizRun(
         if (Card.CanCheck)
         {
             await CheckAnswer();
+            return;
         }
-        else if (!IsLast && await EnsureItem(Index + 1))
+
+        var hasNext = await PrepareNextItem();
+        if (hasNext)
         {
             await SavePositionAndShow(Index + 1);
         }
@@ -142,7 +152,8 @@ public sealed partial class QuizRun(
     public Task ToggleFlag(int index) => Enqueue(index, async () =>
     {
         var flagged = !Item.IsFlagged;
-        if (await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged)))
+        var outcome = await _retries.Run(() => sessions.Flag(user, Session.Id, Index, flagged));
+        if (outcome == SessionOutcome.Succeeded)
         {
             Replace(Item with { IsFlagged = flagged });
         }
@@ -189,7 +200,8 @@ public sealed partial class QuizRun(
     private async Task SavePositionAndShow(int index)
     {
         // Save the position first, so that after a server crash the learner returns to the item on screen.
-        if (await _retries.Run(() => sessions.MoveTo(user, Session.Id, index)))
+        var outcome = await _retries.Run(() => sessions.MoveTo(user, Session.Id, index));
+        if (outcome == SessionOutcome.Succeeded)
         {
             Show(index);
         }
@@ -226,7 +238,11 @@ public sealed partial class QuizRun(
         }
 
         Notice = IsExam ? MissingAnswerNotice : null;
-        var outcome = IsExam && Notice is null ? await Save() : (AnswerOutcome?)null;
+        AnswerOutcome? outcome = null;
+        if (IsExam && Notice is null)
+        {
+            outcome = await Save();
+        }
 
         // Without this acknowledgment, the browser keeps the answer and reports it as unsaved.
         if (outcome is not (AnswerOutcome.Closed or AnswerOutcome.NotFound))

@@ -174,7 +174,15 @@ public sealed partial class QuizRunner : IDisposable
         try
         {
             // Once the browser has saved its last drafts, the result can be shown without waiting.
-            await (await AreDraftsSaved() ? _run!.FinishIfExpired() : _run!.Reload());
+            if (await AreDraftsSaved())
+            {
+                await _run!.FinishIfExpired();
+            }
+            else
+            {
+                await _run!.Reload();
+            }
+
             StateHasChanged();
         }
         catch (Exception error) when (DatabaseUnavailableException.IsCauseOf(error))

@@ -50,8 +50,13 @@ internal sealed partial class ReviewEmailSender(
         }
 
         var due = (await summaries.Get(reminder.User, cancel)).Reviews;
+        if (due == 0)
+        {
+            return;
+        }
+
         var untilNight = TimeSpan.FromHours(LastHour + 1) - localTime.TimeOfDay;
-        if (due > 0 && await reminders.Enqueue(reminder.User, CreateEmail(reminder, due), untilNight, cancel))
+        if (await reminders.TryEnqueue(reminder.User, CreateEmail(reminder, due), untilNight, cancel))
         {
             outbox.Signal();
         }

@@ -79,10 +79,13 @@ internal sealed class DayNavigator(
             Title = title,
             SkipsRetries = skipsRetries,
         };
-        return !wishes.Questions.IsEmpty
-            && await picker.Start(day.User, wishes, day.Learner.Settings.AsksCertainty) is { } session
-                ? GetSessionUrl(session)
-                : null;
+        if (wishes.Questions.IsEmpty)
+        {
+            return null;
+        }
+
+        var started = await picker.Start(day.User, wishes, day.Learner.Settings.AsksCertainty);
+        return started is { } session ? GetSessionUrl(session) : null;
     }
 
     /// <summary>
@@ -102,12 +105,16 @@ internal sealed class DayNavigator(
         var title = item.Activity is Activity.Reading or Activity.CatchUp
             ? "What you missed"
             : words.GetTitle(day, item);
-        return await sessions.Find(day.User, before) is { FinishedAt: null } running
+        var canResume = await sessions.Find(day.User, before) is { FinishedAt: null } running
             && running.Wishes!.Questions.Any(item.ToAnswer.Contains)
             && running.Wishes.Questions.Except(running.Items.Select(asked => asked.Question.Id), StringComparer.Ordinal)
-                .All(item.ToAnswer.Contains)
-                ? GetSessionUrl(before)
-                : await StartSession(day, title, item.ToAnswer, skipsRetries: item.Activity != Activity.Reviews);
+                .All(item.ToAnswer.Contains);
+        if (canResume)
+        {
+            return GetSessionUrl(before);
+        }
+
+        return await StartSession(day, title, item.ToAnswer, skipsRetries: item.Activity != Activity.Reviews);
     }
 
     private async Task<string?> ResumeOrStartMock(DailyPlan day, DayItem item, Guid before)

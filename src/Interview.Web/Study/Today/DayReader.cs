@@ -29,7 +29,7 @@ internal sealed class DayReader(
     FollowedPlans plans,
     KeptItems kept,
     OwnQuestions ownQuestions,
-    MockSessions mocks,
+    MockSummaries mocks,
     MatchFeedback feedback,
     TimeProvider time)
 {

@@ -24,7 +24,13 @@ internal static class TodayEndpoints
     public static async Task<IResult> RunWithDay(this HttpContext context, Func<DailyPlan, Task<string?>> act)
     {
         var day = await context.RequestServices.GetRequiredService<DayReader>().Load(context.User.GetVisitorId());
-        return TypedResults.LocalRedirect((day is null ? null : await act(day)) ?? "/");
+        if (day is null)
+        {
+            return TypedResults.LocalRedirect("/");
+        }
+
+        var url = await act(day);
+        return TypedResults.LocalRedirect(url ?? "/");
     }
 
     /// <summary>
@@ -37,9 +43,15 @@ internal static class TodayEndpoints
 
     private static Task<IResult> Advance(
         [FromForm] string? item, [FromForm] string? page, DayNavigator guide, HttpContext context) =>
-        context.RunWithDay(async day => day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item) is { } from
-            ? await guide.Advance(day, from, page)
-            : null);
+        context.RunWithDay(async day =>
+        {
+            if (day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item) is not { } from)
+            {
+                return null;
+            }
+
+            return await guide.Advance(day, from, page);
+        });
 
     /// <summary>A number of minutes that isn't offered restores the full day.</summary>
     private static Task<IResult> ReduceTime([FromForm] string? minutes, PlanLogWriter notes, HttpContext context) =>

@@ -173,7 +173,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
             InvitationOutcome.AlreadyFinished, await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel));
     }
 
-    private Task<Draft?> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>
+    private Task<SessionCommandResult<Draft>> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>
         database.Services.GetRequiredService<TypedAnswers>().Write(
             _attempt.Browser,
             _attempt.Seat.Session,

@@ -1,4 +1,5 @@
 using Interview.Data.Crash;
+using Interview.Data.Mocks;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -33,17 +34,20 @@ public abstract class CandidateInterviewTests(Database database)
     {
         var (team, attempt) = await Applied();
         var (session, guest) = await Held(team, attempt.Candidate);
-        Assert.False(await database.Mocks.Add(
+        Assert.Equal(MockOutcome.WrongState, await database.Mocks.Add(
             guest, session, _ => [new(MockRole.Candidate, MockEventKind.Marked, "0.1 met")], Learner.Cancel));
 
         var seen = (await database.Mocks.Find(guest, session, Learner.Cancel))!;
 
         Assert.Empty(Marks(seen));
         Assert.Equal(("Payments", false), (seen.Host!.Team, seen.ShowsReport));
-        Assert.Null(await database.Mocks.Share(guest, session, isShared: true, Learner.Cancel));
-        Assert.Empty((await database.Mocks.ListGrades(guest, Learner.Cancel))[session]);
-        Assert.False(await database.Mocks.Delete(guest, session, Learner.Cancel));
-        Assert.Null(await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
+        Assert.Equal(
+            new(MockOutcome.NotFound),
+            await database.MockShareLinks.Share(guest, session, isShared: true, Learner.Cancel));
+        Assert.Empty((await database.MockSummaries.ListGrades(guest, Learner.Cancel))[session]);
+        Assert.Equal(MockOutcome.NotFound, await database.Mocks.Delete(guest, session, Learner.Cancel));
+        Assert.Equal(
+            new(MockOutcome.WrongState), await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
         Assert.Equal(["0.0 met"], Marks(Assert.Single(await Of(team, team.Viewer, attempt)).Session));
     }
 
@@ -111,8 +115,9 @@ public abstract class CandidateInterviewTests(Database database)
 
         Assert.True(await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
 
-        Assert.Equal(rehearsal.Id, Assert.Single(await database.Mocks.ListForUser(team.Reviewer, Learner.Cancel)).Id);
-        Assert.False(await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
+        Assert.Equal(
+            rehearsal.Id, Assert.Single(await database.MockSummaries.ListForUser(team.Reviewer, Learner.Cancel)).Id);
+        Assert.Equal(MockOutcome.NotFound, await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
         Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
         Assert.Equal(
             ["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(interview => Marks(interview.Session)));
@@ -128,7 +133,7 @@ public abstract class CandidateInterviewTests(Database database)
 
         await database.Data.Delete(team.Reviewer, Learner.Cancel);
 
-        Assert.Null(await database.Mocks.Join(attempt.Browser, key, Learner.Cancel));
+        Assert.Null(await database.MockInvitations.Join(attempt.Browser, key, Learner.Cancel));
     }
 
     [Fact]
@@ -213,8 +218,8 @@ public abstract class CandidateInterviewTests(Database database)
             team.Reviewer, team.Id, candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;
         var room = (await database.Mocks.Find(team.Reviewer, session, Learner.Cancel))!;
         var guest = await database.Visitors.Create(Learner.Cancel);
-        Assert.Equal(session, await database.Mocks.Join(guest, room.InviteKey!, Learner.Cancel));
-        Assert.True(await database.Mocks.Add(
+        Assert.Equal(session, await database.MockInvitations.Join(guest, room.InviteKey!, Learner.Cancel));
+        Assert.Equal(MockOutcome.Succeeded, await database.Mocks.Add(
             team.Reviewer,
             session,
             _ =>

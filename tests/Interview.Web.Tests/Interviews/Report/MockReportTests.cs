@@ -19,6 +19,8 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
     private MockSessions Sessions => app.Services.GetRequiredService<MockSessions>();
 
+    private MockDocuments Documents => app.Services.GetRequiredService<MockDocuments>();
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -142,9 +144,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         const string Estimate = "writes = 6M / day";
         var id = await Marked();
         var person = await Person(id, "candidate_id");
-        await Sessions.Write(person, id, MockPaper.Notes, Notes, basedOn: null, Cancel);
-        await Sessions.Write(person, id, MockPaper.Sizing, Estimate, basedOn: null, Cancel);
-        await Sessions.Write(
+        await Documents.Write(person, id, MockPaper.Notes, Notes, basedOn: null, Cancel);
+        await Documents.Write(person, id, MockPaper.Sizing, Estimate, basedOn: null, Cancel);
+        await Documents.Write(
             person,
             id,
             MockPaper.Board,
@@ -209,7 +211,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     }
 
     private async Task Note(Guid person, Guid id, MockEventKind kind) =>
-        Assert.True(await Sessions.Add(person, id, _ => [new NewMockEvent(MockRole.Interviewer, kind)], Cancel));
+        Assert.Equal(
+            MockOutcome.Succeeded,
+            await Sessions.Add(person, id, _ => [new NewMockEvent(MockRole.Interviewer, kind)], Cancel));
 
     private async Task<Guid> Person(Guid id, string seat) => Guid.Parse((string)(await Find(id, seat))!);
 

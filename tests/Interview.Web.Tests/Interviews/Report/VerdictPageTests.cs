@@ -212,6 +212,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
     private async Task<string> Hold(PlayedRound round, HttpClient browser)
     {
         var sessions = App.Services.GetRequiredService<MockSessions>();
+        var documents = App.Services.GetRequiredService<MockDocuments>();
         var user = Guid.Parse((string)(await App.Query(
             "SELECT candidate_id FROM mock_sessions WHERE upper(id) = $id",
             ("$id", (await browser.StartMock()).Split('/')[^1].ToUpperInvariant())))!);
@@ -221,13 +222,13 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         {
             App.Pass(events.First().At - before);
             before = events.First().At;
-            Assert.True(await sessions.Add(
+            Assert.Equal(MockOutcome.Succeeded, await sessions.Add(
                 user, id, _ => events.Select(other => new NewMockEvent(other.By, other.Kind, other.Text)), Cancel));
         }
 
         foreach (var (paper, text) in round.Papers)
         {
-            await sessions.Write(user, id, paper, text.Text, basedOn: null, Cancel);
+            await documents.Write(user, id, paper, text.Text, basedOn: null, Cancel);
         }
 
         await sessions.Add(user, id, _ => [new(MockRole.Candidate, MockEventKind.Ended)], Cancel);

@@ -37,6 +37,20 @@ public sealed class InputTests(App app)
         Assert.Equal(status, answer.StatusCode);
     }
 
+    [Theory]
+    [InlineData("say", "Enter 1 to 4,000 characters.")]
+    [InlineData("resume", "That isn't possible at this point in the interview.")]
+    public async Task A_refused_command_says_why(string act, string message)
+    {
+        var room = await _browser.StartMock();
+        var text = new string('x', MockSessions.MaxMessageLength + 1);
+
+        using var answer = await _browser.Send($"{room}/act", ("act", act), ("text", text));
+
+        Assert.Equal(HttpStatusCode.Conflict, answer.StatusCode);
+        Assert.Equal(message, await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
+
     [Fact]
     public async Task A_prediction_can_be_as_long_as_anything_that_is_said()
     {
@@ -50,8 +64,8 @@ public sealed class InputTests(App app)
     }
 
     [Theory]
-    [InlineData(MockSessions.MaxDocumentLength, HttpStatusCode.OK)]
-    [InlineData(MockSessions.MaxDocumentLength + 1, HttpStatusCode.RequestEntityTooLarge)]
+    [InlineData(MockDocuments.MaxLength, HttpStatusCode.OK)]
+    [InlineData(MockDocuments.MaxLength + 1, HttpStatusCode.RequestEntityTooLarge)]
     public async Task A_paper_has_a_limit(int length, HttpStatusCode status)
     {
         var room = await _browser.StartMock();

@@ -60,15 +60,19 @@ public sealed partial class FeedbackPage
     private async Task Send()
     {
         var (user, words) = (Context.User.GetVisitorId()!.Value, FormText.NormalizeLines(Words));
-        if (_choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words) is { } feedback
-            && await Feedback.Send(user, Id, feedback))
+        if (_choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words) is not { } feedback)
         {
-            Navigation.NavigateTo(await Rooms.EnterAndGetUrl(user, Id));
+            _problem = MatchRefusals.Describe(MatchOutcome.FeedbackIncomplete);
             return;
         }
 
-        _problem = words.Length > PartnerFeedback.MaxCommentLength
-            ? $"Keep your own words to {PartnerFeedback.MaxCommentLength} characters."
-            : "Answer the first question, and pick two strengths and one thing to work on.";
+        var outcome = await Feedback.Send(user, Id, feedback);
+        if (outcome != MatchOutcome.Succeeded)
+        {
+            _problem = MatchRefusals.Describe(outcome);
+            return;
+        }
+
+        Navigation.NavigateTo(await Rooms.EnterAndGetUrl(user, Id));
     }
 }

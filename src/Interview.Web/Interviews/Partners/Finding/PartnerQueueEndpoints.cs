@@ -26,7 +26,13 @@ internal static class PartnerQueueEndpoints
     private static async Task<IResult> HandleHeartbeat(
         [FromQuery] string? since, [FromForm] string? _, PartnerQueue line, TimeProvider time, HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user || await line.JoinOrRenew(user) is not { } place)
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var place = await line.JoinOrRenew(user);
+        if (place is null)
         {
             return TypedResults.NotFound();
         }
@@ -72,14 +78,20 @@ internal static class PartnerQueueEndpoints
     /// Starts a round with the built-in interviewer. The user stays queued and is notified when a partner arrives.
     /// </summary>
     private static async Task<IResult> StartWithApp(
-        [FromForm] string? _, PartnerProfiles profiles, MockSessions sessions, QuestionBank bank, HttpContext context)
+        [FromForm] string? _,
+        PartnerProfiles profiles,
+        MockSessions sessions,
+        MockSummaries summaries,
+        QuestionBank bank,
+        HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user || (await profiles.GetHome(user)).Profile is not { } profile)
         {
             return TypedResults.NotFound();
         }
 
-        var done = (await sessions.ListForUser(user)).Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
+        var done =
+            (await summaries.ListForUser(user)).Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
         var ranked = MockRanking.ListRanked(bank)
             .OrderBy(interview => interview.Slug != profile.Wish)
             .ThenBy(interview => done.Contains(interview.Slug));

@@ -39,24 +39,34 @@ internal static class PartnerSearchEndpoints
         Matchmaker matchmaker,
         HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user
-            || !await profiles.SetAvailability(user, [.. MarkedHours.Parse(hours ?? [])], zone ?? ""))
+        if (context.User.GetVisitorId() is not { } user)
         {
             return TypedResults.LocalRedirect(HomeUrl);
+        }
+
+        var outcome = await profiles.SetAvailability(user, [.. MarkedHours.Parse(hours ?? [])], zone ?? "");
+        if (outcome != MatchOutcome.Succeeded)
+        {
+            return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(HomeUrl, outcome));
         }
 
         if (act?.Split(' ') is [var time, var name]
             && ParseUnixTime(time) is { } start
             && FormText.ParseEnum<InterviewLevel>(name) is { } level)
         {
-            return TypedResults.LocalRedirect(await matchmaker.StartSearch(user, (start, level)) is { } match
-                ? MatchEndpoints.GetUrl(match)
-                : $"{HomeUrl}?taken=yes");
+            var match = await matchmaker.StartSearch(user, (start, level));
+            return TypedResults.LocalRedirect(match is { } id ? MatchEndpoints.GetUrl(id) : $"{HomeUrl}?taken=yes");
         }
 
-        await (act == "look"
-            ? matchmaker.StartSearch(user)
-            : act == "stop" ? matchmaker.Stop(user) : Task.CompletedTask);
+        if (act == "look")
+        {
+            await matchmaker.StartSearch(user);
+        }
+        else if (act == "stop")
+        {
+            await matchmaker.Stop(user);
+        }
+
         return TypedResults.LocalRedirect(HomeUrl);
     }
 

@@ -34,8 +34,11 @@ internal static class MatchEndpoints
         (match.PartnerNote, match.Link, match.TakeoverAt is null, match.Feedback is null));
 
     /// <summary>Enters the current round and returns its URL, or else the URL of the match's page.</summary>
-    public static async Task<string> EnterAndGetUrl(this MatchRooms rooms, Guid user, Guid id) =>
-        await rooms.Enter(user, id) is { } round ? RoomEndpoints.GetUrl(round) : GetUrl(id);
+    public static async Task<string> EnterAndGetUrl(this MatchRooms rooms, Guid user, Guid id)
+    {
+        var entered = await rooms.Enter(user, id);
+        return entered is { } round ? RoomEndpoints.GetUrl(round) : GetUrl(id);
+    }
 
     private static async Task<IResult> Accept(
         Guid id, [FromForm] string? value, Matches matches, MatchRooms rooms, QuestionBank bank, HttpContext context)
@@ -47,12 +50,19 @@ internal static class MatchEndpoints
 
         var designs = MockRanking.ListRanked(bank).ToList();
         designs.RemoveAll(mock => !mock.IsDesign && designs[0].IsDesign);
-        var isOn =
-            designs.Count > 0
-            && await matches.Accept(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
-        return TypedResults.LocalRedirect(isOn && await matches.Find(user, id) is { Kind: MatchOrigin.Now }
-            ? await rooms.EnterAndGetUrl(user, id)
-            : GetUrl(id));
+        if (designs.Count == 0)
+        {
+            return TypedResults.LocalRedirect(GetUrl(id));
+        }
+
+        var outcome = await matches.Accept(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
+        if (outcome == MatchOutcome.Succeeded && await matches.Find(user, id) is { Kind: MatchOrigin.Now })
+        {
+            return TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id));
+        }
+
+        // If the match has ended, its page says why.
+        return TypedResults.LocalRedirect(GetUrl(id));
     }
 
     private static async Task<IResult> Change(
@@ -63,26 +73,31 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        var isDone = what switch
+        var outcome = what switch
         {
-            "time" =>
-                PartnerSearchEndpoints.ParseUnixTime(value) is { } start && await matches.Reschedule(user, id, start),
-            "note" => FormText.ParseEnum<PartnerNote>(value) is { } note && await matches.SendNote(user, id, note),
+            "time" when PartnerSearchEndpoints.ParseUnixTime(value) is { } start =>
+                await matches.Reschedule(user, id, start),
+            "time" => MatchOutcome.TimeUnavailable,
+            "note" when FormText.ParseEnum<PartnerNote>(value) is { } note => await matches.SendNote(user, id, note),
             "link" =>
                 await matches.SetLink(user, id, FormText.NormalizeLines(value) is { Length: > 0 } link ? link : null),
-            "excuse" =>
-                FormText.ParseEnum<Excuse>(value) is { } excuse && await matches.ExplainNoShow(user, id, excuse),
+            "excuse" when FormText.ParseEnum<Excuse>(value) is { } excuse =>
+                await matches.ExplainNoShow(user, id, excuse),
             "never" => await matches.SetBlocked(user, id, value == "yes"),
-            _ => false,
+            _ => MatchOutcome.InvalidChoice,
         };
-        return TypedResults.LocalRedirect(
-            GetUrl(id) + (!isDone && what is ("time" or "link") ? $"?refused={what}" : ""));
+        return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(GetUrl(id), outcome));
     }
 
-    private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context) =>
-        context.User.GetVisitorId() is { } user
-            ? TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id))
-            : TypedResults.NotFound();
+    private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context)
+    {
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id));
+    }
 
     /// <summary>
     /// Ends the match if it's still active, and redirects to the queue, a solo round, or the match's page.
@@ -100,7 +115,15 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        await (value == "other" ? rooms.CancelUnconfirmed(user, id) : rooms.Leave(user, id));
+        if (value == "other")
+        {
+            await rooms.CancelUnconfirmed(user, id);
+        }
+        else
+        {
+            await rooms.Leave(user, id);
+        }
+
         return TypedResults.LocalRedirect((value, await matches.Find(user, id)) switch
         {
             ("now", _) => PartnerQueueEndpoints.Url,

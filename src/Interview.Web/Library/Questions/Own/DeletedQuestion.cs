@@ -40,16 +40,16 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
             ? new DeletedQuestion(question, bookmark == On, note ?? "")
             : null;
 
-    /// <summary>Restores the question. Returns false if the learner has reached their limit.</summary>
-    public async Task<bool> Undo(OwnQuestions own, KeptItems items, Guid user)
+    /// <summary>Restores the question, with its bookmark and note.</summary>
+    public async Task<OwnQuestionOutcome> Undo(OwnQuestions own, KeptItems items, Guid user)
     {
-        if (!await own.Add(user, [Question]))
+        var outcome = await own.Add(user, [Question]);
+        if (outcome == OwnQuestionOutcome.Succeeded)
         {
-            return false;
+            await RestoreBookmark(items, user);
         }
 
-        await RestoreBookmark(items, user);
-        return true;
+        return outcome;
     }
 
     private async Task RestoreBookmark(KeptItems items, Guid user)

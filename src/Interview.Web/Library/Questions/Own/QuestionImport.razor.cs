@@ -107,5 +107,12 @@ public sealed partial class QuestionImport
         return new ImportFile(Path.GetFileName(Upload.FileName), bytes, Team);
     }
 
-    private async Task SavePreview(ImportPreview preview) => _problem = preview.Problem ?? await Save();
+    private async Task SavePreview(ImportPreview preview)
+    {
+        _problem = preview.Problem;
+        if (_problem is null)
+        {
+            _problem = await Save();
+        }
+    }
 }

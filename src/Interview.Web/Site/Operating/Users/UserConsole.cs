@@ -40,23 +40,40 @@ internal sealed class UserConsole(
     }
 
     /// <summary>Creates an account.</summary>
-    public async Task<int> Add(string address) =>
-        EmailAddress.Parse(address) is not { } email ? await Fail($"\"{address}\" isn't an email address.")
-        : await operations.Add(email, by: null) is { } page ? await PrintLink(page)
-        : await Fail($"{email} already has an account.");
+    public async Task<int> Add(string address)
+    {
+        if (EmailAddress.Parse(address) is not { } email)
+        {
+            return await Fail($"\"{address}\" isn't an email address.");
+        }
+
+        var page = await operations.Add(email, by: null);
+        if (page is null)
+        {
+            return await Fail($"{email} already has an account.");
+        }
+
+        return await PrintLink(page);
+    }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
     public async Task<int> Apply(UserAct act, string who)
     {
         var account = await (Guid.TryParse(who, out _) ? accounts.FindByIdAsync(who) : accounts.FindByEmailAsync(who));
-        if (account is not null && act == UserAct.RemoveOperator && operators.IsConfigured(account))
+        if (account is null)
+        {
+            return await Fail($"No account has the email address {who}.");
+        }
+
+        if (act == UserAct.RemoveOperator && operators.IsConfigured(account))
         {
             return await Fail($"Site:Operators names {account.Email}. Remove it from that setting first.");
         }
 
-        if (account is null || !await operations.Apply(act, account.Id, by: null))
+        var outcome = await operations.Apply(act, account.Id, by: null);
+        if (outcome != AccountOutcome.Succeeded)
         {
-            return await Fail($"No account has the email address {who}.");
+            return await Fail($"The account {who} no longer exists.");
         }
 
         switch (act)

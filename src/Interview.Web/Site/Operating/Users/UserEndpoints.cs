@@ -44,7 +44,14 @@ internal static class UserEndpoints
             return TypedResults.LocalRedirect($"/account/sign-in?returnUrl={GetUrl(id)}");
         }
 
-        if ((act == UserAct.Delete && sure is null) || !await users.Apply(act, id, context.User.GetVisitorId()))
+        if (act == UserAct.Delete && sure is null)
+        {
+            return TypedResults.LocalRedirect(GetUrl(id));
+        }
+
+        // The page says if the user was deleted, and offers operators no way to lock themselves out.
+        var outcome = await users.Apply(act, id, context.User.GetVisitorId());
+        if (outcome != AccountOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect(GetUrl(id));
         }

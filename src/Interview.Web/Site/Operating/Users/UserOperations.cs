@@ -26,11 +26,12 @@ internal sealed class UserOperations(
 
     /// <inheritdoc cref="UserActs.Perform"/>
     /// <remarks>Ending a sign-in takes effect immediately on this node, and within a minute on others.</remarks>
-    public async Task<bool> Apply(UserAct act, Guid account, Guid? by)
+    public async Task<AccountOutcome> Apply(UserAct act, Guid account, Guid? by)
     {
-        if (!await acts.Perform(act, account, by))
+        var outcome = await acts.Perform(act, account, by);
+        if (outcome != AccountOutcome.Succeeded)
         {
-            return false;
+            return outcome;
         }
 
         check.Invalidate(account);
@@ -43,7 +44,7 @@ internal sealed class UserOperations(
             log.UserManaged(FormatActor(by), act, account);
         }
 
-        return true;
+        return outcome;
     }
 
     private static string FormatActor(Guid? by) => by?.ToString() ?? "command";

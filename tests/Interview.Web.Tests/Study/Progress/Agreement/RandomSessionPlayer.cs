@@ -71,14 +71,14 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     {
         if (!HasResponses(item.Question) || random.Next(8) == 0)
         {
-            Assert.True(await _practice.Show(user, session.Id, item.Index, Cancel));
+            Assert.Equal(SessionOutcome.Succeeded, await _practice.Show(user, session.Id, item.Index, Cancel));
             return (0, 0);
         }
 
         var hints = random.GetItems([0, 0, 0, 1, 2], 1)[0];
         for (var hint = 0; hint < hints; hint++)
         {
-            Assert.True(await _practice.RecordHint(user, session.Id, item.Index, Cancel));
+            Assert.Equal(SessionOutcome.Succeeded, await _practice.RecordHint(user, session.Id, item.Index, Cancel));
         }
 
         var penalty = hints == 2 ? 1.0 / 3 : 0;
@@ -91,7 +91,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
 
         if (random.Next(3) == 0)
         {
-            Assert.True(await _practice.Show(user, session.Id, item.Index, Cancel));
+            Assert.Equal(SessionOutcome.Succeeded, await _practice.Show(user, session.Id, item.Index, Cancel));
             return (first, first);
         }
 

@@ -1,0 +1,144 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Reads and edits a mock interview's notes, estimates, whiteboard, and code.</summary>
+public sealed class MockDocuments
+{
+    /// <summary>The maximum length of a document, in characters (about 30,000 words).</summary>
+    public const int MaxLength = MockRules.MaxDocumentLength;
+
+    private readonly ITransactionRunner _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly TimeProvider _time;
+
+    internal MockDocuments(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    {
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
+    }
+
+    /// <summary>Saves a document. After the interview ends, only <see cref="PaperText.LateText"/> changes.</summary>
+    /// <param name="id">The interview.</param>
+    /// <param name="text">The document's full new text.</param>
+    /// <param name="basedOn">The version that was edited, or null to overwrite unconditionally.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    /// <returns>
+    /// The document's current text, which differs from the given text after a conflicting edit.
+    /// </returns>
+    public async Task<MockCommandResult<PaperText>> Write(
+        Guid user, Guid id, MockPaper paper, string text, int? basedOn, CancellationToken cancel = default)
+    {
+        if (text.Length > MaxLength)
+        {
+            return new(MockOutcome.DocumentTooLong);
+        }
+
+        var now = _time.GetNow(); // waiting for the database doesn't make a save late
+        return await _transactions.Run<MockCommandResult<PaperText>>(async db =>
+        {
+            var access = await LockForWriting(db, user, id, paper);
+            if (access != MockOutcome.Succeeded)
+            {
+                return new(access);
+            }
+
+            var before = await MockDocumentStore.FindLatest(db, id, paper, now);
+            if (before is not null && (before.Text == text || (basedOn is { } number && number != before.Number)))
+            {
+                return new(MockOutcome.Succeeded, new PaperText(before.Text, before.Number));
+            }
+
+            if (before is not null)
+            {
+                await DocumentVersions.SaveIfSignificant(db, before, text);
+            }
+
+            return await SaveDocument(db, id, paper, text, now);
+        }, cancel);
+    }
+
+    /// <summary>Lists up to 20 earlier versions of the user's notes, estimates, or whiteboard, newest first.</summary>
+    /// <param name="session">The interview, as the person sees it.</param>
+    /// <param name="paper">The document. Only its author can list its versions.</param>
+    public async Task<ImmutableArray<DocumentVersion>> ListVersions(
+        MockSession session, MockPaper paper, CancellationToken cancel = default)
+    {
+        if (!MockRules.CanWrite(session.Role, paper))
+        {
+            return [];
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var versions = DocumentVersions.Query(db, session.Id, paper);
+        return [.. await versions.Select(row => new DocumentVersion(row.Number, row.Text, row.Until))
+            .ToListAsync(cancel)];
+    }
+
+    /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
+    /// <returns>The restored text.</returns>
+    public Task<MockCommandResult<PaperText>> Restore(
+        Guid user, Guid id, MockPaper paper, int version, CancellationToken cancel = default) =>
+        _transactions.Run<MockCommandResult<PaperText>>(async db =>
+        {
+            var access = await LockForWriting(db, user, id, paper);
+            if (access != MockOutcome.Succeeded)
+            {
+                return new(access);
+            }
+
+            var wanted = DocumentVersions.Query(db, id, paper).Where(row => row.Number == version);
+            if (await wanted.Select(row => row.Text).SingleOrDefaultAsync() is not { } text
+                || await MockDocumentStore.FindLatest(db, id, paper, _time.GetNow()) is not { } before)
+            {
+                return new(MockOutcome.NotFound);
+            }
+
+            await DocumentVersions.Save(db, before);
+            return await SaveDocument(db, id, paper, text, _time.GetNow());
+        }, cancel);
+
+    /// <summary>Returns the documents that the viewer can read, omitting any that were never saved.</summary>
+    /// <param name="session">The interview, as the person sees it.</param>
+    /// <param name="after">The last change number seen. Only documents changed since then are returned.</param>
+    public async Task<IReadOnlyDictionary<MockPaper, PaperText>> Load(
+        MockSession session, int after = 0, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var rows = await db.MockPapers
+            .Where(row => row.SessionId == session.Id && row.Number > after)
+            .ToListAsync(cancel);
+        return rows.Where(row => MockRules.CanRead(session.Role, row.Paper))
+            .ToDictionary(row => row.Paper, row => new PaperText(row.Text, row.Number)
+            {
+                LateText = row.LateText == row.Text ? null : row.LateText,
+            });
+    }
+
+    private static async Task<MockCommandResult<PaperText>> SaveDocument(
+        InterviewDb db, Guid id, MockPaper paper, string text, DateTimeOffset now)
+    {
+        var saved = new PaperText(text, await MockSessionStore.GetLastChange(db, id) + 1);
+        await MockDocumentStore.Save(db, id, paper, saved, now);
+        await MockSessionStore.SetLastChange(db, id, saved.Number);
+        return new(MockOutcome.Succeeded, saved);
+    }
+
+    /// <summary>Locks the interview, and checks that the user can edit the document.</summary>
+    private static async Task<MockOutcome> LockForWriting(InterviewDb db, Guid user, Guid id, MockPaper paper)
+    {
+        if (!await MockSessionStore.TryLock(db, user, id))
+        {
+            return MockOutcome.NotFound;
+        }
+
+        var isCandidate = await db.MockSessions.AnyAsync(row => row.Id == id && row.CandidateId == user);
+        var role = isCandidate ? MockRole.Candidate : MockRole.Interviewer;
+        return MockRules.CanWrite(role, paper) ? MockOutcome.Succeeded : MockOutcome.WrongRole;
+    }
+}

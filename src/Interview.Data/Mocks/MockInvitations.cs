@@ -1,0 +1,84 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Writing;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Looks up invitation links to mock interviews, and seats the users who accept them.</summary>
+public sealed class MockInvitations
+{
+    private readonly ITransactionRunner _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal MockInvitations(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
+    {
+        _transactions = transactions;
+        _contexts = contexts;
+    }
+
+    /// <summary>Joins an interview in its open seat. A user who already has a seat keeps it.</summary>
+    /// <returns>The interview's ID, or null if the link offers the user no seat.</returns>
+    public Task<Guid?> Join(Guid user, string inviteKey, CancellationToken cancel = default) =>
+        _transactions.Run(async db =>
+        {
+            // An update locks the row until the transaction ends, so only one user gets the seat.
+            var open = MockSeats.QueryJoinable(db, inviteKey);
+            var seated = await open.Where(row => row.InterviewerId == null && row.CandidateId != user)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, user));
+            if (seated == 0)
+            {
+                await open.Where(row => row.CandidateId == null && row.InterviewerId != user)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, user));
+            }
+
+            var own = MockSeats.QueryForUser(db, user).Where(row => row.InviteKey == inviteKey);
+            await MockSeats.NotifyRooms(db, own);
+            return await own.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
+        }, cancel);
+
+    /// <summary>Determines whether a person has a seat in an interview, or can take one.</summary>
+    public async Task<bool> CanJoin(Guid? user, string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await MockSeats.QueryJoinable(db, inviteKey).AnyAsync(cancel)
+            || (user is { } person
+                && await MockSeats.QueryForUser(db, person).AnyAsync(row => row.InviteKey == inviteKey, cancel));
+    }
+
+    /// <summary>Returns an invitation link's details, with the user's seat or the open one; null if unknown.</summary>
+    public async Task<MockInvitation?> FindInvitation(Guid? user, string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
+        {
+            return null;
+        }
+
+        var isCandidate = invited.CandidateId is null
+            ? user is null || invited.InterviewerId != user
+            : invited.CandidateId == user;
+        return new MockInvitation(
+            invited.Mock, isCandidate ? MockRole.Candidate : MockRole.Interviewer, invited.Level, invited.Minutes);
+    }
+
+    /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
+    public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is { } invited
+            ? await CandidateInterviews.FindHost(db, invited, cancel)
+            : null;
+    }
+
+    /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>
+    public async Task<MockAppointment?> FindAppointment(string inviteKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.MockSessions
+            .Where(row => row.InviteKey == inviteKey && row.ScheduledFor != null)
+            .Select(row => new MockAppointment(row.Id, row.Mock, row.ScheduledFor!.Value, row.Minutes))
+            .SingleOrDefaultAsync(cancel);
+    }
+}

@@ -1,0 +1,94 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Locks and loads mock interviews, and tracks their change numbers.</summary>
+internal static class MockSessionStore
+{
+    /// <summary>Locks an interview until the transaction ends.</summary>
+    public static Task Lock(InterviewDb db, Guid id) => LockRow(db.MockSessions, id);
+
+    /// <summary>Locks an interview for a participant. Returns false if the user isn't one.</summary>
+    public static async Task<bool> TryLock(InterviewDb db, Guid user, Guid id)
+    {
+        var locked = await LockRow(MockSeats.QueryForUser(db, user), id);
+        return locked == 1;
+    }
+
+    /// <summary>Locks an interview and returns the user's view of it, or null if they aren't a participant.</summary>
+    public static async Task<MockSession?> LockAndLoad(InterviewDb db, Guid user, Guid id)
+    {
+        if (!await TryLock(db, user, id))
+        {
+            return null;
+        }
+
+        return await Load(db, user, id, CancellationToken.None);
+    }
+
+    /// <summary>Returns a user's view of an interview, or null if they aren't a participant.</summary>
+    public static async Task<MockSession?> Load(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
+    {
+        if (await MockSeats.QueryForUser(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel) is not { } row)
+        {
+            return null;
+        }
+
+        var role = row.CandidateId == user ? MockRole.Candidate : MockRole.Interviewer;
+        var events = await db.MockEvents
+            .Where(eventRow => eventRow.SessionId == row.Id)
+            .OrderBy(eventRow => eventRow.Number)
+            .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
+            .ToListAsync(cancel);
+        var isClosed = row.IsAssessed && await TeamOffboarding.QueryRevokedRooms(db).ContainsAsync(row.Id, cancel);
+        var session = ToSession(row, role, events, isClosed, await CandidateInterviews.FindHost(db, row, cancel));
+        return session with
+        {
+            Events = [.. session.Events.Where(mockEvent => MockRules.CanSee(session, mockEvent))],
+            Snapshot = (await MockSnapshots.Load(db, [row], cancel)).GetValueOrDefault(id),
+        };
+    }
+
+    /// <summary>Builds a session from these events, without filtering them by visibility.</summary>
+    /// <param name="row">The interview.</param>
+    /// <param name="role">The reader's role.</param>
+    /// <param name="events">What happened, in order.</param>
+    /// <param name="isClosed">Whether its interviewer can no longer review for the team.</param>
+    /// <param name="host">The hosting team, or null for a practice interview.</param>
+    public static MockSession ToSession(
+        MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host) => new(
+        row.Id,
+        row.Mock,
+        row.Level,
+        row.Minutes,
+        role,
+        row.InviteKey,
+        row is { CandidateId: not null, InterviewerId: not null } && !(row.IsAssessed && isClosed),
+        row.ScheduledFor,
+        row.CreatedAt,
+        row.ShareKey,
+        [.. events])
+        {
+            Host = host,
+            Match = row.MatchId,
+        };
+
+    public static Task<int> GetLastChange(InterviewDb db, Guid id) =>
+        db.MockSessions.Where(row => row.Id == id).Select(row => row.LastChange).SingleAsync();
+
+    public static async Task SetLastChange(InterviewDb db, Guid id, int number)
+    {
+        await db.MockSessions.Where(row => row.Id == id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, number));
+        await db.PublishChange(id);
+    }
+
+    /// <summary>An update takes the row's lock even if it changes nothing.</summary>
+    private static Task<int> LockRow(IQueryable<MockSessionRow> sessions, Guid id) => sessions
+        .Where(row => row.Id == id)
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange));
+}

@@ -1,0 +1,47 @@
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Manages the links through which candidates share a mock interview's report.</summary>
+public sealed class MockShareLinks
+{
+    private readonly ITransactionRunner _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal MockShareLinks(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
+    {
+        _transactions = transactions;
+        _contexts = contexts;
+    }
+
+    /// <summary>Creates or revokes the share link for an interview's report.</summary>
+    /// <returns>The link's key, or null if the link was revoked.</returns>
+    public Task<MockCommandResult<string>> Share(
+        Guid candidate, Guid id, bool isShared, CancellationToken cancel = default)
+    {
+        var key = isShared ? MockSessions.CreateKey() : null;
+        return _transactions.Run<MockCommandResult<string>>(async db =>
+        {
+            var changed = await db.MockSessions
+                .Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShareKey, key));
+            return changed == 1 ? new(MockOutcome.Succeeded, key) : new(MockOutcome.NotFound);
+        }, cancel);
+    }
+
+    /// <summary>
+    /// Returns the interview for a report's share key, or null unless its candidate can see the report.
+    /// </summary>
+    public async Task<MockSession?> FindShared(string shareKey, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
+            is { CandidateId: { } candidate } row
+            && await MockSessionStore.Load(db, candidate, row.Id, cancel) is { ShowsReport: true } session
+            ? session
+            : null;
+    }
+}

@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Mocks;
+
+/// <summary>Lists a user's mock interviews and their grades.</summary>
+public sealed class MockSummaries
+{
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+
+    internal MockSummaries(IDbContextFactory<InterviewDb> contexts)
+    {
+        _contexts = contexts;
+    }
+
+    /// <summary>Lists summaries of a user's interviews, newest first.</summary>
+    public async Task<ImmutableArray<MockSummary>> ListForUser(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is not { } person)
+        {
+            return [];
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var rows = await MockSeats.QueryForUser(db, person)
+            .OrderByDescending(row => row.Id)
+            .Select(row => new
+            {
+                Round = row,
+                IsStarted = db.MockEvents.Any(
+                    eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Started),
+                IsEnded =
+                    db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended),
+            })
+            .ToListAsync(cancel);
+        var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Round), cancel);
+        var summaries = rows.Select(row => new MockSummary(
+            row.Round.Id,
+            row.Round.Mock,
+            row.Round.Level,
+            row.Round.Minutes,
+            row.Round.CandidateId == person ? MockRole.Candidate : MockRole.Interviewer,
+            row.Round.ScheduledFor,
+            row.Round.CreatedAt,
+            row.IsStarted,
+            row.IsEnded,
+            row.Round.IsAssessed)
+        {
+            Snapshot = snapshots.GetValueOrDefault(row.Round.Id),
+        });
+        return [.. summaries];
+    }
+
+    /// <summary>
+    /// Returns the grade and result events of a user's finished interviews, in order, by interview ID.
+    /// </summary>
+    public async Task<ILookup<Guid, MockEvent>> ListGrades(Guid person, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var marks = await MockSeats.QueryForUser(db, person)
+            .Where(row => !row.IsAssessed || row.InterviewerId == person)
+            .Where(
+                row => db.MockEvents.Any(
+                    eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
+            .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
+            .Where(eventRow => eventRow.Kind == MockEventKind.Marked
+                || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith("result ")))
+            .OrderBy(eventRow => eventRow.Number)
+            .ToListAsync(cancel);
+        return marks.ToLookup(
+            eventRow => eventRow.SessionId,
+            eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text));
+    }
+}
