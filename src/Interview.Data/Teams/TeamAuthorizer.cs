@@ -8,7 +8,7 @@ namespace Interview.Data.Teams;
 
 /// <summary>
 /// The only way for members and API clients to access an organization's data. Without permission, the result is the
-/// same as for a nonexistent organization: null or false.
+/// same as for a nonexistent organization: null or <see cref="TeamOutcome.NotFound"/>.
 /// </summary>
 internal sealed class TeamAuthorizer(
     ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
@@ -24,11 +24,20 @@ internal sealed class TeamAuthorizer(
     /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
     public Task<T?> Write<T>(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
-        transactions.Run<T?>(
-            async db => await Authorize(db, user, organization, right, CancellationToken.None) is { } work
-                ? await write(work)
-                : default,
-            cancel);
+        transactions.Run<T?>(async db =>
+        {
+            if (await Authorize(db, user, organization, right, CancellationToken.None) is not { } work)
+            {
+                return default;
+            }
+
+            return await write(work);
+        }, cancel);
+
+    /// <summary>Returns a refusal that was found before authorization, but only to a user who has the right.</summary>
+    public Task<TeamOutcome> Refuse(
+        Guid user, Guid organization, TeamRight right, TeamOutcome refusal, CancellationToken cancel) =>
+        Read(user, organization, right, _ => Task.FromResult(refusal), cancel);
 
     private async Task<TeamContext?> Authorize(
         InterviewDb db, Guid user, Guid organization, TeamRight right, CancellationToken cancel)
@@ -37,8 +46,7 @@ internal sealed class TeamAuthorizer(
             .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == user, cancel);
         var role = member?.Role ?? await FindKeyRole(db, user, organization, right, cancel);
         return role is { } known && known.Allows(right)
-            ? new TeamContext(
-                db, user, organization, known, time.GetNow())
+            ? new TeamContext(db, user, organization, known, time.GetNow())
             {
                 VisibleAssessments = ViewerAccess.GetVisibleIds(member),
             }

@@ -20,18 +20,17 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     /// <param name="detail">
     /// A description of the change. It must not include a person's name, which would outlive their data.
     /// </param>
-    public Task<bool> WriteAuditEntry(TeamAct act, Guid subject, string detail = "") =>
+    public Task WriteAuditEntry(TeamAct act, Guid subject, string detail = "") =>
         WriteAuditEntry(act, subject, new AuditDetails { Detail = detail });
 
     /// <summary>Logs the action, including what changed and why, and saves all pending changes.</summary>
-    public async Task<bool> WriteAuditEntry(TeamAct act, Guid subject, AuditDetails details)
+    public async Task WriteAuditEntry(TeamAct act, Guid subject, AuditDetails details)
     {
         var (assessment, number) = details.Assessment is null
             ? await ResolveSubject(subject)
             : (details.Assessment, details.Candidate ?? (await ResolveSubject(subject)).Number);
         AddAuditEntry(act, subject, details with { Assessment = assessment, Candidate = number });
         await Db.SaveChangesAsync();
-        return true;
     }
 
     /// <summary>Adds an entry whose assessment and candidate are already known. The caller saves it.</summary>
@@ -72,8 +71,12 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     {
         var candidate = await Db.Candidates
             .Where(row => row.Id == subject).Select(row => new { row.AssessmentId, row.Number }).SingleOrDefaultAsync();
-        return candidate is not null ? (candidate.AssessmentId, candidate.Number)
-            : await Db.Assessments.AnyAsync(row => row.Id == subject) ? (subject, null)
-            : (null, null);
+        if (candidate is not null)
+        {
+            return (candidate.AssessmentId, candidate.Number);
+        }
+
+        var isAssessment = await Db.Assessments.AnyAsync(row => row.Id == subject);
+        return (isAssessment ? subject : null, null);
     }
 }

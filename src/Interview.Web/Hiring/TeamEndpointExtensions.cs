@@ -1,3 +1,5 @@
+using Interview.Data.Teams;
+using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Hiring;
@@ -8,7 +10,11 @@ internal static class TeamEndpointExtensions
     /// <summary>The current user's ID. Only users with an account get this far.</summary>
     public static Guid GetMemberId(this HttpContext context) => context.User.GetVisitorId()!.Value;
 
-    /// <summary>Redirects to the page that shows the change, or returns 404 if the member can't make it.</summary>
-    public static IResult RedirectOrNotFound(this bool isDone, string address) =>
-        isDone ? TypedResults.LocalRedirect(address) : TypedResults.NotFound();
+    /// <summary>Redirects to the page that shows the change, or returns 404 with the reason for a refusal.</summary>
+    public static IResult RedirectOrNotFound(this TeamOutcome outcome, string address) => outcome switch
+    {
+        TeamOutcome.Succeeded => TypedResults.LocalRedirect(address),
+        TeamOutcome.NotFound => TypedResults.NotFound(),
+        _ => new RefusalResult(TeamRefusals.DescribeForTeam(outcome)),
+    };
 }

@@ -1,4 +1,3 @@
-using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -39,13 +38,13 @@ public sealed partial class TeamsPage
 
     private async Task Create()
     {
-        if (await Teams.Create(Context.GetMemberId(), Name ?? "") is { } team)
+        var team = await Teams.Create(Context.GetMemberId(), Name ?? "");
+        if (!team.Succeeded)
         {
-            Navigation.NavigateTo($"/teams/{team}");
+            _problem = TeamRefusals.DescribeForTeam(team.Outcome);
+            return;
         }
 
-        _problem = _teams.Count(membership => membership.Role == TeamRole.Owner) >= Organizations.MaxOwned
-            ? $"You can own up to {Organizations.MaxOwned} teams. Hand one over to a colleague first."
-            : $"Give your team a name of up to {Organizations.MaxNameLength} characters, without a link.";
+        Navigation.NavigateTo($"/teams/{team.Value}");
     }
 }

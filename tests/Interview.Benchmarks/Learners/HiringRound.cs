@@ -53,15 +53,16 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         return $"/teams/{_team}/assessments/{_assessment}";
     }
 
-    public Task<string?> CreateApiKey() =>
-        Of<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel);
+    public async Task<string?> CreateApiKey() =>
+        (await Of<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
 
     /// <summary>Has more candidates finish, and grades their answers.</summary>
     public async Task AddCandidates(int count)
     {
         var people = Enumerable.Range(_invited + 1, count)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"));
-        foreach (var link in (await Of<Candidates>().Invite(_members[0], _team, _assessment, [.. people], cancel))!)
+        foreach (var link in (await Of<Candidates>().Invite(
+            _members[0], _team, _assessment, [.. people], cancel)).Value!)
         {
             await Sit(link.Key);
         }
@@ -72,7 +73,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     private async Task Found()
     {
         _members.Add(await HiringTeam.Register(services, HiringTeam.Owner, cancel));
-        _team = (await Of<Organizations>().Create(_members[0], "Team", cancel))!.Value;
+        _team = (await Of<Organizations>().Create(_members[0], "Team", cancel)).Value;
         foreach (var number in Enumerable.Range(1, 2))
         {
             _members.Add(await HiringTeam.Register(services, $"reviewer-{number}@example.org", cancel));

@@ -31,14 +31,15 @@ internal static class HiringTeam
         await using var services = await AppServices.On(
             database, QuestionBank.Load(PublishedApps.Content), cancel);
         var owner = await Register(services, Owner, cancel);
-        var team = await services.GetRequiredService<Organizations>().Create(owner, "Team", cancel)
-            ?? throw new NotMeasuredException("The team was not created.");
+        var created = await services.GetRequiredService<Organizations>().Create(owner, "Team", cancel);
+        var team = created.Succeeded ? created.Value : throw new NotMeasuredException("The team was not created.");
         var assessment = await Assess(services, owner, team, [.. Questions.Select(id => new FixedPart(id))], cancel)
             ?? throw new NotMeasuredException("The assessment was not created.");
         var people = Enumerable.Range(1, candidates)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"))
             .ToArray();
-        var links = await services.GetRequiredService<Candidates>().Invite(owner, team, assessment, people, cancel)
+        var links = (await services.GetRequiredService<Candidates>().Invite(
+            owner, team, assessment, people, cancel)).Value
             ?? throw new NotMeasuredException("The candidates were not invited.");
         return [.. links.Select(link => $"/assess/{link.Key}")];
     }
@@ -58,7 +59,7 @@ internal static class HiringTeam
         IServiceProvider services, Guid owner, Guid team, SetPart[] parts, CancellationToken cancel)
     {
         var sets = services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(owner, team, "Senior", cancel))!.Value;
+        var set = (await sets.Create(owner, team, "Senior", cancel)).Value;
         var draft = new SetDefinition([new SetSection("Core", 1, 60, IsShuffled: false, [.. parts])], []);
         await sets.Save(owner, team, set, "Senior", draft, cancel);
         await sets.Publish(owner, team, set, cancel);
@@ -71,6 +72,7 @@ internal static class HiringTeam
             KeepUntil = now.AddDays(90),
             Minutes = 60,
         };
-        return await services.GetRequiredService<Assessments>().Create(owner, team, set, 1, terms, cancel);
+        var created = await services.GetRequiredService<Assessments>().Create(owner, team, set, 1, terms, cancel);
+        return created.Succeeded ? created.Value : null;
     }
 }

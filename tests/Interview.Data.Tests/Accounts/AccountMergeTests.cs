@@ -78,8 +78,8 @@ public abstract class AccountMergeTests(Database database)
         var team = await Team.Create(database);
         var assessment = await Assessment(team);
         var estimates = database.Services.GetRequiredService<Estimates>();
-        Assert.True(await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
-        Assert.True(await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Reviewer, team.Id, assessment, 0, 3, Cancel));
 
         Assert.Equal(AccountOutcome.Succeeded, await Merge(team.Reviewer, team.Owner));
 

@@ -3,6 +3,7 @@ using Interview.Data.Accounts;
 using Interview.Data.Crash;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -196,14 +197,14 @@ public abstract class LearnerDataTests(Database database)
         var candidate = (await database.Seats.Start(key, learner, Learner.Cancel))!.Value;
         var round = await Round.Between(database, learner, team.Reviewer);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.True(await database.CandidateInterviews.Attach(
+        Assert.Equal(TeamOutcome.Succeeded, await database.CandidateInterviews.Attach(
             team.Reviewer, team.Id, candidate, round.Id, Learner.Cancel));
         return team;
     }
 
     private async Task HasTeamWithNews(Guid learner)
     {
-        var team = (await database.Organizations.Create(learner, "A team", Learner.Cancel))!.Value;
+        var team = (await database.Organizations.Create(learner, "A team", Learner.Cancel)).Value;
         await using var db = database.Context();
         db.Notices.Add(new()
         {

@@ -89,7 +89,7 @@ public abstract class UserTests(Database database)
 
         Assert.Null(await database.Organizations.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
-        Assert.True(await database.Services.GetRequiredService<Leftovers>()
+        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<Leftovers>()
             .Keep(team.Curator, team.Id, team.Owner, Cancel));
         Assert.NotNull(await database.Keys.Find(key, Cancel));
     }
@@ -123,7 +123,8 @@ public abstract class UserTests(Database database)
     {
         var team = await Team.Create(database);
         await database.Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
-        return (team, (await database.Keys.Create(team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel))!);
+        return (team, (await database.Keys.Create(
+            team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);
     }
 
     private async Task<Guid> Add(string email) => (await Acts.Add(email, by: null, Cancel))!.Value;

@@ -1,6 +1,7 @@
 using Interview.Data.Code;
 using Interview.Data.Drafts;
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
@@ -91,7 +92,9 @@ public abstract class AssessedCodeTests(Database database)
         await Submit(attempt, judgment: null);
 
         Assert.True(await Answer(team, attempt) is { IsBeingJudged: true, Score: null });
-        Assert.False(await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.StillJudging,
+            await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
         Assert.Equal(0, await Told(team));
     }
 
@@ -108,7 +111,8 @@ public abstract class AssessedCodeTests(Database database)
         Assert.Equal(1, waiting.ReviewsMissing);
 
         ReviewMark[] right = [new(0, [0])];
-        Assert.True(
+        Assert.Equal(
+            TeamOutcome.Succeeded,
             await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, right, "", Learner.Cancel));
 
         Assert.Equal(1, (await Answer(team, attempt)).Score);
@@ -120,7 +124,9 @@ public abstract class AssessedCodeTests(Database database)
     {
         var (team, assessment, attempt) = await Unknown();
 
-        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
 
         Assert.Equal((0, 0), await Counted(team, assessment));
     }
@@ -132,9 +138,11 @@ public abstract class AssessedCodeTests(Database database)
         var wrong = Read(CodeSamples.Exercise.Replace("verdict: broken", "verdict: stuck", StringComparison.Ordinal));
         var set = new ImportedSet(null, "Senior", SetDefinition.Empty, [wrong]);
 
-        Assert.False(await database.TeamItems.Save(team.Curator, team.Id, wrong, Learner.Cancel));
-        Assert.Null(await database.Services.GetRequiredService<SetImports>()
-            .Save(team.Curator, team.Id, set, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await database.TeamItems.Save(team.Viewer, team.Id, wrong, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.InvalidExercise, await database.TeamItems.Save(team.Curator, team.Id, wrong, Learner.Cancel));
+        Assert.Equal(TeamOutcome.InvalidExercise, (await database.Services.GetRequiredService<SetImports>()
+            .Save(team.Curator, team.Id, set, Learner.Cancel)).Outcome);
     }
 
     [Theory]
@@ -157,7 +165,8 @@ public abstract class AssessedCodeTests(Database database)
     private async Task<(Team Team, Guid Assessment, Attempt Attempt)> Start()
     {
         var (team, exercise) = (await Team.Create(database), Read(CodeSamples.Exercise));
-        Assert.True(await database.TeamItems.Save(team.Curator, team.Id, exercise, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await database.TeamItems.Save(team.Curator, team.Id, exercise, Learner.Cancel));
         foreach (var (by, step) in new[] { (team.Curator, ItemStep.SentToReview), (team.Reviewer, ItemStep.Published) })
         {
             await database.TeamItems.ApplyStep(

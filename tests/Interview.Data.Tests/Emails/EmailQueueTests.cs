@@ -142,7 +142,7 @@ public abstract class EmailQueueTests(Database database)
         return (team, assessment, (await Invite(team, assessment))!.Links!.Single());
     }
 
-    private Task<InvitationAnswer?> Invite(Team team, Guid assessment) => database.Repeatable.Invite(
+    private async Task<InvitationAnswer?> Invite(Team team, Guid assessment) => (await database.Repeatable.Invite(
         team.Curator,
         team.Id,
         assessment,
@@ -151,7 +151,7 @@ public abstract class EmailQueueTests(Database database)
             WantsEmails = true,
             Write = (person, key) => new Email(person.Email, "Your assessment", key),
         },
-        Cancel);
+        Cancel)).Value;
 
     private async Task<List<string>> Stored()
     {

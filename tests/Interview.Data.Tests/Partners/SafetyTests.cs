@@ -142,7 +142,8 @@ public abstract class SafetyTests(Database database)
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
 
         var invited = new NewCandidate("Some Name", byAddress ? address.ToUpperInvariant() : "other@example.org");
-        var link = (await database.Candidates.Invite(team.Curator, team.Id, assessment, [invited], Cancel))!.Single();
+        var link = (await database.Candidates.Invite(
+            team.Curator, team.Id, assessment, [invited], Cancel)).Value!.Single();
         await (byAddress ? Task.CompletedTask : database.Seats.Start(link.Key, applicant, Cancel));
         await club.Tick();
 

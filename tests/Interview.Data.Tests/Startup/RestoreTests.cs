@@ -142,7 +142,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_team_is_kept_with_a_warning_if_its_new_owner_is_not_in_the_backup()
     {
         var founder = await Team.Account(database);
-        var team = (await database.Organizations.Create(founder, "Payments", Cancel))!.Value;
+        var team = (await database.Organizations.Create(founder, "Payments", Cancel)).Value;
         var backup = await BackUp();
         var invitation = await database.Organizations.Invite(founder, team, TeamRole.Owner, Cancel);
         await database.Organizations.Join(await Team.Account(database), invitation!, Cancel);
@@ -195,7 +195,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var owner = team.Owner;
         var teams = database.Organizations;
         var candidates = await db.Candidates.OrderBy(row => row.Number).ToListAsync(Cancel);
-        bool[] results =
+        TeamOutcome[] outcomes =
         [
             await database.Keys.Withdraw(owner, team.Id, (await db.ApiKeys.SingleAsync(Cancel)).Id, Cancel),
             await database.Webhooks.Remove(owner, team.Id, (await db.Webhooks.SingleAsync(Cancel)).Id, Cancel),
@@ -203,13 +203,13 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
             await database.Services.GetRequiredService<ReportLinks>()
                 .Withdraw(owner, team.Id, (await db.ReportLinks.SingleAsync(Cancel)).Id, Cancel),
             await database.CandidateData.Delete(owner, team.Id, candidates[0].Id, Cancel),
-            await database.Candidates.Withdraw(owner, team.Id, candidates[1].Id, Cancel) == InvitationOutcome.Succeeded,
+            await database.Candidates.Withdraw(owner, team.Id, candidates[1].Id, Cancel),
             await teams.Withdraw(owner, team.Id, (await db.MemberInvitations.SingleAsync(Cancel)).Id, Cancel),
             await teams.ChangeRole(owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel),
             await teams.ChangeRole(owner, team.Id, team.Curator, TeamRole.Owner, Cancel),
             await teams.Remove(team.Curator, team.Id, owner, Cancel),
         ];
-        Assert.DoesNotContain(false, results);
+        Assert.All(outcomes, outcome => Assert.Equal(TeamOutcome.Succeeded, outcome));
     }
 
     private async Task<string> DescribeAccess()

@@ -188,7 +188,7 @@ public abstract class LeakTests(Database database)
     {
         var things = await TeamThings.Of(await Team.Create(database));
         var team = things.Team;
-        Assert.True(await database.Services.GetRequiredService<ViewerAccess>()
+        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<ViewerAccess>()
             .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
 
         foreach (var method in Methods.Where(
@@ -228,11 +228,18 @@ public abstract class LeakTests(Database database)
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
             .Where(item => item.Second.Name != "BlindGrading.SaveGrade"))
         {
-            if (await Call(things, method, lowest) is null)
+            if (name == "TeamItems.PublishWaiting")
+            {
+                await database.Organizations.RequireApproval(
+                    things.Team.Owner, things.Team.Id, isWanted: false, Learner.Cancel);
+            }
+
+            if (!IsSuccess(await Call(things, method, lowest)))
             {
                 // An earlier method may have removed what this one needs.
                 things = await TeamThings.Of(await Team.Create(database));
-                Assert.True(await Call(things, method, lowest) is not null, $"{name} refuses a {lowest}.");
+                var result = await Call(things, method, lowest);
+                Assert.True(IsSuccess(result), $"{name} refuses a {lowest}: {result}.");
             }
 
             if (name == "Organizations.ChangeRole")
@@ -241,6 +248,9 @@ public abstract class LeakTests(Database database)
             }
         }
     }
+
+    private static bool IsSuccess(object? result) =>
+        result is TeamOutcome outcome ? outcome == TeamOutcome.Succeeded : result is not null;
 
     private static string Name(MethodInfo method) => $"{method.DeclaringType!.Name}.{method.Name}";
 

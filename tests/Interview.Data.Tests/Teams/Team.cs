@@ -74,7 +74,7 @@ internal sealed class Team
     private static async Task<Team> Create(Database database, Dictionary<TeamRole, Guid> members)
     {
         var owner = members[TeamRole.Owner];
-        var id = (await database.Organizations.Create(owner, "Payments", Learner.Cancel))!.Value;
+        var id = (await database.Organizations.Create(owner, "Payments", Learner.Cancel)).Value;
         foreach (var (role, member) in members.Where(member => member.Key != TeamRole.Owner))
         {
             var key = await database.Organizations.Invite(owner, id, role, Learner.Cancel);
@@ -103,7 +103,7 @@ internal sealed class Team
         await Database.TeamItems.Save(Curator, Id, question, Learner.Cancel);
         await Database.TeamItems.ApplyStep(
             Curator, Id, id, question.ContentHash, ItemStep.SentToReview, "", Learner.Cancel);
-        Assert.True(await Database.TeamItems.ApplyStep(
+        Assert.Equal(TeamOutcome.Succeeded, await Database.TeamItems.ApplyStep(
             Reviewer, Id, id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
 
         // Ids follow the clock.
@@ -114,7 +114,7 @@ internal sealed class Team
     /// <summary>Publishes a set that asks some questions, for a point each.</summary>
     public async Task<Guid> Publishes(params SetPart[] parts)
     {
-        var set = (await Database.Sets.Create(Curator, Id, "Senior", Learner.Cancel))!.Value;
+        var set = (await Database.Sets.Create(Curator, Id, "Senior", Learner.Cancel)).Value;
         var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
         await Database.Sets.Save(Curator, Id, set, "Senior", draft, Learner.Cancel);
         var check = await Database.Sets.Publish(Curator, Id, set, Learner.Cancel);
@@ -124,7 +124,7 @@ internal sealed class Team
 
     /// <summary>Sets up an assessment of the first version of a set.</summary>
     public async Task<Guid> Assesses(Guid set, AssessmentTerms? terms = null) => (await Database.Assessments.Create(
-        Curator, Id, set, 1, terms ?? Terms(Database), Learner.Cancel))!.Value;
+        Curator, Id, set, 1, terms ?? Terms(Database), Learner.Cancel)).Value;
 
     /// <summary>A set that asks some questions, for a point each.</summary>
     public static SetDraft Draft(params SetPart[] parts) =>
@@ -144,7 +144,7 @@ internal sealed class Team
     public async Task<CandidateLink> Invites(Guid assessment, int extraMinutes = 0)
     {
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
-        return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel))!.Single();
+        return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
     }
 
     /// <summary>Counts emails as an invitation does; false where they are too many.</summary>

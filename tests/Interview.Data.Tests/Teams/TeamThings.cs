@@ -47,8 +47,8 @@ internal sealed class TeamThings
         var assessment = await team.Assesses(set);
         await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadSets, Learner.Cancel);
         var keys = (await database.Keys.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
-        var webhook = await database.Webhooks.Add(
-            team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel);
+        var webhook = (await database.Webhooks.Add(
+            team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel)).Value;
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await attempt.Answers(0, "1");
         await attempt.Submits();
@@ -56,6 +56,7 @@ internal sealed class TeamThings
         _ = database.Emails.ProtectKey(""); // the first use makes the site's key, which is no change of a team
         var deliveries = (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!;
         var invited = await team.Invites(assessment);
+        var running = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await Correct(team, assessment, asked);
 
         var interview = await database.CandidateInterviews.Create(
@@ -87,6 +88,7 @@ internal sealed class TeamThings
             ["delivery"] = deliveries[0].Id,
             ["session"] = interview!.Value,
             ["held"] = held.Id,
+            ["running"] = running.Candidate,
         };
         var review = (await database.SetReviews.Find(team.Viewer, team.Id, set, Learner.Cancel))!;
         return new TeamThings(team, ids, invited.Candidate, item, asked, review.ContentHash);
@@ -96,7 +98,7 @@ internal sealed class TeamThings
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "subject");
 
-    /// <summary>Calls a method; null where it finds nothing.</summary>
+    /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
     public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid organization)
     {
         var values = method.GetParameters().Select(parameter => parameter.Name switch
@@ -109,8 +111,8 @@ internal sealed class TeamThings
         var task = (Task)method.Invoke(service, [.. values])!;
         await task;
         var result = task.GetType().GetProperty(nameof(Task<object>.Result))!.GetValue(task);
-        var outcome = result as InvitationOutcome? ?? result?.GetType().GetProperty("Outcome")?.GetValue(result);
-        return result is false || outcome is InvitationOutcome.NotFound ? null : result;
+        var outcome = result as TeamOutcome? ?? result?.GetType().GetProperty("Outcome")?.GetValue(result);
+        return outcome is TeamOutcome.NotFound ? null : outcome ?? result;
     }
 
     /// <summary>Re-scores a question, and gives it yet another text.</summary>
@@ -160,6 +162,7 @@ internal sealed class TeamThings
     {
         "candidate" when method.Name is nameof(Candidates.Withdraw) or nameof(Candidates.UpdateInvitation) =>
             _invited,
+        "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
         "session" when method.Name == nameof(CandidateInterviews.Attach) => _ids["held"],
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,

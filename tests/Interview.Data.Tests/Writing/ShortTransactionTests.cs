@@ -1,5 +1,6 @@
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
@@ -55,10 +56,14 @@ public abstract class ShortTransactionTests(Database database)
         var request =
             new CorrectionRequest(question.ContentHash, question.ContentHash) { Key = new HashSet<int> { 1 } };
         await using var node = await InterceptedNode.Start(database);
-        node.BeforeTransaction.Enqueue(async () => Assert.True(await round.Service<CandidateDecisions>()
-            .Decide(team.Curator, team.Id, attempt.Candidate, Decision.Advance, "Correct", Cancel)));
+        node.BeforeTransaction.Enqueue(async () => Assert.Equal(
+            TeamOutcome.Succeeded,
+            await round.Service<CandidateDecisions>().Decide(
+                team.Curator, team.Id, attempt.Candidate, Decision.Advance, "Correct", Cancel)));
 
-        Assert.True(await node.Get<Corrections>().Apply(team.Curator, team.Id, round.Id, request, "Wrong key", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await node.Get<Corrections>().Apply(team.Curator, team.Id, round.Id, request, "Wrong key", Cancel));
 
         Assert.Equal(0, node.QuestionsParsedInTransactions);
         Assert.True((await round.Standing()).Ranking is [{ Points: 0, Decision: Decision.Open }]);

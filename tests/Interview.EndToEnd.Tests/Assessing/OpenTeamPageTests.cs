@@ -140,7 +140,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
         var member = (await _otherNode.GetRequiredService<UserManager<Account>>().FindByEmailAsync(_team.Email))!.Id;
         var owner = (await _otherNode.GetRequiredService<UserActs>().Add($"new-{_team.Email}", null, Cancel))!.Value;
         await teams.Join(owner, (await teams.Invite(member, teamId, TeamRole.Owner, Cancel))!, Cancel);
-        Assert.True(newRole is { } role
+        Assert.Equal(TeamOutcome.Succeeded, newRole is { } role
             ? await teams.ChangeRole(owner, teamId, member, role, Cancel)
             : await teams.Remove(owner, teamId, member, Cancel));
     }

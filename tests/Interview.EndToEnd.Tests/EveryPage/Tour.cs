@@ -97,7 +97,8 @@ internal sealed partial class Tour(IServiceProvider services)
 
     /// <summary>Invites a candidate to an open-ended and a numeric question, and returns their link.</summary>
     public async Task<CandidateLink> Invite() => (await Of<Candidates>().Invite(
-        _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))![0];
+        _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))
+        .Value![0];
 
     /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
@@ -168,7 +169,7 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task FoundTeam()
     {
         var teams = Of<Organizations>();
-        _team = (await teams.Create(_owner, "Payments", Cancel))!.Value;
+        _team = (await teams.Create(_owner, "Payments", Cancel)).Value;
         foreach (var role in Enum.GetValues<TeamRole>().Where(role => role != TeamRole.Owner))
         {
             var key = await teams.Invite(_owner, _team, role, Cancel);
@@ -179,7 +180,7 @@ internal sealed partial class Tour(IServiceProvider services)
         }
 
         var item = Written();
-        Assert.True(await Of<TeamItems>().Save(_owner, _team, item, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Of<TeamItems>().Save(_owner, _team, item, Cancel));
         _samples["/teams/{}"] = [$"/teams/{_team}"];
         _samples["/teams/{}/items/{}"] = [$"/teams/{_team}/items/{item.Id.Split('/')[1]}"];
         _samples["/teams/join/{}"] = [$"/teams/join/{await teams.Invite(_owner, _team, TeamRole.Viewer, Cancel)}"];
@@ -188,15 +189,17 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task Assess()
     {
         var sets = Of<QuestionSets>();
-        var set = (await sets.Create(_owner, _team, "Senior", Cancel))!.Value;
+        var set = (await sets.Create(_owner, _team, "Senior", Cancel)).Value;
         var section = new SetSection(
             "Core", 1, 60, IsShuffled: false, [new FixedPart(Open.Id), new FixedPart(Number.Id)]);
         await sets.Save(_owner, _team, set, "Senior", new SetDefinition([section], []), Cancel);
         Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
         _assessment = (await Of<Assessments>().Create(
-            _owner, _team, set, 1, HiringTeam.Terms, Cancel))!.Value;
+            _owner, _team, set, 1, HiringTeam.Terms, Cancel)).Value;
         var (marked, unmarked) = (await Answer(), await Answer());
-        Assert.True(await Of<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Of<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
         var held = await Of<CandidateInterviews>().Create(
             _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
         var room = (await Of<MockSessions>().Find(_owner, held!.Value, Cancel))!;
@@ -212,7 +215,8 @@ internal sealed partial class Tour(IServiceProvider services)
             [$"{start}/candidates/{marked}/report/interviews/{held}"];
         _samples["/teams/{}/assessments/new"] = [$"/teams/{_team}/assessments/new?set={set}&version=1"];
         _samples["/assess/{}"] = [$"/assess/{(await Invite()).Key}"];
-        _samples["/reports/{}"] = [$"/reports/{await Of<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel)}"];
+        var shared = await Of<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel);
+        _samples["/reports/{}"] = [$"/reports/{shared.Value}"];
     }
 
     private async Task<Guid> Answer()

@@ -56,7 +56,7 @@ internal sealed class Company(IServiceProvider services)
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
 
         var organizations = Of<Organizations>();
-        var team = (await organizations.Create(owner, "Payments", Cancel))!.Value;
+        var team = (await organizations.Create(owner, "Payments", Cancel)).Value;
         Assert.NotNull(await organizations.Join(
             colleague, (await organizations.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
         Assert.NotNull(await organizations.Invite(owner, team, TeamRole.Viewer, Cancel));
@@ -68,16 +68,23 @@ internal sealed class Company(IServiceProvider services)
         await Connect(owner, team, assessment);
         var candidate = await Answer(owner, team, assessment);
 
-        Assert.True(await Of<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
-        Assert.True(await Of<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
-        Assert.True(await Of<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
-        Assert.True(await Of<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Of<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Of<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Of<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Of<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
         Assert.NotNull(await Of<CandidateInterviews>().Create(
             owner, team, candidate, "url-shortener", InterviewLevel.Senior, 45, scheduledFor: null, Cancel));
-        Assert.NotNull(await Of<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, (await Of<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
         var today = await Publish(owner, colleague, team, asked.Id, corrected);
-        Assert.True(await Of<Corrections>().Apply(
+        Assert.Equal(TeamOutcome.Succeeded, await Of<Corrections>().Apply(
             owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
         await CountGroups(owner, team, assessment);
     }
@@ -85,10 +92,12 @@ internal sealed class Company(IServiceProvider services)
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)
     {
         var person = new NewCandidate("Third Name", "third@example.org") { ExternalId = "4711" };
-        var (id, key) = (await Of<Candidates>().Invite(owner, team, assessment, [person], Cancel))![0];
-        Assert.True(await Of<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
+        var (id, key) = (await Of<Candidates>().Invite(owner, team, assessment, [person], Cancel)).Value![0];
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Of<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
         await Of<DecisionMessages>().Send(owner, team, assessment, new(Decision.Decline, "Sorry", [id]), Cancel);
-        Assert.True(await Of<DemographicSurveys>().Submit(
+        Assert.Equal(TeamOutcome.Succeeded, await Of<DemographicSurveys>().Submit(
             key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel));
     }
 
@@ -100,7 +109,7 @@ internal sealed class Company(IServiceProvider services)
         Assert.True((await accounts.AddLoginAsync((await accounts.FindByIdAsync($"{owner}"))!, login)).Succeeded);
         var signIn = await Of<SignIns>().Begin(owner, visitor: null, replaced: null, "Firefox on Linux", Cancel);
         await Of<JoinRules>().Apply(signIn, "Company", login.ProviderKey, "owner@company.example", Cancel);
-        Assert.True(await Of<JoinRules>().Set(
+        Assert.Equal(TeamOutcome.Succeeded, await Of<JoinRules>().Set(
             owner, team, new CompanySignIn("Company", "company.example"), TeamRole.Viewer, Cancel));
     }
 
@@ -130,19 +139,23 @@ internal sealed class Company(IServiceProvider services)
         var read = Of<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
         Assert.True(read.Question is not null, read.Problem);
-        Assert.True(await items.Save(author, team, read.Question, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await items.Save(author, team, read.Question, Cancel));
         var hash = read.Question.ContentHash;
-        Assert.True(await items.ApplyStep(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
-        Assert.True(await items.ApplyStep(reader, team, id, hash, ItemStep.Published, "", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await items.ApplyStep(author, team, id, hash, ItemStep.SentToReview, "", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await items.ApplyStep(reader, team, id, hash, ItemStep.Published, "", Cancel));
         return read.Question;
     }
 
     private async Task<Guid> Assess(Guid user, Guid team, string question)
     {
         var sets = Of<QuestionSets>();
-        var set = (await sets.Create(user, team, "Senior", Cancel))!.Value;
+        var set = (await sets.Create(user, team, "Senior", Cancel)).Value;
         var section = new SetSection("Core", 1, 60, IsShuffled: false, [new FixedPart(question)]);
-        Assert.True(await sets.Save(user, team, set, "Senior", new SetDefinition([section], []), Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await sets.Save(user, team, set, "Senior", new SetDefinition([section], []), Cancel));
         Assert.Empty((await sets.Publish(user, team, set, Cancel))!.Faults);
         var now = DateTimeOffset.UtcNow;
         var terms = new AssessmentTerms
@@ -153,28 +166,34 @@ internal sealed class Company(IServiceProvider services)
             KeepUntil = now.AddDays(90),
             Minutes = 60,
         };
-        return (await Of<Assessments>().Create(user, team, set, 1, terms, Cancel))!.Value;
+        return (await Of<Assessments>().Create(user, team, set, 1, terms, Cancel)).Value;
     }
 
     private async Task Connect(Guid user, Guid team, Guid assessment)
     {
-        Assert.NotNull(await Of<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel));
-        Assert.NotNull(await Of<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            (await Of<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel)).Outcome);
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            (await Of<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel)).Outcome);
         var inviting = new InvitationRequest([new NewCandidate("First Name", "first@example.org")])
         {
             Name = "request",
             WantsEmails = true,
             Write = (person, key) => new Email(person.Email, "Your assessment", key),
         };
-        Assert.NotNull(await Of<RepeatableInvitations>().Invite(user, team, assessment, inviting, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            (await Of<RepeatableInvitations>().Invite(user, team, assessment, inviting, Cancel)).Outcome);
     }
 
     /// <summary>Takes the assessment, switching devices partway through.</summary>
     private async Task<Guid> Answer(Guid user, Guid team, Guid assessment)
     {
         var seats = Of<AssessmentSeats>();
-        var links = await Of<Candidates>().Invite(
-            user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel);
+        var links = (await Of<Candidates>().Invite(
+            user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel)).Value;
         var key = links!.Single().Key;
         var visitors = Of<VisitorAccounts>();
         Assert.True((await seats.Start(key, await visitors.Create(Cancel), Cancel)).Succeeded);

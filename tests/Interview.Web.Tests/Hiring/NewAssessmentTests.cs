@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
@@ -36,7 +37,9 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
     public async Task A_set_that_needs_approval_is_refused_by_the_page_and_the_service()
     {
         var (owner, team, set) = await CreateDraft();
-        Assert.True(await Get<Organizations>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Get<Organizations>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
         var terms = TermsForm.CreateDefault("Ours", 30, Get<TimeProvider>().GetUtcNow());
 
         using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "start", Ann);
@@ -98,7 +101,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
     {
         var (owner, _) = await app.Register();
         var team = Guid.Parse((await owner.CreatesTeam()).Split('/')[^1]);
-        var set = (await Get<QuestionSets>().Create(owner.Id, team, "Ours", Cancel))!.Value;
+        var set = (await Get<QuestionSets>().Create(owner.Id, team, "Ours", Cancel)).Value;
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 30), Cancel);
         return (owner, team, set);
     }

@@ -201,7 +201,7 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
         {
             var editor = Render<SetEditor>(it => it
                 .Add(editor => editor.TeamId, team)
-                .Add(editor => editor.Set, set!.Value)
+                .Add(editor => editor.Set, set.Value)
                 .AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
             editor.WaitForElement(".set-total");
             return editor;

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Interview.Data.Questions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Exchange;
@@ -146,7 +147,7 @@ public sealed class SetFolderTests(SmallApp app)
         var texts = app.Services.GetRequiredService<OwnQuestions>();
         var own = texts.NewIds().First();
         var question = texts.Parse(own, ItemText.WithId(own, ItemText.Example)).Question!;
-        Assert.True(await Items.Save(member.Id, team, question, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(member.Id, team, question, Cancel));
         var draft = new SetDefinition(
             [
                 new SetSection("Core [1] #a", 2.5, 30, IsShuffled: true, [
@@ -157,8 +158,9 @@ public sealed class SetFolderTests(SmallApp app)
                 new SetSection("", 1, 10, IsShuffled: false, [new DrawnPart(1, "replication/quorum", 1, 5)]),
             ],
             [[own, "replication/claim"]]);
-        var set = (await Sets.Create(member.Id, team, "Senior", Cancel))!.Value;
-        Assert.True(await Sets.Save(member.Id, team, set, "Senior *backend* engineer", draft, Cancel));
+        var set = (await Sets.Create(member.Id, team, "Senior", Cancel)).Value;
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Sets.Save(member.Id, team, set, "Senior *backend* engineer", draft, Cancel));
         return (member, team, own, set);
     }
 }

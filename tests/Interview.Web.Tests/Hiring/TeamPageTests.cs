@@ -292,7 +292,7 @@ public sealed class TeamPageTests(SmallApp app)
         using var first = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
         using var second = await owner.Browser.Post($"{team}/keys/withdraw", Token(page), key);
 
-        Assert.StartsWith("Enter a name and choose", await Problem(refused), StringComparison.Ordinal);
+        Assert.StartsWith("Choose what the key", await Problem(refused), StringComparison.Ordinal);
         Assert.Equal(
             ApiScopeLabels.DescribeAll(ApiScopes.ReadSets | ApiScopes.ManageCandidates),
             page.QuerySelector(".account-list small")!.TextContent);

@@ -126,8 +126,8 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
     {
         var services = app.Services;
         var (id, assessment) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(candidates.Split('/')[^2]));
-        var links = await services.GetRequiredService<Candidates>().Invite(
-            owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel);
+        var links = (await services.GetRequiredService<Candidates>().Invite(
+            owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
         var browser = await services.GetRequiredService<VisitorAccounts>().Create(Cancel);
         var seats = services.GetRequiredService<AssessmentSeats>();
         var candidate = (await seats.Start(links!.Single().Key, browser, Cancel))!.Value;

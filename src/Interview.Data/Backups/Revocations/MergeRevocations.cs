@@ -86,11 +86,11 @@ internal static class MergeRevocations
 
             if (latest is null)
             {
-                await TeamOffboarding.Leave(db, team, formerId);
+                await TeamOffboarding.TryLeave(db, team, formerId);
             }
             else
             {
-                await TeamOffboarding.ChangeRole(db, team, formerId, latest.Role);
+                await TeamOffboarding.TryChangeRole(db, team, formerId, latest.Role);
                 await member.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, latest.Assessments));
             }
 

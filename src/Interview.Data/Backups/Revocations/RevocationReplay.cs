@@ -14,7 +14,7 @@ namespace Interview.Data.Backups.Revocations;
 internal sealed class RevocationReplay
 {
     private readonly BackupProvider _database;
-    private readonly List<Revocation> _revocations = [new("ending all sessions", EndSessions)];
+    private readonly List<Revocation> _revocations = [new("ending all sessions", TryEndSessions)];
     private readonly List<string> _reapplied = [];
     private readonly List<string> _warnings = [];
     private Dictionary<Guid, TeamSnapshot> _oldTeams = [];
@@ -45,7 +45,7 @@ internal sealed class RevocationReplay
         foreach (var revocation in _revocations)
         {
             var wasNecessary = false;
-            var isCommitted = await CommitOrWarn(
+            var isCommitted = await TryCommitOrWarn(
                 db, $"reapply {revocation.Description}", async () => wasNecessary = await revocation.Apply(db));
             if (isCommitted && wasNecessary)
             {
@@ -54,14 +54,15 @@ internal sealed class RevocationReplay
         }
 
         var recorder = new LossRecorder(_oldTeams, time);
-        await CommitOrWarn(db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
-        await CommitOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
+        await TryCommitOrWarn(
+            db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
+        await TryCommitOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
 
         var data = _reapplied.Count == 0 ? restored : await StoredData.Count(db, CancellationToken.None);
         return new RestoreResult(data, _reapplied, [.. _warnings, .. recorder.Warnings]) { Losses = recorder.Losses };
     }
 
-    private static async Task<bool> EndSessions(InterviewDb db) => await db.SignIns.ExecuteDeleteAsync() > 0;
+    private static async Task<bool> TryEndSessions(InterviewDb db) => await db.SignIns.ExecuteDeleteAsync() > 0;
 
     private Task Read(string subject, Func<InterviewDb, Task<List<Revocation>>> read) =>
         ReadOrWarn(subject, async db => _revocations.AddRange(await read(db)));
@@ -80,7 +81,7 @@ internal sealed class RevocationReplay
         }
     }
 
-    private async Task<bool> CommitOrWarn(InterviewDb db, string action, Func<Task> write)
+    private async Task<bool> TryCommitOrWarn(InterviewDb db, string action, Func<Task> write)
     {
         // Few writes need a newer column, and adding one is slow, so only the second try does.
         if (await TryCommit(db, write) is not { } reason)

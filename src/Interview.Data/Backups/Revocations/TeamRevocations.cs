@@ -106,9 +106,9 @@ internal sealed class TeamRevocations(
 
         if (FindMember(entry) is not { } latest)
         {
-            await TeamOffboarding.Leave(db, team, entry.Subject);
+            await TeamOffboarding.TryLeave(db, team, entry.Subject);
         }
-        else if (await TeamOffboarding.ChangeRole(db, team, latest.UserId, latest.Role))
+        else if (await TeamOffboarding.TryChangeRole(db, team, latest.UserId, latest.Role))
         {
             await teamMembers.Where(row => row.UserId == latest.UserId)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, latest.Assessments));

@@ -73,15 +73,15 @@ public sealed class AssessmentLinks
     /// the same browser replaces that link.
     /// </summary>
     /// <returns>The secret part of the new link.</returns>
-    public Task<InvitationResult<string>> Enroll(
+    public Task<TeamResult<string>> Enroll(
         string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
-        _transactions.Run<InvitationResult<string>>(async db =>
+        _transactions.Run<TeamResult<string>>(async db =>
         {
             var (hash, now) = (LinkKey.Hash(openKey), _time.GetNow());
             var person = new NewCandidate(name, email);
             if (!Candidates.IsValid(person))
             {
-                return InvitationOutcome.InvalidPerson;
+                return TeamOutcome.InvalidPerson;
             }
 
             var linked = db.Assessments.Where(row => row.OpenKeyHash == hash);
@@ -91,12 +91,15 @@ public sealed class AssessmentLinks
             // Read after that lock, so that a change of the terms can't miss the new invitation.
             if (await linked.SingleOrDefaultAsync() is not { } assessment)
             {
-                return InvitationOutcome.NotFound;
+                return TeamOutcome.NotFound;
             }
 
-            return assessment.Terms.IsOpenAt(now)
-                ? await IssueLink(db, assessment, number, person, browser, now)
-                : InvitationOutcome.NotOpen;
+            if (!assessment.Terms.IsOpenAt(now))
+            {
+                return TeamOutcome.NotOpen;
+            }
+
+            return await IssueLink(db, assessment, number, person, browser, now);
         }, cancel);
 
     private static AttemptState GetState(
@@ -115,7 +118,7 @@ public sealed class AssessmentLinks
     /// <summary>
     /// Issues a link. An email address can sign up twice, because a refusal would reveal who has applied.
     /// </summary>
-    private static async Task<InvitationResult<string>> IssueLink(
+    private static async Task<TeamResult<string>> IssueLink(
         InterviewDb db, AssessmentRow assessment, int number, NewCandidate person, Guid browser, DateTimeOffset now)
     {
         var key = LinkKey.Generate();
@@ -129,7 +132,7 @@ public sealed class AssessmentLinks
 
         if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)
         {
-            return InvitationOutcome.Full;
+            return TeamOutcome.Full;
         }
 
         var created = Invitation.CreateRow(assessment, number, person, key, now) with

@@ -34,12 +34,12 @@ public sealed class AssessmentSeats
 
     /// <summary>Starts the attempt and its clock. Repeating it in the same browser changes nothing.</summary>
     /// <returns>The candidate's ID.</returns>
-    public Task<InvitationResult<Guid>> Start(string key, Guid browser, CancellationToken cancel = default) =>
+    public Task<TeamResult<Guid>> Start(string key, Guid browser, CancellationToken cancel = default) =>
         Start(key, browser, extraMinutes: 0, cancel);
 
     /// <summary>Starts the attempt with the extra time that the candidate chose, unless the team gave more.</summary>
     /// <returns>The candidate's ID.</returns>
-    public async Task<InvitationResult<Guid>> Start(
+    public async Task<TeamResult<Guid>> Start(
         string key, Guid browser, int extraMinutes, CancellationToken cancel = default)
     {
         await using var reader = await _contexts.CreateDbContextAsync(cancel);
@@ -48,7 +48,7 @@ public sealed class AssessmentSeats
             .SingleOrDefaultAsync(cancel);
         if (assessment is null)
         {
-            return InvitationOutcome.NotFound;
+            return TeamOutcome.NotFound;
         }
 
         // Draw before the transaction, because a write blocks other writers.
@@ -68,7 +68,7 @@ public sealed class AssessmentSeats
 
     /// <summary>Continues a running or reopened attempt in this browser, and locks out the previous one.</summary>
     /// <returns>The candidate's ID.</returns>
-    public async Task<InvitationResult<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
+    public async Task<TeamResult<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
     {
         // An outage that has just ended must not be added to a clock that restarts after it.
         await _heartbeat.Beat(cancel);
@@ -117,7 +117,7 @@ public sealed class AssessmentSeats
     /// <param name="browser">The browser's learner ID.</param>
     /// <param name="size">How many characters were pasted; 0 for anything else.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> RecordEvidence(
+    public Task<TeamOutcome> RecordEvidence(
         Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -128,22 +128,30 @@ public sealed class AssessmentSeats
                 .Where(row => running.Any(session => session.Id == row.SessionId))
                 .Join(db.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row)
                 .SingleOrDefaultAsync();
+            if (assessment is null)
+            {
+                return TeamOutcome.NotFound;
+            }
+
             var isRecorded = kind switch
             {
-                EvidenceKind.LeftPage or EvidenceKind.CameBack => assessment?.Terms.RecordsFocus == true,
-                EvidenceKind.Pasted => assessment?.Terms.RecordsPastes == true,
+                EvidenceKind.LeftPage or EvidenceKind.CameBack => assessment.Terms.RecordsFocus,
+                EvidenceKind.Pasted => assessment.Terms.RecordsPastes,
                 _ => false,
             };
-            if (!isRecorded
-                || size < 0
-                || await db.Evidence.CountAsync(entry => entry.CandidateId == candidate) >= MaxEvidenceEntries)
+            if (!isRecorded || size < 0)
             {
-                return false;
+                return TeamOutcome.InvalidChoice;
+            }
+
+            if (await db.Evidence.CountAsync(entry => entry.CandidateId == candidate) >= MaxEvidenceEntries)
+            {
+                return TeamOutcome.TooMuchEvidence;
             }
 
             db.Evidence.Add(EvidenceRow.Create(candidate, kind, size, now));
             await db.SaveChangesAsync();
-            return true;
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>
@@ -157,8 +165,8 @@ public sealed class AssessmentSeats
             now,
             invitation => invitation.Row.HasEmail(current.Email) ? invitation : invitation.ReleaseBrowser());
 
-    private async Task<InvitationResult<Invitation>> ApplyInBrowser(
-        InterviewDb db, string key, Func<Invitation, InvitationResult<Invitation>> command)
+    private async Task<TeamResult<Invitation>> ApplyInBrowser(
+        InterviewDb db, string key, Func<Invitation, TeamResult<Invitation>> command)
     {
         var result = await InvitationStore.Apply(db, db.QueryCandidateByLink(key), _time.GetNow(), command);
         if (result.Value is { } invitation)

@@ -20,11 +20,8 @@ public sealed class Assessments
         _sets = sets;
     }
 
-    /// <summary>
-    /// Creates an assessment from a published set version. Returns null if the version doesn't exist or the terms are
-    /// invalid.
-    /// </summary>
-    public Task<Guid?> Create(
+    /// <summary>Creates an assessment from a published set version.</summary>
+    public Task<TeamResult<Guid>> Create(
         Guid user,
         Guid organization,
         Guid set,
@@ -33,8 +30,8 @@ public sealed class Assessments
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, work => Add(work, set, version, terms), cancel);
 
-    /// <summary>Publishes a set and creates its assessment. Null if either is invalid, or approval is needed.</summary>
-    public async Task<Guid?> PublishAndCreate(
+    /// <summary>Publishes a set and creates its assessment.</summary>
+    public async Task<TeamResult<Guid>> PublishAndCreate(
         Guid user, Guid organization, FirstAssessment first, CancellationToken cancel = default)
     {
         await _sets.PreloadQuestions(user, organization, cancel);
@@ -74,20 +71,25 @@ public sealed class Assessments
     /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
     /// settings can't change.
     /// </summary>
-    public Task<bool> UpdateTerms(
+    public Task<TeamOutcome> UpdateTerms(
         Guid user, Guid organization, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
-            if (row is null || !terms.AreValid)
+            if (row is null)
             {
-                return false;
+                return TeamOutcome.NotFound;
+            }
+
+            if (!terms.AreValid)
+            {
+                return TeamOutcome.InvalidTerms;
             }
 
             var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
             if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
             {
-                return false;
+                return TeamOutcome.RulesLocked;
             }
 
             await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
@@ -100,7 +102,7 @@ public sealed class Assessments
                 await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
             }
 
-            return true;
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>
@@ -109,18 +111,22 @@ public sealed class Assessments
     /// <param name="maxCandidates">The candidate limit, from 1 to <see cref="MaxPublicCandidates"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
-    public Task<string?> CreatePublicLink(
+    public Task<TeamResult<string>> CreatePublicLink(
         Guid user, Guid organization, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Curate, async work =>
         {
+            if (maxCandidates is < 1 or > MaxPublicCandidates)
+            {
+                return TeamOutcome.InvalidCandidateLimit;
+            }
+
             var key = LinkKey.Generate();
-            var isOpen = maxCandidates is >= 1 and <= MaxPublicCandidates
-                && await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
-            return isOpen ? key : null;
+            var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
+            return outcome == TeamOutcome.Succeeded ? key : outcome;
         }, cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
-    public Task<bool> RevokePublicLink(
+    public Task<TeamOutcome> RevokePublicLink(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
@@ -130,24 +136,50 @@ public sealed class Assessments
             cancel);
 
     /// <summary>Publishes a set if necessary, and creates its assessment in the caller's transaction.</summary>
-    internal static async Task<Guid?> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
     {
         await work.Lock();
-        if (!first.Terms.AreValid || (first.SetId ?? await sets.PublishNew(work, first.Set)) is not { } set)
+        if (!first.Terms.AreValid)
         {
-            return null;
+            return TeamOutcome.InvalidTerms;
         }
 
-        var version = first.SetId is null ? 1 : first.Version ?? await sets.EnsurePublished(work, set);
-        return version is null ? null : await Add(work, set, version.Value, first.Terms);
+        if (first.SetId is not { } set)
+        {
+            var created = await sets.PublishNew(work, first.Set);
+            if (!created.Succeeded)
+            {
+                return created.Outcome;
+            }
+
+            return await Add(work, created.Value, version: 1, first.Terms);
+        }
+
+        if (first.Version is { } version)
+        {
+            return await Add(work, set, version, first.Terms);
+        }
+
+        var published = await sets.EnsurePublished(work, set);
+        if (!published.Succeeded)
+        {
+            return published.Outcome;
+        }
+
+        return await Add(work, set, published.Value, first.Terms);
     }
 
     /// <summary>Creates an assessment in the caller's transaction.</summary>
-    internal static async Task<Guid?> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, Guid set, int version, AssessmentTerms terms)
     {
-        if (!terms.AreValid || await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
+        if (!terms.AreValid)
         {
-            return null;
+            return TeamOutcome.InvalidTerms;
+        }
+
+        if (await QuestionSets.FindVersion(work, set, version, CancellationToken.None) is null)
+        {
+            return TeamOutcome.NotFound;
         }
 
         var id = Guid.CreateVersion7(work.Now);
@@ -165,11 +197,19 @@ public sealed class Assessments
         return id;
     }
 
-    private static async Task<bool> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates) =>
-        await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+    private static async Task<TeamOutcome> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates)
+    {
+        var updated = await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.OpenKeyHash, hash)
-            .SetProperty(row => row.OpenMost, maxCandidates)) == 1
-        && await work.WriteAuditEntry(TeamAct.ChangedPublicLink, assessment, $"{maxCandidates}");
+            .SetProperty(row => row.OpenMost, maxCandidates));
+        if (updated == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        await work.WriteAuditEntry(TeamAct.ChangedPublicLink, assessment, $"{maxCandidates}");
+        return TeamOutcome.Succeeded;
+    }
 
     private static IQueryable<Assessment> SelectAssessments(InterviewDb db, IQueryable<AssessmentRow> rows) =>
         rows.Select(row => new Assessment(

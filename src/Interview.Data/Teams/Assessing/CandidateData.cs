@@ -46,17 +46,18 @@ public sealed class CandidateData
     }
 
     /// <summary>Deletes a candidate, such as at their request. A running attempt leaves no anonymous copy.</summary>
-    public Task<bool> Delete(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Delete(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             if (await work.QueryCandidate(candidate).SingleOrDefaultAsync() is not { } row)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
             await Delete(work.Db, row, work.Now);
             var facts = new AuditDetails { Assessment = row.AssessmentId, Candidate = row.Number };
-            return await work.WriteAuditEntry(TeamAct.DeletedCandidate, candidate, facts);
+            await work.WriteAuditEntry(TeamAct.DeletedCandidate, candidate, facts);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Deletes all candidates whose retention period has ended.</summary>
@@ -81,31 +82,34 @@ public sealed class CandidateData
         Task DeleteCandidate(Guid candidate) => _transactions.Run(async work =>
         {
             var row = await work.Candidates.SingleOrDefaultAsync(candidateRow => candidateRow.Id == candidate);
-            return row is not null
-                && await LogScheduledDeletion(work, row.AssessmentId, now)
-                && await Delete(work, row, now);
+            if (row is not null)
+            {
+                await LogScheduledDeletion(work, row.AssessmentId, now);
+                await Delete(work, row, now);
+            }
         }, cancel);
     }
 
     /// <summary>Writes one audit entry for all of an assessment's candidates when the first is deleted.</summary>
-    private static async Task<bool> LogScheduledDeletion(InterviewDb db, Guid assessment, DateTimeOffset now)
+    private static async Task LogScheduledDeletion(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
         var row = await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == assessment);
         await TeamContext.Lock(db, row.OrganizationId);
-        return await db.AuditEntries.AnyAsync(entryRow => entryRow.AssessmentId == assessment
-                && entryRow.CandidateNumber == null
-                && entryRow.Act == TeamAct.DeletedOnDate
-                && entryRow.At >= row.Terms.KeepUntil)
-            || await new TeamContext(db, Guid.Empty, row.OrganizationId, TeamRole.Viewer, now).WriteAuditEntry(
-                TeamAct.DeletedOnDate,
-                assessment,
-                new AuditDetails
-                {
-                    Affected = await db.Candidates.CountAsync(candidateRow => candidateRow.AssessmentId == assessment),
-                });
+        var isLogged = await db.AuditEntries.AnyAsync(entry => entry.AssessmentId == assessment
+            && entry.CandidateNumber == null
+            && entry.Act == TeamAct.DeletedOnDate
+            && entry.At >= row.Terms.KeepUntil);
+        if (isLogged)
+        {
+            return;
+        }
+
+        var count = await db.Candidates.CountAsync(candidate => candidate.AssessmentId == assessment);
+        var work = new TeamContext(db, Guid.Empty, row.OrganizationId, TeamRole.Viewer, now);
+        await work.WriteAuditEntry(TeamAct.DeletedOnDate, assessment, new AuditDetails { Affected = count });
     }
 
-    private async Task<bool> Delete(InterviewDb db, CandidateRow row, DateTimeOffset now)
+    private async Task Delete(InterviewDb db, CandidateRow row, DateTimeOffset now)
     {
         if (row is { LearnerId: not null, SessionId: { } session })
         {
@@ -119,7 +123,6 @@ public sealed class CandidateData
         }
 
         await Erase(db, row);
-        return true;
     }
 
     /// <summary>Deletes a candidate without keeping anything for statistics.</summary>

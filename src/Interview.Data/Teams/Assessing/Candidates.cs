@@ -95,34 +95,45 @@ public sealed class Candidates
     /// Creates invitations without emailing or deduplicating them. Creates none if any person is invalid.
     /// </summary>
     /// <returns>The links, in the same order as the people.</returns>
-    public Task<IReadOnlyList<CandidateLink>?> Invite(
+    public Task<TeamResult<IReadOnlyList<CandidateLink>>> Invite(
         Guid user,
         Guid organization,
         Guid assessment,
         IReadOnlyList<NewCandidate> people,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            AreValid(people) && await work.QueryAssessment(assessment).AnyAsync()
-                ? await Add(work, assessment, new(people), [.. people.Select(_ => LinkKey.Generate())])
-                : null, cancel);
+        _authorizer.Write<TeamResult<IReadOnlyList<CandidateLink>>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!AreValid(people))
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (!await work.QueryAssessment(assessment).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var links = await Add(work, assessment, new(people), [.. people.Select(_ => LinkKey.Generate())]);
+            return new(TeamOutcome.Succeeded, links);
+        }, cancel);
 
     /// <summary>Replaces a candidate's link, and restarts their deadline.</summary>
     /// <returns>The secret part of the new link, which isn't stored.</returns>
-    public async Task<InvitationResult<string>> Renew(
+    public async Task<TeamResult<string>> Renew(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
         var outcome = await Apply(user, organization, candidate, invitation => invitation.Renew(key), cancel);
-        return outcome == InvitationOutcome.Succeeded ? key : outcome;
+        return outcome == TeamOutcome.Succeeded ? key : outcome;
     }
 
     /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
-    public Task<InvitationOutcome> Withdraw(
+    public Task<TeamOutcome> Withdraw(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         Apply(user, organization, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
-    public Task<InvitationOutcome> UpdateInvitation(
+    public Task<TeamOutcome> UpdateInvitation(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -132,12 +143,12 @@ public sealed class Candidates
         Apply(user, organization, candidate, invitation => invitation.Update(extraMinutes, deadline), cancel);
 
     /// <summary>Adds time to a running attempt.</summary>
-    public Task<InvitationOutcome> Extend(
+    public Task<TeamOutcome> Extend(
         Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
         Apply(user, organization, candidate, invitation => invitation.Extend(minutes), cancel);
 
     /// <summary>Lets a candidate continue a finished attempt for some minutes. Zero cancels an unused offer.</summary>
-    public Task<InvitationOutcome> Reopen(
+    public Task<TeamOutcome> Reopen(
         Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
         Apply(user, organization, candidate, invitation => invitation.Reopen(minutes), cancel);
 
@@ -171,11 +182,11 @@ public sealed class Candidates
         && NewCandidate.IsExternalId(person.ExternalId)
         && person.ExtraMinutes is >= 0 and <= MaxExtraMinutes;
 
-    private async Task<InvitationOutcome> Apply(
+    private async Task<TeamOutcome> Apply(
         Guid user,
         Guid organization,
         Guid candidate,
-        Func<Invitation, InvitationResult<Invitation>> command,
+        Func<Invitation, TeamResult<Invitation>> command,
         CancellationToken cancel)
     {
         var result = await _authorizer.Write(

@@ -20,7 +20,7 @@ public sealed class DeletionRequests
     /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<InvitationOutcome> Submit(string key, CancellationToken cancel = default) => _transactions.Run(
+    public Task<TeamOutcome> Submit(string key, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
             var now = _time.GetNow();

@@ -14,9 +14,13 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
     public static async Task<EmailState> Enqueue(
         TeamContext work, List<Guid> candidates, IReadOnlyList<EncryptedInvitation>? invitations)
     {
-        var state = invitations is null ? EmailState.NoServer
-            : await InvitationEmails.TryReserveQuota(work, invitations.Count) ? EmailState.Waiting
-            : EmailState.OverLimit;
+        var state = EmailState.NoServer;
+        if (invitations is not null)
+        {
+            var isReserved = await InvitationEmails.TryReserveQuota(work, invitations.Count);
+            state = isReserved ? EmailState.Waiting : EmailState.OverLimit;
+        }
+
         var keys = new Dictionary<Guid, byte[]>();
         foreach (var (id, (email, key)) in candidates.Zip(state == EmailState.Waiting ? invitations! : []))
         {

@@ -10,7 +10,7 @@ internal sealed partial record Invitation
     /// <summary>Starts the clock. Repeating it in the same browser changes nothing.</summary>
     /// <param name="browser">The visitor who starts.</param>
     /// <param name="extraMinutes">The extra time that they chose. If the team gave more, that applies.</param>
-    public InvitationResult<Invitation> Start(Guid browser, int extraMinutes)
+    public TeamResult<Invitation> Start(Guid browser, int extraMinutes)
     {
         if (Status == InvitationStatus.Withdrawn)
         {
@@ -19,17 +19,17 @@ internal sealed partial record Invitation
 
         if (Row.SessionId is not null)
         {
-            return Row.BrowserId == browser ? this : InvitationOutcome.AlreadyStarted;
+            return Row.BrowserId == browser ? this : TeamOutcome.AlreadyStarted;
         }
 
         if (!Terms.IsOpenAt(Now, Row.Deadline))
         {
-            return InvitationOutcome.NotOpen;
+            return TeamOutcome.NotOpen;
         }
 
         if (extraMinutes != 0 && !Terms.ListExtraMinutes().Contains(extraMinutes))
         {
-            return InvitationOutcome.InvalidMinutes;
+            return TeamOutcome.InvalidMinutes;
         }
 
         var extra = Math.Max(extraMinutes, Row.ExtraMinutes);
@@ -51,7 +51,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Continues a running attempt in this browser, or restarts the clock of a reopened one.</summary>
-    public InvitationResult<Invitation> Continue(Guid browser)
+    public TeamResult<Invitation> Continue(Guid browser)
     {
         if (Status == InvitationStatus.Finished && Row.ReopenedMinutes is { } minutes)
         {
@@ -67,7 +67,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Adds time to a running attempt.</summary>
-    public InvitationResult<Invitation> Extend(int minutes)
+    public TeamResult<Invitation> Extend(int minutes)
     {
         if (Status != InvitationStatus.Started)
         {
@@ -76,7 +76,7 @@ internal sealed partial record Invitation
 
         if (minutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return InvitationOutcome.InvalidMinutes;
+            return TeamOutcome.InvalidMinutes;
         }
 
         var extended = this with { Session = Session! with { Deadline = Session.Deadline?.AddMinutes(minutes) } };
@@ -86,7 +86,7 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Offers more time on a finished attempt, from when the candidate continues. Zero cancels that.</summary>
-    public InvitationResult<Invitation> Reopen(int minutes)
+    public TeamResult<Invitation> Reopen(int minutes)
     {
         if (Status != InvitationStatus.Finished)
         {
@@ -95,12 +95,12 @@ internal sealed partial record Invitation
 
         if (Row.Decision != Decision.Open)
         {
-            return InvitationOutcome.AlreadyDecided;
+            return TeamOutcome.AlreadyDecided;
         }
 
         if (minutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return InvitationOutcome.InvalidMinutes;
+            return TeamOutcome.InvalidMinutes;
         }
 
         var row = Row with { ReopenedMinutes = minutes == 0 ? null : minutes };

@@ -48,22 +48,22 @@ internal sealed partial record Invitation(
         };
 
     /// <summary>Replaces the link of a candidate who signs up again. Their deadline stays.</summary>
-    public InvitationResult<Invitation> EnrollAgain(string key, Guid browser)
+    public TeamResult<Invitation> EnrollAgain(string key, Guid browser)
     {
         if (Status == InvitationStatus.Withdrawn)
         {
             return RefuseForStatus();
         }
 
-        return Row.BrowserId == browser ? ReplaceLink(LinkKey.Hash(key)) : InvitationOutcome.NotFound;
+        return Row.BrowserId == browser ? ReplaceLink(LinkKey.Hash(key)) : TeamOutcome.NotFound;
     }
 
     /// <summary>Replaces the link and restarts the deadline. It's how a team reverses a withdrawal.</summary>
-    public InvitationResult<Invitation> Renew(string key)
+    public TeamResult<Invitation> Renew(string key)
     {
         if (Row.Name is null)
         {
-            return InvitationOutcome.DataDeleted;
+            return TeamOutcome.DataDeleted;
         }
 
         return With(Row with { Deadline = Terms.RenewDeadline(Row.Deadline, Now) })
@@ -71,32 +71,32 @@ internal sealed partial record Invitation(
             .Audit(TeamAct.RenewedInvitation);
     }
 
-    public InvitationResult<Invitation> Withdraw()
+    public TeamResult<Invitation> Withdraw()
     {
         if (Row.SessionId is not null)
         {
-            return InvitationOutcome.AlreadyStarted;
+            return TeamOutcome.AlreadyStarted;
         }
 
         return Row.KeyHash is null ? this : ReplaceLink(hash: null).Audit(TeamAct.WithdrewCandidate);
     }
 
     /// <summary>Changes the extra time and the deadline before the start. Null keeps a value.</summary>
-    public InvitationResult<Invitation> Update(int? extraMinutes, DateTimeOffset? deadline)
+    public TeamResult<Invitation> Update(int? extraMinutes, DateTimeOffset? deadline)
     {
         if (Row.SessionId is not null)
         {
-            return InvitationOutcome.AlreadyStarted;
+            return TeamOutcome.AlreadyStarted;
         }
 
         if (extraMinutes is < 0 or > Candidates.MaxExtraMinutes)
         {
-            return InvitationOutcome.InvalidMinutes;
+            return TeamOutcome.InvalidMinutes;
         }
 
         if (deadline is not null && !Terms.AllowsDeadline(deadline.Value, Now))
         {
-            return InvitationOutcome.InvalidDeadline;
+            return TeamOutcome.InvalidDeadline;
         }
 
         return SetExtraTime(extraMinutes ?? Row.ExtraMinutes).SetDeadline(deadline?.ToUniversalTime() ?? Row.Deadline);
@@ -147,13 +147,13 @@ internal sealed partial record Invitation(
     public Invitation Replay(AuditEntryRow entry, string? linkHash) =>
         entry.Act == TeamAct.AskedForDeletion ? With(Row with { DeletionAskedAt = entry.At }) : ReplaceLink(linkHash);
 
-    private InvitationOutcome RefuseForStatus() => Status switch
+    private TeamOutcome RefuseForStatus() => Status switch
     {
-        InvitationStatus.Withdrawn when Row.Name is null => InvitationOutcome.DataDeleted,
-        InvitationStatus.Withdrawn => InvitationOutcome.Withdrawn,
-        InvitationStatus.Started => InvitationOutcome.StillRunning,
-        InvitationStatus.Finished => InvitationOutcome.AlreadyFinished,
-        _ => InvitationOutcome.NotStarted,
+        InvitationStatus.Withdrawn when Row.Name is null => TeamOutcome.DataDeleted,
+        InvitationStatus.Withdrawn => TeamOutcome.Withdrawn,
+        InvitationStatus.Started => TeamOutcome.StillRunning,
+        InvitationStatus.Finished => TeamOutcome.AlreadyFinished,
+        _ => TeamOutcome.NotStarted,
     };
 
     private Invitation ReplaceLink(string? hash) =>

@@ -34,8 +34,13 @@ public static class InvitationEmails
             }
         }
 
-        return count >= 1
-            && await work.WriteAuditEntry(act, work.Organization, count.ToString(CultureInfo.InvariantCulture));
+        if (count < 1)
+        {
+            return false;
+        }
+
+        await work.WriteAuditEntry(act, work.Organization, count.ToString(CultureInfo.InvariantCulture));
+        return true;
     }
 
     private static IQueryable<MemberRow> QueryOwners(InterviewDb db) =>

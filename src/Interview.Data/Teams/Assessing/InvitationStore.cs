@@ -21,8 +21,8 @@ internal static partial class InvitationStore
     }
 
     /// <summary>Runs a member's command on one of their team's invitations.</summary>
-    public static Task<InvitationResult<Invitation>> Apply(
-        TeamContext member, Guid candidate, Func<Invitation, InvitationResult<Invitation>> command) =>
+    public static Task<TeamResult<Invitation>> Apply(
+        TeamContext member, Guid candidate, Func<Invitation, TeamResult<Invitation>> command) =>
         Apply(member.Db, member.QueryCandidate(candidate), member.Now, command, member);
 
     /// <summary>Runs a command on every invitation that a query finds.</summary>
@@ -31,14 +31,14 @@ internal static partial class InvitationStore
     /// <param name="command">Returns the next state, or a refusal.</param>
     /// <param name="member">The member who acts, or null if the candidate or the app does.</param>
     /// <returns>The result for the last invitation.</returns>
-    public static async Task<InvitationResult<Invitation>> Apply(
+    public static async Task<TeamResult<Invitation>> Apply(
         InterviewDb db,
         IQueryable<CandidateRow> rows,
         DateTimeOffset now,
-        Func<Invitation, InvitationResult<Invitation>> command,
+        Func<Invitation, TeamResult<Invitation>> command,
         TeamContext? member = null)
     {
-        InvitationResult<Invitation> result = InvitationOutcome.NotFound;
+        TeamResult<Invitation> result = TeamOutcome.NotFound;
         var changes = new List<(Invitation Before, CandidateRow After)>();
         foreach (var (team, before) in await LoadForUpdate(db, rows, now))
         {

@@ -22,12 +22,11 @@ internal static class ItemEvents
             .ToListAsync(cancel);
 
     /// <summary>Saves a member's action on an item, and queues its notifications.</summary>
-    public static async Task<bool> Add(TeamContext work, Guid item, string contentHash, ItemStep step, string comment)
+    public static async Task Add(TeamContext work, Guid item, string contentHash, ItemStep step, string comment)
     {
         AddUnsaved(work, item, contentHash, step, comment);
         await TeamNotifications.NotifyStep(work, item, step);
         await work.Db.SaveChangesAsync();
-        return true;
     }
 
     /// <summary>Records a member's action, to be saved with the rest of the change.</summary>

@@ -19,14 +19,20 @@ public sealed class ItemImports
     }
 
     /// <summary>Saves the questions that the team doesn't have yet, all or none.</summary>
-    /// <returns>The team's ID for each question, in order, or null if they can't be saved.</returns>
-    public async Task<IReadOnlyList<string>?> Save(
-        Guid user, Guid organization, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
-        await _proofs.AreValid(user, questions, cancel)
-            ? await _authorizer.Write(user, organization, TeamRight.Curate, work => Save(work, questions), cancel)
-            : null;
+    /// <returns>The team's ID for each question, in order.</returns>
+    public async Task<TeamResult<IReadOnlyList<string>>> Save(
+        Guid user, Guid organization, ImmutableArray<Question> questions, CancellationToken cancel = default)
+    {
+        if (!await _proofs.AreValid(user, questions, cancel))
+        {
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
 
-    private static async Task<IReadOnlyList<string>?> Save(TeamContext work, ImmutableArray<Question> questions)
+        return await _authorizer.Write(user, organization, TeamRight.Curate, work => Save(work, questions), cancel);
+    }
+
+    private static async Task<TeamResult<IReadOnlyList<string>>> Save(
+        TeamContext work, ImmutableArray<Question> questions)
     {
         await work.Lock();
         var rows = await work.Db.OwnQuestions
@@ -42,8 +48,12 @@ public sealed class ItemImports
         }
 
         var added = questions.Where(question => idsByText.TryAdd(OwnQuestions.GetTextWithoutId(question), question.Id));
-        return await TeamItems.Save(work, [.. added])
-            ? [.. questions.Select(question => idsByText[OwnQuestions.GetTextWithoutId(question)])]
-            : null;
+        var outcome = await TeamItems.Save(work, [.. added]);
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            return outcome;
+        }
+
+        return new(outcome, [.. questions.Select(question => idsByText[OwnQuestions.GetTextWithoutId(question)])]);
     }
 }

@@ -16,6 +16,17 @@ internal static class ItemWorkflow
         _ => null,
     };
 
+    /// <summary>Returns why a step's comment is refused, or null if it's valid.</summary>
+    public static TeamOutcome? FindCommentRefusal(ItemStep step, string comment)
+    {
+        if (comment.Length > TeamItems.MaxCommentLength)
+        {
+            return TeamOutcome.CommentTooLong;
+        }
+
+        return step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment) ? TeamOutcome.CommentRequired : null;
+    }
+
     /// <summary>Returns the state after a step in a team that skips approval, or null if it isn't allowed.</summary>
     public static ItemState? GetNextStateWithoutApproval(ItemState state, ItemStep step, TeamRole role) =>
         step == ItemStep.Published && state != ItemState.Published && role.Allows(TeamRight.Curate)

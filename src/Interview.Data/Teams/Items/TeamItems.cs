@@ -64,24 +64,43 @@ public sealed class TeamItems
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
     /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<bool> Save(Guid user, Guid organization, Question question, CancellationToken cancel = default) =>
-        await _proofs.AreValid(user, [question], cancel)
-        && await _authorizer.Write(user, organization, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
+    public async Task<TeamOutcome> Save(
+        Guid user, Guid organization, Question question, CancellationToken cancel = default)
+    {
+        if (!await _proofs.AreValid(user, [question], cancel))
+        {
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await _authorizer.Write(
+            user, organization, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
+    }
 
     /// <summary>Updates a question, unless it has changed since the member started editing.</summary>
     /// <param name="basis">The content hash of the text that the member began with.</param>
     /// <param name="question">The new text.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<bool> Replace(
-        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default) =>
-        await _proofs.AreValid(user, [question], cancel)
-        && await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+    public async Task<TeamOutcome> Replace(
+        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default)
+    {
+        if (!await _proofs.AreValid(user, [question], cancel))
+        {
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var key = OwnQuestions.ParseKey(question.Id);
-            return await QueryRows(work).AnyAsync(row => row.Id == key && row.ContentHash == basis)
-                && await SaveAndAudit(work, question);
+            var stored = QueryRows(work).Where(row => row.Id == key);
+            if (!await stored.AnyAsync(row => row.ContentHash == basis))
+            {
+                return await stored.AnyAsync() ? TeamOutcome.EditConflict : TeamOutcome.NotFound;
+            }
+
+            return await SaveAndAudit(work, question);
         }, cancel);
+    }
 
     /// <summary>
     /// Applies a workflow step to a question, or adds a comment. Authors can't approve their own text.
@@ -93,7 +112,7 @@ public sealed class TeamItems
     /// <param name="step">Any but <see cref="ItemStep.Written"/>.</param>
     /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> ApplyStep(
+    public Task<TeamOutcome> ApplyStep(
         Guid user,
         Guid organization,
         string id,
@@ -103,36 +122,44 @@ public sealed class TeamItems
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
+            if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
+            {
+                return refusal;
+            }
+
             var key = OwnQuestions.ParseKey(id);
-            if (comment.Length > MaxCommentLength
-                || (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
-                || await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key && row.ContentHash == contentHash)
-                    is not { State: { } state } row
-                || await GetNextState(work, row, state, step) is not { } next)
+            if (await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key) is not { State: { } state } item)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
-            if (step == ItemStep.SentToReview && _own.ToQuestion(row) is { } question)
+            if (item.ContentHash != contentHash)
             {
-                await QuestionSnapshots.Save(work.Db, question);
+                return TeamOutcome.EditConflict;
             }
 
-            // If another member applied a step concurrently, theirs wins.
-            return await QueryRows(work)
-                .Where(it => it.Id == row.Id && it.ContentHash == contentHash && it.State == state)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(it => it.State, next)) == 1
-                && await RecordStep(work, row, step, comment);
+            var next = await GetNextState(work, item, state, step);
+            if (!next.Succeeded)
+            {
+                return next.Outcome;
+            }
+
+            return await SaveStep(work, item, step, next.Value, comment);
         }, cancel);
 
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
     /// <returns>The number of questions published.</returns>
-    public Task<int?> PublishWaiting(Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Write<int?>(user, organization, TeamRight.Curate, async work =>
+    public Task<TeamResult<int>> PublishWaiting(Guid user, Guid organization, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<int>>(user, organization, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var waiting = QueryRows(work).Where(row => row.State == ItemState.Draft || row.State == ItemState.InReview);
-            if (await RequiresApproval(work) || !await waiting.AnyAsync())
+            if (await RequiresApproval(work))
+            {
+                return TeamOutcome.ApprovalRequired;
+            }
+
+            if (!await waiting.AnyAsync())
             {
                 return 0;
             }
@@ -151,12 +178,12 @@ public sealed class TeamItems
     /// <summary>
     /// Saves all of these questions, or none. They're drafts if the team requires approval, and otherwise published.
     /// </summary>
-    internal static async Task<bool> Save(TeamContext work, IReadOnlyCollection<Question> questions)
+    internal static async Task<TeamOutcome> Save(TeamContext work, IReadOnlyCollection<Question> questions)
     {
         var texts = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
         if (texts.Any(same => same.Key is null || same.Count() > 1))
         {
-            return false;
+            return TeamOutcome.InvalidQuestionId;
         }
 
         await work.Lock();
@@ -166,10 +193,15 @@ public sealed class TeamItems
             .Select(row => new { row.Id, row.ContentHash, row.State })
             .ToDictionaryAsync(row => row.Id);
         var added = keys.Where(key => !known.ContainsKey(key)).ToList();
-        if (added.Count > 0 && (await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id))
-            || await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions))
+        // An ID that belongs to another owner must look like any other missing question.
+        if (added.Count > 0 && await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
         {
-            return false;
+            return TeamOutcome.NotFound;
+        }
+
+        if (added.Count > 0 && await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
+        {
+            return TeamOutcome.TooManyQuestions;
         }
 
         var state = await RequiresApproval(work) ? ItemState.Draft : ItemState.Published;
@@ -185,7 +217,7 @@ public sealed class TeamItems
         }
 
         await work.Db.SaveChangesAsync();
-        return true;
+        return TeamOutcome.Succeeded;
     }
 
     /// <summary>Returns the organization's questions that new versions of its sets can use.</summary>
@@ -212,35 +244,38 @@ public sealed class TeamItems
     private static Task<bool> RequiresApproval(TeamContext work) =>
         work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && !row.SkipsQuestionApproval);
 
-    private static async Task<bool> SaveAndAudit(TeamContext work, Question question)
+    private static async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
     {
         if (OwnQuestions.ParseKey(question.Id) is not { } key)
         {
-            return false;
+            return TeamOutcome.InvalidQuestionId;
         }
 
         var published = QueryRows(work).Where(
             row => row.Id == key && row.ContentHash == question.ContentHash && row.State == ItemState.Published);
         var wasPublished = await published.AnyAsync();
-        var isSaved = await Save(work, [question]);
+        var outcome = await Save(work, [question]);
         if (!wasPublished && await published.AnyAsync())
         {
             await work.WriteAuditEntry(TeamAct.PublishedItem, key, question.Title);
         }
 
-        return isSaved;
+        return outcome;
     }
 
-    private static async Task<ItemState?> GetNextState(
+    private static async Task<TeamResult<ItemState>> GetNextState(
         TeamContext work, OwnQuestionRow row, ItemState state, ItemStep step)
     {
-        if (!await RequiresApproval(work))
+        var requiresApproval = await RequiresApproval(work);
+        if (requiresApproval && step == ItemStep.Published && await IsAuthor(work, row))
         {
-            return ItemWorkflow.GetNextStateWithoutApproval(state, step, work.Role);
+            return TeamOutcome.SelfApproval;
         }
 
-        var isSelfApproval = step == ItemStep.Published && await IsAuthor(work, row);
-        return isSelfApproval ? null : ItemWorkflow.GetNextState(state, step, work.Role);
+        var next = requiresApproval
+            ? ItemWorkflow.GetNextState(state, step, work.Role)
+            : ItemWorkflow.GetNextStateWithoutApproval(state, step, work.Role);
+        return next is null ? TeamOutcome.StepNotAllowed : next.Value;
     }
 
     private static Task<bool> IsAuthor(TeamContext work, OwnQuestionRow row) => work.Db.ItemEvents.AnyAsync(
@@ -264,16 +299,31 @@ public sealed class TeamItems
         ItemEvents.AddUnsaved(work, key, question.ContentHash, ItemStep.Written, "");
     }
 
-    private async Task<bool> RecordStep(TeamContext work, OwnQuestionRow row, ItemStep step, string comment)
+    private async Task<TeamOutcome> SaveStep(
+        TeamContext work, OwnQuestionRow item, ItemStep step, ItemState next, string comment)
     {
-        await ItemEvents.Add(work, row.Id, row.ContentHash, step, comment);
-        var title = ToItem(row)?.Question.Title ?? "";
-        return step switch
+        if (step == ItemStep.SentToReview && _own.ToQuestion(item) is { } question)
         {
-            ItemStep.Published => await work.WriteAuditEntry(TeamAct.PublishedItem, row.Id, title),
-            ItemStep.Retired => await work.WriteAuditEntry(TeamAct.RetiredItem, row.Id, title),
-            _ => true,
-        };
+            await QuestionSnapshots.Save(work.Db, question);
+        }
+
+        // If another member applied a step concurrently, theirs wins.
+        var updated = await QueryRows(work)
+            .Where(row => row.Id == item.Id && row.ContentHash == item.ContentHash && row.State == item.State)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.State, next));
+        if (updated == 0)
+        {
+            return TeamOutcome.EditConflict;
+        }
+
+        await ItemEvents.Add(work, item.Id, item.ContentHash, step, comment);
+        if (step is ItemStep.Published or ItemStep.Retired)
+        {
+            var act = step == ItemStep.Published ? TeamAct.PublishedItem : TeamAct.RetiredItem;
+            await work.WriteAuditEntry(act, item.Id, ToItem(item)?.Question.Title ?? "");
+        }
+
+        return TeamOutcome.Succeeded;
     }
 
     private TeamItem? ToItem(OwnQuestionRow row) =>

@@ -26,20 +26,25 @@ public sealed class ApiKeys
         (_authorizer, _contexts) = (authorizer, contexts);
     }
 
-    /// <summary>
-    /// Creates an API key. Returns null if the name or scopes are invalid or the key limit is reached.
-    /// </summary>
+    /// <summary>Creates an API key.</summary>
     /// <returns>The secret key, which is returned only once.</returns>
-    public Task<string?> Create(
+    public Task<TeamResult<string>> Create(
         Guid user, Guid organization, string name, ApiScopes scopes, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Manage, async work =>
         {
+            if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
+            {
+                return TeamOutcome.InvalidKeyName;
+            }
+
+            if (scopes == ApiScopes.None || (scopes & ~AllScopes) != ApiScopes.None)
+            {
+                return TeamOutcome.InvalidScopes;
+            }
+
             var key = Generate();
-            var isGood = !string.IsNullOrWhiteSpace(name)
-                && name.Length <= MaxNameLength
-                && scopes != ApiScopes.None
-                && (scopes & ~AllScopes) == ApiScopes.None;
-            return isGood && await Add(work, name.Trim(), scopes, key) is not null ? key : null;
+            var added = await Add(work, name.Trim(), scopes, key);
+            return added.Map(_ => key);
         }, cancel);
 
     /// <summary>Lists an organization's active API keys, oldest first.</summary>
@@ -53,7 +58,7 @@ public sealed class ApiKeys
         }, cancel);
 
     /// <summary>Revokes an API key.</summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid key, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid key, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Withdraw(work, key), cancel);
 
     /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
@@ -72,12 +77,12 @@ public sealed class ApiKeys
     /// <summary>Generates a unique key.</summary>
     internal static string Generate() => Prefix + LinkKey.Generate();
 
-    /// <summary>Stores a key and returns its ID, or null if the key limit is reached.</summary>
-    internal static async Task<Guid?> Add(TeamContext work, string name, ApiScopes scopes, string key)
+    /// <summary>Stores a key and returns its ID.</summary>
+    internal static async Task<TeamResult<Guid>> Add(TeamContext work, string name, ApiScopes scopes, string key)
     {
         if (await QueryActive(work).CountAsync() >= MaxKeys)
         {
-            return null;
+            return TeamOutcome.TooManyKeys;
         }
 
         var row = new ApiKeyRow
@@ -95,17 +100,18 @@ public sealed class ApiKeys
     }
 
     /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
-    internal static async Task<bool> Withdraw(TeamContext work, Guid key)
+    internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid key)
     {
         var own = QueryActive(work).Where(row => row.Id == key);
         if (await own.Select(row => row.Name).SingleOrDefaultAsync() is not { } name)
         {
-            return false;
+            return TeamOutcome.NotFound;
         }
 
         await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
-        return await work.WriteAuditEntry(TeamAct.WithdrewKey, key, name);
+        await work.WriteAuditEntry(TeamAct.WithdrewKey, key, name);
+        return TeamOutcome.Succeeded;
     }
 
     internal static IQueryable<ApiKeyRow> QueryActive(TeamContext work) =>

@@ -27,24 +27,36 @@ public sealed class RepeatableInvitations
 
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The result, or null in the same cases as <see cref="Candidates.Invite"/>.</returns>
-    public Task<InvitationAnswer?> Invite(
+    public Task<TeamResult<InvitationAnswer>> Invite(
         Guid user, Guid organization, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
         var batch = Prepare(inviting, $"{assessment}");
-        return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            batch is null || !await work.QueryAssessment(assessment).AnyAsync()
-                ? null
-                : await FindReplay(work, batch) ?? await Add(work, assessment, batch), cancel);
+        return _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (batch is null)
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (!await work.QueryAssessment(assessment).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            return await Add(work, assessment, batch);
+        }, cancel);
     }
 
-    /// <summary>
-    /// Atomically publishes a set, creates its assessment, and invites people. Returns null on failure.
-    /// </summary>
+    /// <summary>Atomically publishes a set, creates its assessment, and invites people.</summary>
     /// <param name="organization">The organization. If it requires approval, the set must already be approved.</param>
     /// <param name="first">The set and the terms.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<InvitationAnswer?> InviteFirst(
+    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
         Guid user,
         Guid organization,
         FirstAssessment first,
@@ -53,17 +65,25 @@ public sealed class RepeatableInvitations
     {
         var batch = Prepare(inviting with { InvitesAgain = true }, first.Set.Title);
         await _sets.PreloadQuestions(user, organization, cancel);
-        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
         {
             if (batch is null)
             {
-                return null;
+                return TeamOutcome.InvalidPerson;
             }
 
-            return await FindReplay(work, batch)
-                ?? (await Assessments.Add(work, _sets, first) is { } assessment
-                    ? await Add(work, assessment, batch)
-                    : null);
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            var assessment = await Assessments.Add(work, _sets, first);
+            if (!assessment.Succeeded)
+            {
+                return assessment.Outcome;
+            }
+
+            return await Add(work, assessment.Value, batch);
         }, cancel);
     }
 
@@ -90,8 +110,12 @@ public sealed class RepeatableInvitations
 
         var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
         var ids = links.Select(link => link.Candidate).ToList();
-        var state =
-            inviting.WantsEmails ? await EncryptedInvitation.Enqueue(work, ids, batch.Emails) : (EmailState?)null;
+        EmailState? state = null;
+        if (inviting.WantsEmails)
+        {
+            state = await EncryptedInvitation.Enqueue(work, ids, batch.Emails);
+        }
+
         StoreResponse(work, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
         await work.Db.SaveChangesAsync();
         return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };

@@ -38,60 +38,53 @@ public sealed class Estimates
                 : null, cancel);
 
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
-    public Task<bool> Save(
+    public Task<TeamOutcome> Save(
         Guid user, Guid organization, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             await work.Lock();
-            if (estimate is < 0 or > CutScore.OutOf
-                || await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row
-                || (await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots is var slots
-                    && !slots.Any(setSlot => setSlot.Number == slot))
+            if (estimate is < 0 or > CutScore.OutOf)
             {
-                return false;
+                return TeamOutcome.InvalidEstimate;
             }
 
-            var own = work.Db.Estimates
-                .Where(
-                    estimateRow => estimateRow.AssessmentId == assessment
-                        && estimateRow.MemberId == user
-                        && estimateRow.Slot == slot);
-            if (await own.AnyAsync(estimateRow => estimateRow.Estimate == estimate))
+            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
             {
-                return true;
+                return TeamOutcome.NotFound;
             }
 
-            var before = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
-            await own.ExecuteDeleteAsync();
-            work.Db.Estimates.Add(new EstimateRow
+            var slots = (await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots;
+            if (!slots.Any(setSlot => setSlot.Number == slot))
             {
-                AssessmentId = assessment,
-                MemberId = user,
-                Slot = slot,
-                Estimate = estimate,
-                FollowsScores = await HasScores(work, assessment),
-            });
-            await work.Db.SaveChangesAsync();
-            return await LogIfComplete(work, assessment, slots, before);
+                return TeamOutcome.NotFound;
+            }
+
+            await Replace(work, assessment, slots, slot, estimate);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Withdraw(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             await work.Lock();
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row
-                || (await StoredEstimates.Load(work.Db, assessment, CancellationToken.None))
-                    .ListComplete((await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots)
-                    .Exists(judge => judge.Member == user))
+            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
             {
-                return false;
+                return TeamOutcome.NotFound;
+            }
+
+            var stored = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
+            var slots = (await LoadWithoutAttempts(work, row, CancellationToken.None)).Slots;
+            if (stored.ListComplete(slots).Exists(judge => judge.Member == user))
+            {
+                return TeamOutcome.EstimatesComplete;
             }
 
             await work.Db.Estimates.Where(
                 estimateRow => estimateRow.AssessmentId == assessment && estimateRow.MemberId == user)
                 .ExecuteDeleteAsync();
-            return true;
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Lists recent active assessments where estimating has started and still needs this member.</summary>
@@ -108,17 +101,38 @@ public sealed class Estimates
     internal static string DescribeTiming(bool followsScores) =>
         followsScores ? "when there were scores to see" : "before any candidate had finished";
 
-    private static async Task<bool> LogIfComplete(
-        TeamContext work, Guid assessment, ImmutableArray<SetSlot> slots, StoredEstimates before)
+    private static async Task Replace(
+        TeamContext work, Guid assessment, ImmutableArray<SetSlot> slots, int slot, int estimate)
     {
+        var own = work.Db.Estimates
+            .Where(row => row.AssessmentId == assessment && row.MemberId == work.User && row.Slot == slot);
+        if (await own.AnyAsync(row => row.Estimate == estimate))
+        {
+            return;
+        }
+
+        var before = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
+        await own.ExecuteDeleteAsync();
+        work.Db.Estimates.Add(new EstimateRow
+        {
+            AssessmentId = assessment,
+            MemberId = work.User,
+            Slot = slot,
+            Estimate = estimate,
+            FollowsScores = await HasScores(work, assessment),
+        });
+        await work.Db.SaveChangesAsync();
+
         var after = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
-        return after.ListComplete(slots).Find(judge => judge.Member == work.User) is not { } own
-            || await work.WriteAuditEntry(TeamAct.Estimated, assessment, new AuditDetails
+        if (after.ListComplete(slots).Find(judge => judge.Member == work.User) is { } completed)
+        {
+            await work.WriteAuditEntry(TeamAct.Estimated, assessment, new AuditDetails
             {
-                Detail = DescribeTiming(own.FollowsScores),
+                Detail = DescribeTiming(completed.FollowsScores),
                 Before = DescribePassingScore(before.ComputePassingScore(slots)),
                 After = DescribePassingScore(after.ComputePassingScore(slots)),
             });
+        }
     }
 
     private static string? DescribePassingScore(CutScore? line) =>

@@ -18,8 +18,8 @@ public sealed class TypedPassingScores
         _attempts = attempts;
     }
 
-    /// <summary>Sets or clears the passing score. Returns false unless it's above 0 and at most the maximum.</summary>
-    public Task<bool> Save(
+    /// <summary>Sets or clears the passing score, which must be above 0 and at most the maximum.</summary>
+    public Task<TeamOutcome> Save(
         Guid user, Guid organization, Guid assessment, double? points, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
@@ -27,7 +27,7 @@ public sealed class TypedPassingScores
             var query = work.QueryAssessment(assessment);
             if (await query.SingleOrDefaultAsync() is not { } row)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
             var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
@@ -35,19 +35,25 @@ public sealed class TypedPassingScores
             var maxPoints = Math.Round(stored.Slots.Sum(slot => slot.Points), 2);
             var rounded = Round(points);
             var isValid = rounded is null || (rounded > 0 && rounded <= maxPoints);
-            if (!isValid || Nullable.Equals(rounded, FindTyped(stored)))
+            if (!isValid)
             {
-                return isValid;
+                return TeamOutcome.InvalidPassingScore;
+            }
+
+            if (Nullable.Equals(rounded, FindTyped(stored)))
+            {
+                return TeamOutcome.Succeeded;
             }
 
             var unscaled = rounded / GetCountedShare(stored);
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(item => item.PassingScore, unscaled));
-            return await work.WriteAuditEntry(TeamAct.SetPassingScore, assessment, new AuditDetails
+            await work.WriteAuditEntry(TeamAct.SetPassingScore, assessment, new AuditDetails
             {
                 Detail = Estimates.DescribeTiming(await Estimates.HasScores(work, assessment)),
                 Before = Describe(FindTyped(stored), maxPoints),
                 After = Describe(rounded, maxPoints),
             });
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Returns the typed passing score, scaled to the questions that still count; or null.</summary>

@@ -60,10 +60,10 @@ public sealed class BlindGrading
                 ? GroupByQuestion(await _written.Load(work.Db, row, work.Now, cancel), user)
                 : null, cancel);
 
-    /// <summary>Saves or updates a member's grade for one answer. Returns false if it needs no more grades.</summary>
+    /// <summary>Saves or updates a member's grade for one answer, unless it needs no more grades.</summary>
     /// <param name="user">The member, who becomes one of the assessment's graders.</param>
     /// <param name="attempt">The attempt ID from <see cref="BlindAnswer"/>.</param>
-    public Task<bool> SaveGrade(
+    public Task<TeamOutcome> SaveGrade(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -74,15 +74,28 @@ public sealed class BlindGrading
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
             // If two members submit the last grade concurrently, the lock lets the second see that it isn't needed.
             await work.Db.LockSession(attempt);
-            return await _attempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is [var paper]
-                && ListGradable(paper, user).FirstOrDefault(item => item.Place == mark.Place) is { } item
-                && mark.IsValidFor(item)
-                && await GradeStore.Save(work, paper, [mark], comment: null);
+            if (await _attempts.Load(work.Db, row, attempt, work.Now, CancellationToken.None) is not [var graded])
+            {
+                return TeamOutcome.GradeNotNeeded;
+            }
+
+            if (ListGradable(graded, user).FirstOrDefault(item => item.Place == mark.Place) is not { } answer)
+            {
+                return TeamOutcome.GradeNotNeeded;
+            }
+
+            if (!mark.IsValidFor(answer))
+            {
+                return TeamOutcome.InvalidGrades;
+            }
+
+            await GradeStore.Save(work, graded, [mark], comment: null);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     private static IEnumerable<AttemptItem> ListGradable(GradedAttempt paper, Guid member) =>

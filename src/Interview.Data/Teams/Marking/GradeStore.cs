@@ -16,7 +16,7 @@ internal static class GradeStore
     /// <summary>Adds to or replaces the member's earlier grades and writes an audit entry.</summary>
     /// <param name="attempt">The attempt before these grades are applied.</param>
     /// <param name="comment">The member's comment on the whole attempt, or null to leave it unchanged.</param>
-    public static async Task<bool> Save(
+    public static async Task Save(
         TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks, string? comment)
     {
         var (candidate, member) = (attempt.Candidate!, work.User);
@@ -37,7 +37,7 @@ internal static class GradeStore
         });
         if (marks.Count > 0)
         {
-            await Graders.SetGrader(work.Db, candidate.AssessmentId, member, marks: true);
+            await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, marks: true);
         }
 
         await RequestThirdGrade(work, attempt, marks);
@@ -46,7 +46,7 @@ internal static class GradeStore
         // Omit the points and the candidate from the log, or an owner who grades could see what's meant to be blind.
         var isChange = marks.Any(mark => before.Exists(reviewMark => reviewMark.Place == mark.Place));
         var detail = marks is [var only] ? items[only.Place].Question.Title : "";
-        return await work.WriteAuditEntry(
+        await work.WriteAuditEntry(
             isChange ? TeamAct.ChangedMark : TeamAct.MarkedAnswers,
             candidate.AssessmentId,
             new AuditDetails { Detail = detail });

@@ -60,7 +60,7 @@ internal static class Graders
         && !await HasSingleGrader(work);
 
     /// <summary>Sets whether a member grades. Returns false if nothing changed.</summary>
-    public static async Task<bool> SetGrader(InterviewDb db, Guid assessment, Guid member, bool marks)
+    public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool marks)
     {
         if (await QueryIds(db, assessment).ContainsAsync(member) == marks)
         {

@@ -28,7 +28,7 @@ public sealed class GradingTeams
     /// <summary>
     /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
     /// </summary>
-    public Task<bool> SetGrader(
+    public Task<TeamOutcome> SetGrader(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -41,32 +41,37 @@ public sealed class GradingTeams
                 || !await work.QueryAssessment(assessment).AnyAsync()
                 || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == marker))
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
-            var act = !isWanted ? TeamAct.StoppedMarking
-                : marker == user ? TeamAct.StartedMarking
-                : TeamAct.AskedMarker;
-            if (!await Graders.SetGrader(work.Db, assessment, marker, isWanted))
+            if (!await Graders.TrySetGrader(work.Db, assessment, marker, isWanted))
             {
-                return true;
+                return TeamOutcome.Succeeded;
             }
 
             await TeamNotifications.NotifyGradesDue(work, assessment, [marker]);
-            return await work.WriteAuditEntry(act, assessment);
+            var addition = marker == user ? TeamAct.StartedMarking : TeamAct.AskedMarker;
+            await work.WriteAuditEntry(isWanted ? addition : TeamAct.StoppedMarking, assessment);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
-    public Task<bool> SetOneReviewer(
+    public Task<TeamOutcome> SetOneReviewer(
         Guid user, Guid organization, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted)) == 1
-                ? await FinalResultPublisher.FlagAssessment(work, assessment) && await work.WriteAuditEntry(
-                    TeamAct.SetReviewers,
-                    assessment,
-                    new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" })
-                : await work.QueryAssessment(assessment).AnyAsync(), cancel);
+        {
+            var updated = await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));
+            if (updated == 0)
+            {
+                return await work.QueryAssessment(assessment).AnyAsync() ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+            }
+
+            await FinalResultPublisher.FlagAssessment(work, assessment);
+            var details = new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" };
+            await work.WriteAuditEntry(TeamAct.SetReviewers, assessment, details);
+            return TeamOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>
     /// Returns the first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.

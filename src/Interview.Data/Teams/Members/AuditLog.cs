@@ -31,25 +31,41 @@ public sealed class AuditLog
 
     /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
     public async Task<IReadOnlyList<AuditEntry>?> Export(
-        Guid user, Guid organization, Guid? assessment, CancellationToken cancel = default) =>
-        await _authorizer.Write(user, organization, TeamRight.Manage, async work =>
-            (assessment is not { } id || await work.QueryAssessment(id).AnyAsync())
-            && await work.WriteAuditEntry(TeamAct.Downloaded, assessment ?? organization, $"{Download.Log}"), cancel)
-            ? await _authorizer.Read(
-                user,
-                organization,
-                TeamRight.Manage,
-                work => LoadEntries(work, QueryRows(work, assessment), cancel),
-                cancel)
-            : null;
+        Guid user, Guid organization, Guid? assessment, CancellationToken cancel = default)
+    {
+        var outcome = await _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        {
+            if (assessment is { } id && !await work.QueryAssessment(id).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.Downloaded, assessment ?? organization, $"{Download.Log}");
+            return TeamOutcome.Succeeded;
+        }, cancel);
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            return null;
+        }
+
+        return await _authorizer.Read(user, organization, TeamRight.Manage, work =>
+            LoadEntries(work, QueryRows(work, assessment), cancel), cancel);
+    }
 
     /// <summary>Logs that a member downloaded an assessment's data or a question set.</summary>
-    public Task<bool> RecordDownload(
+    public Task<TeamOutcome> RecordDownload(
         Guid user, Guid organization, Guid subject, Download download, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
-            (await work.QueryAssessment(subject).AnyAsync()
-                || await work.QuerySets().AnyAsync(row => row.Id == subject))
-            && await work.WriteAuditEntry(TeamAct.Downloaded, subject, $"{download}"), cancel);
+        {
+            if (!await work.QueryAssessment(subject).AnyAsync()
+                && !await work.QuerySets().AnyAsync(row => row.Id == subject))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.Downloaded, subject, $"{download}");
+            return TeamOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>Deletes what members wrote about a candidate, since it may name them. The entries remain.</summary>
     internal static Task RedactCandidate(InterviewDb db, CandidateRow candidate) => db.AuditEntries

@@ -52,17 +52,20 @@ public sealed class JoinRules
     /// <param name="company">One of <see cref="ListEligibleCompanies"/>.</param>
     /// <param name="role">The role for new members, which can't be owner.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Set(
+    public Task<TeamOutcome> Set(
         Guid user, Guid organization, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
             var (provider, domain) = company;
-            if (!Enum.IsDefined(role)
-                || role == TeamRole.Owner
-                || !await work.Db.SignIns.AnyAsync(
-                    row => row.AccountId == user && row.Provider == provider && row.Domain == domain))
+            if (!Enum.IsDefined(role) || role == TeamRole.Owner)
             {
-                return false;
+                return TeamOutcome.InvalidChoice;
+            }
+
+            if (!await work.Db.SignIns.AnyAsync(
+                row => row.AccountId == user && row.Provider == provider && row.Domain == domain))
+            {
+                return TeamOutcome.UnverifiedDomain;
             }
 
             await work.Lock();
@@ -78,11 +81,12 @@ public sealed class JoinRules
                 Role = role,
             };
             work.Db.JoinRules.Add(rule);
-            return await work.WriteAuditEntry(TeamAct.SetJoinRule, rule.Id, domain);
+            await work.WriteAuditEntry(TeamAct.SetJoinRule, rule.Id, domain);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Removes a join rule. Members who joined through it stay.</summary>
-    public Task<bool> Remove(Guid user, Guid organization, Guid rule, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Remove(Guid user, Guid organization, Guid rule, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, rule), cancel);
 
     /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
@@ -117,14 +121,17 @@ public sealed class JoinRules
                 .OrderBy(row => row.OrganizationId)
                 .ToListAsync())
             {
-                joined += await Join(db, user, rule, _time.GetNow()) ? 1 : 0;
+                if (await TryJoin(db, user, rule, _time.GetNow()))
+                {
+                    joined++;
+                }
             }
 
             return joined;
         }, cancel);
 
     /// <summary>Adds a user under a rule. A user who left or was removed can rejoin only by invitation.</summary>
-    private static async Task<bool> Join(InterviewDb db, Guid user, JoinRuleRow rule, DateTimeOffset now)
+    private static async Task<bool> TryJoin(InterviewDb db, Guid user, JoinRuleRow rule, DateTimeOffset now)
     {
         var organization = rule.OrganizationId;
         await TeamContext.Lock(db, organization);
@@ -136,17 +143,28 @@ public sealed class JoinRules
         }
 
         db.Members.Add(Organizations.CreateMemberRow(organization, user, rule.Role, now));
-        return await new TeamContext(db, user, organization, rule.Role, now)
+        await new TeamContext(db, user, organization, rule.Role, now)
             .WriteAuditEntry(TeamAct.Joined, user, rule.Domain);
+        return true;
     }
 
-    internal static async Task<bool> Remove(TeamContext work, Guid rule)
+    internal static async Task<TeamOutcome> Remove(TeamContext work, Guid rule)
     {
         var domain =
             await QueryForTeam(work).Where(row => row.Id == rule).Select(row => row.Domain).SingleOrDefaultAsync();
-        return domain is not null
-            && await QueryForTeam(work).Where(row => row.Id == rule).ExecuteDeleteAsync() == 1
-            && await work.WriteAuditEntry(TeamAct.RemovedJoinRule, rule, domain);
+        if (domain is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var deleted = await QueryForTeam(work).Where(row => row.Id == rule).ExecuteDeleteAsync();
+        if (deleted == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        await work.WriteAuditEntry(TeamAct.RemovedJoinRule, rule, domain);
+        return TeamOutcome.Succeeded;
     }
 
     internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext work) =>

@@ -23,10 +23,8 @@ public sealed class Leftovers
         _authorizer.Read<IReadOnlyList<Leftover>>(
             user, organization, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
 
-    /// <summary>
-    /// Revokes the access that a former, demoted, or blocked member created. Returns false if there's none.
-    /// </summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+    /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
             organization,
@@ -40,10 +38,8 @@ public sealed class Leftovers
             }),
             cancel);
 
-    /// <summary>
-    /// Approves keeping the access that a former, demoted, or blocked member created. Returns false if there's none.
-    /// </summary>
-    public Task<bool> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+    /// <summary>Approves keeping the access that a former, demoted, or blocked member created.</summary>
+    public Task<TeamOutcome> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
             organization,
@@ -52,7 +48,7 @@ public sealed class Leftovers
                 work, member, leftover => work.WriteAuditEntry(TeamAct.KeptLeftover, leftover.Id, $"{leftover.Kind}")),
             cancel);
 
-    private static async Task<bool> ResolveAll(TeamContext work, Guid member, Func<Leftover, Task<bool>> decide)
+    private static async Task<TeamOutcome> ResolveAll(TeamContext work, Guid member, Func<Leftover, Task> decide)
     {
         var unresolved = await ListUnresolved(work, CancellationToken.None);
         var theirs = unresolved.FindAll(leftover => leftover.Maker.Id == member);
@@ -61,7 +57,7 @@ public sealed class Leftovers
             await decide(leftover);
         }
 
-        return theirs.Count > 0;
+        return theirs.Count > 0 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
     }
 
     /// <summary>

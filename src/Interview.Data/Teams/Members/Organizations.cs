@@ -32,19 +32,24 @@ public sealed class Organizations
     }
 
     /// <summary>Creates an organization with its first owner.</summary>
-    /// <returns>
-    /// The ID, or null if the user has no account, the name is invalid, or they already own <see cref="MaxOwned"/>
-    /// organizations.
-    /// </returns>
-    public Task<Guid?> Create(Guid user, string name, CancellationToken cancel = default) => _transactions.Run(
-        async db =>
+    /// <returns>The organization's ID.</returns>
+    public Task<TeamResult<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
+        _transactions.Run<TeamResult<Guid>>(async db =>
         {
             await db.LockUser(user);
-            if (!IsValidName(name)
-                || !await db.Accounts.AnyAsync(account => account.Id == user)
-                || await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
+            if (!IsValidName(name))
             {
-                return (Guid?)null;
+                return TeamOutcome.InvalidTeamName;
+            }
+
+            if (!await db.Accounts.AnyAsync(account => account.Id == user))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
+            {
+                return TeamOutcome.TooManyTeams;
             }
 
             var now = _time.GetNow();
@@ -54,8 +59,7 @@ public sealed class Organizations
             db.Members.Add(CreateMemberRow(id, user, TeamRole.Owner, now));
             await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(TeamAct.CreatedOrganization, id);
             return id;
-        },
-        cancel);
+        }, cancel);
 
     /// <summary>Lists the organizations that a user belongs to, ordered by name.</summary>
     public async Task<IReadOnlyList<Membership>> ListForUser(Guid user, CancellationToken cancel = default)
@@ -103,32 +107,60 @@ public sealed class Organizations
         }, cancel);
 
     /// <summary>Renames an organization.</summary>
-    public Task<bool> Rename(Guid user, Guid organization, string name, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Rename(Guid user, Guid organization, string name, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
-            var (own, after) = (work.Db.Organizations.Where(row => row.Id == organization), name.Trim());
-            var facts = new AuditDetails { Detail = after, Before = (await own.SingleAsync()).Name, After = after };
-            return IsValidName(name)
-                && await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, after)) == 1
-                && await work.WriteAuditEntry(TeamAct.RenamedOrganization, organization, facts);
+            if (!IsValidName(name))
+            {
+                return TeamOutcome.InvalidTeamName;
+            }
+
+            var team = work.Db.Organizations.Where(row => row.Id == organization);
+            var after = name.Trim();
+            var details = new AuditDetails { Detail = after, Before = (await team.SingleAsync()).Name, After = after };
+            var updated = await team.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, after));
+            if (updated == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.RenamedOrganization, organization, details);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Sets whether a second person has to approve questions and question sets.</summary>
-    public Task<bool> RequireApproval(
+    public Task<TeamOutcome> RequireApproval(
         Guid user, Guid organization, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
-            await work.Db.Organizations.Where(row => row.Id == organization).ExecuteUpdateAsync(rows => rows
-                .SetProperty(row => row.ReviewsSets, isWanted)
-                .SetProperty(row => row.SkipsQuestionApproval, !isWanted)) == 1
-            && await work.WriteAuditEntry(TeamAct.ChangedApproval, organization, isWanted ? "on" : "off"), cancel);
+        {
+            var updated = await work.Db.Organizations.Where(row => row.Id == organization)
+                .ExecuteUpdateAsync(rows => rows
+                    .SetProperty(row => row.ReviewsSets, isWanted)
+                    .SetProperty(row => row.SkipsQuestionApproval, !isWanted));
+            if (updated == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.ChangedApproval, organization, isWanted ? "on" : "off");
+            return TeamOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>Sets whether question sets alone require approval, for the form used by earlier releases.</summary>
-    public Task<bool> RequireSetApproval(
+    public Task<TeamOutcome> RequireSetApproval(
         Guid user, Guid organization, bool isWanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
-            await work.Db.Organizations.Where(row => row.Id == organization)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReviewsSets, isWanted)) == 1
-            && await work.WriteAuditEntry(TeamAct.ChangedSetReviews, organization, isWanted ? "on" : "off"), cancel);
+        {
+            var updated = await work.Db.Organizations.Where(row => row.Id == organization)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReviewsSets, isWanted));
+            if (updated == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.ChangedSetReviews, organization, isWanted ? "on" : "off");
+            return TeamOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>Creates a single-use link to join the organization, valid for a week.</summary>
     /// <returns>The link's secret key, which is returned only once.</returns>
@@ -150,12 +182,21 @@ public sealed class Organizations
         }, cancel);
 
     /// <summary>Revokes a member invitation.</summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid invitation, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Withdraw(
+        Guid user, Guid organization, Guid invitation, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
-            await work.Db.MemberInvitations
+        {
+            var deleted = await work.Db.MemberInvitations
                 .Where(row => row.OrganizationId == organization && row.Id == invitation)
-                .ExecuteDeleteAsync() == 1
-            && await work.WriteAuditEntry(TeamAct.WithdrewInvitation, invitation), cancel);
+                .ExecuteDeleteAsync();
+            if (deleted == 0)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.WithdrewInvitation, invitation);
+            return TeamOutcome.Succeeded;
+        }, cancel);
 
     /// <summary>Returns the organization and role for an invitation key, or null if it's invalid or expired.</summary>
     public async Task<MemberOffer?> FindOffer(string key, CancellationToken cancel = default)
@@ -201,33 +242,51 @@ public sealed class Organizations
         },
         cancel);
 
-    /// <summary>Changes a member's role. Returns false if not allowed, including if no owner would remain.</summary>
-    public Task<bool> ChangeRole(
+    /// <summary>Changes a member's role, unless no owner would remain.</summary>
+    public Task<TeamOutcome> ChangeRole(
         Guid user, Guid organization, Guid member, TeamRole role, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
             await work.Lock();
             var before = await work.Db.Members
                 .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == member);
-            return Enum.IsDefined(role)
-                && (role == TeamRole.Owner || await HasOtherOwner(work.Db, organization, member))
-                && await TeamOffboarding.ChangeRole(work.Db, organization, member, role)
-                && await work.WriteAuditEntry(
-                    TeamAct.ChangedRole,
-                    member,
-                    new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" });
+            if (!Enum.IsDefined(role))
+            {
+                return TeamOutcome.InvalidChoice;
+            }
+
+            if (role != TeamRole.Owner && !await HasOtherOwner(work.Db, organization, member))
+            {
+                return TeamOutcome.LastOwner;
+            }
+
+            if (!await TeamOffboarding.TryChangeRole(work.Db, organization, member, role))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var details = new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" };
+            await work.WriteAuditEntry(TeamAct.ChangedRole, member, details);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
-    /// <summary>
-    /// Removes a member, who may be the caller. Returns false if not allowed or no owner would remain.
-    /// </summary>
-    public Task<bool> Remove(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+    /// <summary>Removes a member, who may be the caller, unless no owner would remain.</summary>
+    public Task<TeamOutcome> Remove(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
         {
             await work.Lock();
-            return await HasOtherOwner(work.Db, organization, member)
-                && await TeamOffboarding.Leave(work.Db, organization, member)
-                && await work.WriteAuditEntry(TeamAct.RemovedMember, member);
+            if (!await HasOtherOwner(work.Db, organization, member))
+            {
+                return TeamOutcome.LastOwner;
+            }
+
+            if (!await TeamOffboarding.TryLeave(work.Db, organization, member))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            await work.WriteAuditEntry(TeamAct.RemovedMember, member);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>

@@ -54,7 +54,7 @@ internal static class TeamOffboarding
         select interview.SessionId;
 
     /// <summary>Changes a member's role. Returns false if the user isn't a member.</summary>
-    public static async Task<bool> ChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
+    public static async Task<bool> TryChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
     {
         if (await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Assessments, row => row.Role == role ? row.Assessments : ViewerAccess.EmptyJson)
@@ -68,7 +68,7 @@ internal static class TeamOffboarding
     }
 
     /// <summary>Removes a member from an organization. Returns false if the user isn't a member.</summary>
-    public static async Task<bool> Leave(InterviewDb db, Guid organization, Guid member)
+    public static async Task<bool> TryLeave(InterviewDb db, Guid organization, Guid member)
     {
         if (await QueryMember(db, organization, member).ExecuteDeleteAsync() == 0)
         {
@@ -93,7 +93,7 @@ internal static class TeamOffboarding
         foreach (var organization in left)
         {
             await TeamContext.Lock(db, organization);
-            await Leave(db, organization, member);
+            await TryLeave(db, organization, member);
             var others = await db.Members.Where(row => row.OrganizationId == organization).ToListAsync();
             if (others.Count == 0)
             {
@@ -102,7 +102,7 @@ internal static class TeamOffboarding
             else if (!others.Exists(row => row.Role == TeamRole.Owner))
             {
                 var heir = others.OrderByDescending(row => row.Role).ThenBy(row => row.JoinedAt).First().UserId;
-                await ChangeRole(db, organization, heir, TeamRole.Owner);
+                await TryChangeRole(db, organization, heir, TeamRole.Owner);
             }
         }
     }

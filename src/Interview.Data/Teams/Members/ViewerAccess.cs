@@ -17,13 +17,13 @@ public sealed class ViewerAccess
         _authorizer = authorizer;
     }
 
-    /// <summary>Sets the assessments that a viewer can see. Returns false if the member isn't a viewer.</summary>
+    /// <summary>Sets the assessments that a viewer can see.</summary>
     /// <param name="member">The viewer.</param>
     /// <param name="assessments">
     /// The assessment IDs, or null for all current and future assessments plus the team's questions.
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> SetAssessments(
+    public Task<TeamOutcome> SetAssessments(
         Guid user,
         Guid organization,
         Guid member,
@@ -35,14 +35,19 @@ public sealed class ViewerAccess
                 row => row.OrganizationId == organization && row.UserId == member && row.Role == TeamRole.Viewer);
             if (await own.SingleOrDefaultAsync() is not { } viewer)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
             var titles = await work.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
             var given = assessments?.Where(titles.ContainsKey).Distinct().Order().ToList();
             var json = given is null ? null : JsonSerializer.Serialize(given);
             await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
-            return json == viewer.Assessments || await work.WriteAuditEntry(
+            if (json == viewer.Assessments)
+            {
+                return TeamOutcome.Succeeded;
+            }
+
+            await work.WriteAuditEntry(
                 TeamAct.GaveAssessments,
                 member,
                 new AuditDetails
@@ -50,9 +55,14 @@ public sealed class ViewerAccess
                     Before = DescribeAssessments(GetVisibleIds(viewer)),
                     After = DescribeAssessments(given),
                 });
+            return TeamOutcome.Succeeded;
 
-            string DescribeAssessments(IReadOnlyList<Guid>? ids) =>
-                ids is null ? "All" : ids.Count == 0 ? "None" : string.Join(", ", ids.Select(id => titles[id]));
+            string DescribeAssessments(IReadOnlyList<Guid>? ids) => ids switch
+            {
+                null => "All",
+                [] => "None",
+                _ => string.Join(", ", ids.Select(id => titles[id])),
+            };
         }, cancel);
 
     /// <summary>

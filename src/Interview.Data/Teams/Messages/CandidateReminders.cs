@@ -60,7 +60,10 @@ public sealed class CandidateReminders
         {
             var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
             var addressee = await Addressee.Load(db, assessment, row, _emails.UnprotectKey(row.LockedKey), cancel);
-            sent += await Enqueue(row, _emails.Protect(write(addressee)), deadline, cancel) ? 1 : 0;
+            if (await TryEnqueue(row, _emails.Protect(write(addressee)), deadline, cancel))
+            {
+                sent++;
+            }
         }
     }
 
@@ -73,7 +76,7 @@ public sealed class CandidateReminders
         && row.DeletionAskedAt == null
         && row.Decision == Decision.Open);
 
-    private Task<bool> Enqueue(CandidateRow read, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
+    private Task<bool> TryEnqueue(CandidateRow read, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
         _transactions.Run(async db =>
         {
             var (id, hash, now) = (read.Id, read.KeyHash, _time.GetNow());

@@ -21,13 +21,6 @@ public sealed record DecisionLetter(Decision Decision, string Message, IReadOnly
         && EmailedNames.IsText(Message, DecisionMessages.MaxMessageLength);
 }
 
-/// <summary>The result of sending a <see cref="DecisionLetter"/>.</summary>
-/// <param name="NotifiedCount">
-/// The number of candidates notified. The rest were already notified, or their decision changed.
-/// </param>
-/// <param name="IsOverLimit">Whether nothing was sent, because the team reached its daily email limit.</param>
-public sealed record SentLetter(int NotifiedCount, bool IsOverLimit = false);
-
 /// <summary>An assessment's decided candidates and their notification status.</summary>
 /// <param name="Candidates">The candidates who have a decision or were sent one, ordered by number.</param>
 /// <param name="AdvanceMessage">The team's default message for advancing candidates, if any.</param>

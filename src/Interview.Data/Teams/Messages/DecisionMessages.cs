@@ -59,22 +59,34 @@ public sealed class DecisionMessages
     /// <summary>
     /// Posts a decision message on candidates' pages and emails it. Repeating the call doesn't resend it.
     /// </summary>
-    /// <returns>The result, or null if the decision or the message is invalid.</returns>
-    public async Task<SentLetter?> Send(
+    /// <returns>The number of candidates notified.</returns>
+    public async Task<TeamResult<int>> Send(
         Guid user, Guid organization, Guid assessment, DecisionLetter letter, CancellationToken cancel = default)
     {
-        var emails = letter.IsValid
-            ? await _authorizer.Read(
-                user, organization, TeamRight.Curate, work => BuildEmails(work, assessment, letter, cancel), cancel)
-            : null;
-        return emails is null ? null : await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        if (!letter.IsValid)
+        {
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+        }
+
+        var emails = await _authorizer.Read(
+            user, organization, TeamRight.Curate, work => BuildEmails(work, assessment, letter, cancel), cancel);
+        if (emails is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        return await _authorizer.Write<TeamResult<int>>(user, organization, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var unnotified = await QueryUnnotified(work.Db, assessment, letter).ToListAsync();
             var count = unnotified.Count(row => emails.ContainsKey(row.Id));
-            if (count > 0 && !await InvitationEmails.TryReserveQuota(work, count, TeamAct.EmailedDecisions))
+            if (count > 0)
             {
-                return new SentLetter(0, IsOverLimit: true);
+                var isReserved = await InvitationEmails.TryReserveQuota(work, count, TeamAct.EmailedDecisions);
+                if (!isReserved)
+                {
+                    return TeamOutcome.TooManyDecisionEmails;
+                }
             }
 
             foreach (var row in unnotified)
@@ -83,7 +95,7 @@ public sealed class DecisionMessages
             }
 
             await SaveAsTemplate(work.QueryAssessment(assessment), letter);
-            return new SentLetter(unnotified.Count);
+            return unnotified.Count;
         }, cancel);
     }
 

@@ -16,24 +16,25 @@ public sealed class InvitationCopies
         (_authorizer, _emails) = (authorizer, emails);
     }
 
-    /// <summary>
-    /// Emails a member a sample invitation. Returns false if the address isn't their own confirmed one, or the daily
-    /// limit is reached.
-    /// </summary>
-    public Task<bool> SendSample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
+    /// <summary>Emails a sample invitation to a member's own confirmed address.</summary>
+    public Task<TeamOutcome> SendSample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
     {
         var (encrypted, address) = (_emails.Protect(sample), sample.Address);
         return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
-            if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address)
-                || !await InvitationEmails.TryReserveQuota(work, 1, TeamAct.EmailedSample))
+            if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address))
             {
-                return false;
+                return TeamOutcome.UnconfirmedEmail;
+            }
+
+            if (!await InvitationEmails.TryReserveQuota(work, 1, TeamAct.EmailedSample))
+            {
+                return TeamOutcome.TooManySamples;
             }
 
             work.Db.Emails.Add(EmailQueue.CreateRow(encrypted, work.Now, EmailQueue.MaxLifetime, account: user));
             await work.Db.SaveChangesAsync();
-            return true;
+            return TeamOutcome.Succeeded;
         }, cancel);
     }
 
@@ -69,12 +70,12 @@ public sealed class InvitationCopies
     /// <summary>Issues and emails a new link to a candidate. The old link stops working.</summary>
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<InvitationResult<RenewedLink>> Renew(
+    public Task<TeamResult<RenewedLink>> Renew(
         Guid user, Guid organization, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
         var email = EncryptedInvitation.Of(_emails, write(key), key);
-        return _authorizer.Write<InvitationResult<RenewedLink>>(user, organization, TeamRight.Curate, async work =>
+        return _authorizer.Write<TeamResult<RenewedLink>>(user, organization, TeamRight.Curate, async work =>
         {
             var renewed = await InvitationStore.Apply(work, candidate, invitation => invitation.Renew(key));
             if (!renewed.Succeeded)

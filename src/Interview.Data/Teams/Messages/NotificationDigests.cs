@@ -55,7 +55,7 @@ public sealed class NotificationDigests
             if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, lastSentAt, now) <= now))
             {
                 var email = await LoadDigest(db, notices, cancel) is { } digest ? await write(digest) : null;
-                await EnqueueDigest(notices, email is null ? null : _emails.Protect(email), cancel);
+                await TryEnqueueDigest(notices, email is null ? null : _emails.Protect(email), cancel);
             }
         }
     }
@@ -83,7 +83,7 @@ public sealed class NotificationDigests
         ]);
     }
 
-    private Task<bool> EnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
+    private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
         _transactions.Run(async db =>
         {
             var (first, ids, now) = (notices[0], notices.ConvertAll(notice => notice.Id), _time.GetNow());
@@ -92,7 +92,13 @@ public sealed class NotificationDigests
             // Lock the member's row, so that if two servers race, the second finds nothing to send.
             await QueryRecipient(db, first)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldAt, row => row.ToldAt));
-            if (await included.CountAsync() != ids.Count || await included.ExecuteDeleteAsync() == 0 || email is null)
+            if (await included.CountAsync() != ids.Count)
+            {
+                return false;
+            }
+
+            var deleted = await included.ExecuteDeleteAsync();
+            if (deleted == 0 || email is null)
             {
                 return false;
             }

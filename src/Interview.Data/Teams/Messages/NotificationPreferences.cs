@@ -31,13 +31,14 @@ public sealed class NotificationPreferences
     /// <summary>
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
     /// </summary>
-    public Task<bool> Save(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Save(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
             var offered = GetAvailable(work.Role);
             var stored = (wanted & offered) | (GetAvailable(TeamRole.Owner) & ~offered);
-            return await QueryCurrentMember(work)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored)) == 1;
+            var updated = await QueryCurrentMember(work)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored));
+            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
 
     /// <summary>

@@ -38,8 +38,17 @@ public sealed class CandidateFiles
         {
             var own = work.QueryCandidate(candidate);
             if (await own.SingleOrDefaultAsync(cancel) is not { IsColleague: false } row
-                || (await _written.ListBlindCandidates(work, own, cancel)).Count > 0
-                || !await _authorizer.Write(user, organization, TeamRight.Curate, LogDownload, cancel))
+                || (await _written.ListBlindCandidates(work, own, cancel)).Count > 0)
+            {
+                return null;
+            }
+
+            var outcome = await _authorizer.Write(user, organization, TeamRight.Curate, async writer =>
+            {
+                await writer.WriteAuditEntry(TeamAct.DownloadedFile, candidate, $"{copy}");
+                return TeamOutcome.Succeeded;
+            }, cancel);
+            if (outcome != TeamOutcome.Succeeded)
             {
                 return null;
             }
@@ -51,9 +60,6 @@ public sealed class CandidateFiles
                 }
                 : await LoadCandidateView(work, cancel);
             return await Load(work, row, _ => view, cancel);
-
-            Task<bool> LogDownload(TeamContext writer) =>
-                writer.WriteAuditEntry(TeamAct.DownloadedFile, candidate, $"{copy}");
         }, cancel);
 
     /// <summary>

@@ -35,13 +35,11 @@ public sealed class DemographicSurveys
             .SingleOrDefaultAsync(cancel);
     }
 
-    /// <summary>
-    /// Adds a candidate's survey answers to the counts, once. Returns false if they're empty or invalid.
-    /// </summary>
+    /// <summary>Adds a candidate's survey answers to the counts, once.</summary>
     /// <param name="key">The secret part of the link.</param>
     /// <param name="answers">The selected groups, keyed by question name. Any question can be omitted.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Submit(
+    public Task<TeamOutcome> Submit(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
@@ -52,13 +50,15 @@ public sealed class DemographicSurveys
                 .ToList();
             if (counters.Count == 0 || counters.Count != answers.Count)
             {
-                return false;
+                return TeamOutcome.InvalidChoice;
             }
 
             var unanswered = QueryEligibleCandidate(db, key).Where(row => !row.HasAnsweredGroups);
-            if (await InvitationStore.SetSurveyAnswered(unanswered) == 0)
+            var updated = await InvitationStore.SetSurveyAnswered(unanswered);
+            if (updated == 0)
             {
-                return false;
+                var isEligible = await QueryEligibleCandidate(db, key).AnyAsync();
+                return isEligible ? TeamOutcome.AlreadySubmitted : TeamOutcome.NotFound;
             }
 
             var candidate = await QueryEligibleCandidate(db, key).SingleAsync();
@@ -67,7 +67,7 @@ public sealed class DemographicSurveys
                 await IncrementCounter(db, candidate.AssessmentId, candidate.SentDecision == Decision.Advance, counter);
             }
 
-            return true;
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>

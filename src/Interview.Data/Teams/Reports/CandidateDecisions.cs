@@ -20,8 +20,8 @@ public sealed class CandidateDecisions
         (_authorizer, _written) = (authorizer, written);
     }
 
-    /// <summary>Records or reopens the decision for a candidate. Returns false if no reason is given.</summary>
-    public Task<bool> Decide(
+    /// <summary>Records or reopens the decision for a candidate.</summary>
+    public Task<TeamOutcome> Decide(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -29,12 +29,18 @@ public sealed class CandidateDecisions
         string reason,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            IsValid(decision, reason)
-            && await Save(work, candidate, Guid.CreateVersion7(work.Now), decision, reason.Trim()), cancel);
+        {
+            if (FindRefusal(decision, reason) is { } refusal)
+            {
+                return refusal;
+            }
+
+            return await Save(work, candidate, Guid.CreateVersion7(work.Now), decision, reason.Trim());
+        }, cancel);
 
     /// <summary>Makes the same decision for up to a page of candidates, skipping those who already have it.</summary>
-    /// <returns>False, with nothing saved, if there's no reason or any candidate is unfinished or withdrew.</returns>
-    public Task<bool> DecideMany(
+    /// <remarks>Saves nothing if any candidate is unfinished or withdrew.</remarks>
+    public Task<TeamOutcome> DecideMany(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -44,32 +50,23 @@ public sealed class CandidateDecisions
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
+            if (FindRefusal(decision, reason) is { } refusal)
+            {
+                return refusal;
+            }
+
             var ids = candidateIds.Distinct().ToList();
-            if (!IsValid(decision, reason)
-                || ids.Count is 0 or > Candidates.PageSize
-                || !await work.QueryAssessment(assessment).AnyAsync())
+            if (ids.Count is 0 or > Candidates.PageSize)
             {
-                return false;
+                return TeamOutcome.InvalidSelection;
             }
 
-            await work.Lock();
-            var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
-            var rows = await work.Db.Candidates
-                .Where(row => ids.Contains(row.Id) && finished.Contains(row.SessionId!.Value))
-                .Where(row => !row.IsColleague && row.Name != null)
-                .OrderBy(row => row.Number)
-                .ToListAsync();
-            if (rows.Count != ids.Count)
+            if (!await work.QueryAssessment(assessment).AnyAsync())
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
-            foreach (var row in rows.Where(row => row.Decision != decision))
-            {
-                await Save(work, row.Id, Guid.CreateVersion7(work.Now), decision, reason.Trim());
-            }
-
-            return true;
+            return await SaveMany(work, assessment, ids, decision, reason.Trim());
         }, cancel);
 
     /// <summary>
@@ -98,12 +95,13 @@ public sealed class CandidateDecisions
         }, cancel);
 
     /// <summary>Saves a decision under an ID, logs it, and notifies the team's systems.</summary>
-    internal static async Task<bool> Save(TeamContext work, Guid candidate, Guid id, Decision decision, string reason)
+    internal static async Task<TeamOutcome> Save(
+        TeamContext work, Guid candidate, Guid id, Decision decision, string reason)
     {
         var decided = await InvitationStore.Apply(work, candidate, invitation => invitation.Decide(decision, reason));
         if (decided.Value is not { Row: var row })
         {
-            return false;
+            return decided.Outcome;
         }
 
         work.Db.Decisions.Add(new DecisionRow
@@ -120,11 +118,50 @@ public sealed class CandidateDecisions
 
         // Recheck the result, because one grade per answer is enough once there's a decision.
         await FinalResultPublisher.FlagCandidate(work, candidate);
-        return true;
+        return TeamOutcome.Succeeded;
     }
 
-    private static bool IsValid(Decision decision, string reason) =>
-        Enum.IsDefined(decision) && !string.IsNullOrWhiteSpace(reason) && reason.Length <= MaxReasonLength;
+    private static async Task<TeamOutcome> SaveMany(
+        TeamContext work, Guid assessment, List<Guid> ids, Decision decision, string reason)
+    {
+        await work.Lock();
+        var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
+        var selected = work.Db.Candidates
+            .Where(row => row.AssessmentId == assessment && ids.Contains(row.Id) && !row.IsColleague);
+        var rows = await selected
+            .Where(row => row.Name != null && finished.Contains(row.SessionId!.Value))
+            .OrderBy(row => row.Number)
+            .ToListAsync();
+        if (rows.Count != ids.Count)
+        {
+            var refusedId = ids.Except(rows.Select(row => row.Id)).First();
+            return await selected.SingleOrDefaultAsync(row => row.Id == refusedId) switch
+            {
+                null => TeamOutcome.NotFound,
+                { Name: null } => TeamOutcome.DataDeleted,
+                { SessionId: null } => TeamOutcome.NotStarted,
+                _ => TeamOutcome.StillRunning,
+            };
+        }
+
+        foreach (var row in rows.Where(row => row.Decision != decision))
+        {
+            await Save(work, row.Id, Guid.CreateVersion7(work.Now), decision, reason);
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private static TeamOutcome? FindRefusal(Decision decision, string reason)
+    {
+        if (!Enum.IsDefined(decision))
+        {
+            return TeamOutcome.InvalidChoice;
+        }
+
+        var isValid = !string.IsNullOrWhiteSpace(reason) && reason.Length <= MaxReasonLength;
+        return isValid ? null : TeamOutcome.InvalidDecisionReason;
+    }
 }
 
 /// <summary>A decision about a candidate.</summary>

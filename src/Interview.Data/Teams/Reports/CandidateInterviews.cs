@@ -66,22 +66,31 @@ public sealed class CandidateInterviews
     /// <param name="user">The interviewer.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>False if the member conducted no such interview, or it's already attached to a report.</returns>
-    public Task<bool> Attach(
+    public Task<TeamOutcome> Attach(
         Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var (db, own) = (work.Db, work.QueryCandidate(candidate));
 
             // The update locks the row until the transaction ends, so an interview is attached only once.
-            return await db.MockSessions
-                    .Where(row => row.Id == session && row.InterviewerId == user)
-                    .Where(row => own.Any(candidateRow => candidateRow.BrowserId == row.CandidateId))
-                    .Where(row => db.MockEvents.Any(
-                        eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange)) == 1
-                && !await db.CandidateInterviews.AnyAsync(row => row.SessionId == session)
-                && await Add(work, candidate, session);
+            var locked = await db.MockSessions
+                .Where(row => row.Id == session && row.InterviewerId == user)
+                .Where(row => own.Any(candidateRow => candidateRow.BrowserId == row.CandidateId))
+                .Where(row => db.MockEvents.Any(
+                    eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange));
+            if (locked == 0)
+            {
+                return await own.AnyAsync() ? TeamOutcome.InvalidInterview : TeamOutcome.NotFound;
+            }
+
+            if (await db.CandidateInterviews.AnyAsync(row => row.SessionId == session))
+            {
+                return TeamOutcome.AlreadyAttached;
+            }
+
+            await Add(work, candidate, session);
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Replaces the interviewer's notes for the report.</summary>
@@ -89,7 +98,7 @@ public sealed class CandidateInterviews
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="notes">The notes; may be empty.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Annotate(
+    public Task<TeamOutcome> Annotate(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -97,11 +106,22 @@ public sealed class CandidateInterviews
         string notes,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
-            notes.Length <= MaxNotesLength
-            && await work.QueryCandidate(candidate).AnyAsync()
-            && await work.Db.CandidateInterviews
+        {
+            if (notes.Length > MaxNotesLength)
+            {
+                return TeamOutcome.NotesTooLong;
+            }
+
+            if (!await work.QueryCandidate(candidate).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            var updated = await work.Db.CandidateInterviews
                 .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, notes)) == 1, cancel);
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, notes));
+            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+        }, cancel);
 
     /// <summary>
     /// Lists a candidate's interviews, oldest first. Others' are hidden while the member has grading to do.
@@ -231,7 +251,7 @@ public sealed class CandidateInterviews
             .Where(row => row.InterviewerId == work.User || !hidden.Contains(row.CandidateId));
     }
 
-    private static Task<bool> Add(TeamContext work, Guid candidate, Guid session)
+    private static Task Add(TeamContext work, Guid candidate, Guid session)
     {
         work.Db.CandidateInterviews.Add(new CandidateInterviewRow
         {

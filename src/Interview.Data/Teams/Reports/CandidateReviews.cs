@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Marking;
 using Microsoft.EntityFrameworkCore;
 
@@ -8,7 +9,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class CandidateReviews
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
-    public const int MaxCommentLength = 4000;
+    public const int MaxCommentLength = TeamItems.MaxCommentLength;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly GradedAttempts _attempts;
@@ -26,7 +27,7 @@ public sealed class CandidateReviews
     /// <param name="marks">One grade per manually graded answer, or none.</param>
     /// <param name="comment">A comment on the whole attempt; may be empty.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> Submit(
+    public Task<TeamOutcome> Submit(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -35,20 +36,49 @@ public sealed class CandidateReviews
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if (comment.Length > MaxCommentLength
-                || await work.QueryCandidate(candidate).SingleOrDefaultAsync() is not { SessionId: { } session } row)
+            if (comment.Length > MaxCommentLength)
             {
-                return false;
+                return TeamOutcome.CommentTooLong;
+            }
+
+            var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync();
+            if (row is not { SessionId: { } session })
+            {
+                return row is null ? TeamOutcome.NotFound : TeamOutcome.NotStarted;
             }
 
             await work.Db.LockSession(session);
             var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync();
-            return await _attempts.Load(work.Db, assessment, session, work.Now, CancellationToken.None) is [var attempt]
-                && !attempt.Metadata.Reviews.Any(review => review.Reviewer == user)
-                && !attempt.Items.Any(item => item.IsBeingJudged)
-                && (marks.Count == 0 || AreComplete(attempt, marks))
-                && await GradeStore.Save(work, attempt, marks, comment);
+            var finished = await _attempts.Load(work.Db, assessment, session, work.Now, CancellationToken.None);
+            if (finished is not [var attempt])
+            {
+                return TeamOutcome.StillRunning;
+            }
+
+            return await Save(work, attempt, marks, comment);
         }, cancel);
+
+    private static async Task<TeamOutcome> Save(
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks, string comment)
+    {
+        if (attempt.Metadata.Reviews.Any(review => review.Reviewer == work.User))
+        {
+            return TeamOutcome.AlreadySubmitted;
+        }
+
+        if (attempt.Items.Any(item => item.IsBeingJudged))
+        {
+            return TeamOutcome.StillJudging;
+        }
+
+        if (marks.Count > 0 && !AreComplete(attempt, marks))
+        {
+            return TeamOutcome.InvalidGrades;
+        }
+
+        await GradeStore.Save(work, attempt, marks, comment);
+        return TeamOutcome.Succeeded;
+    }
 
     /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
     private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<ReviewMark> marks)

@@ -37,7 +37,7 @@ public sealed class Corrections
         _attempts = new GradedAttempts(questions);
     }
 
-    private delegate Task<bool> Commit(TeamContext work);
+    private delegate Task Commit(TeamContext work);
 
     /// <summary>Previews a correction's effects, or returns null if <see cref="Apply"/> would reject it.</summary>
     public Task<CorrectionPreview?> Preview(
@@ -52,10 +52,10 @@ public sealed class Corrections
                 : null, cancel);
 
     /// <summary>
-    /// Applies a correction, and reopens the decisions that it contradicts. Returns false if there's no reason, nothing
-    /// would change, or the new text isn't current, is of another kind, or has a rubric.
+    /// Applies a correction, and reopens the decisions that it contradicts. A new text must be current, be of the same
+    /// kind, and have no rubric.
     /// </summary>
-    public Task<bool> Apply(
+    public Task<TeamOutcome> Apply(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -64,15 +64,18 @@ public sealed class Corrections
         CancellationToken cancel = default) =>
         PlanAndCommit(user, organization, assessment, async reader =>
         {
-            if (string.IsNullOrWhiteSpace(reason)
-                || reason.Length > MaxReasonLength
-                || await Plan(reader, assessment, correction, cancel) is not var (answers, next))
+            if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
             {
-                return null;
+                return TeamOutcome.InvalidCorrectionReason;
+            }
+
+            if (await Plan(reader, assessment, correction, cancel) is not var (answers, next))
+            {
+                return await RefuseIfVisible(reader, assessment, TeamOutcome.InvalidCorrection, cancel);
             }
 
             var changes = answers.Preview(next).Changes;
-            return work => SaveCorrection(work, answers, next, changes, reason.Trim());
+            return new Commit(work => SaveCorrection(work, answers, next, changes, reason.Trim()));
         }, cancel);
 
     /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
@@ -90,7 +93,7 @@ public sealed class Corrections
     /// Undoes a question's latest correction. Restores the decisions that it reopened, and reopens later decisions that
     /// the undo contradicts.
     /// </summary>
-    public Task<bool> Undo(
+    public Task<TeamOutcome> Undo(
         Guid user,
         Guid organization,
         Guid assessment,
@@ -101,14 +104,18 @@ public sealed class Corrections
         {
             if (await FindUndoable(reader, assessment, contentHash, number, cancel) is not { } answers)
             {
-                return null;
+                return await RefuseIfVisible(reader, assessment, TeamOutcome.NotLatestCorrection, cancel);
             }
 
             var changes = answers.PreviewUndo().Changes;
-            return work => SaveUndo(work, answers, changes);
+            return new Commit(work => SaveUndo(work, answers, changes));
         }, cancel);
 
-    private static async Task<bool> SaveCorrection(
+    private static async Task<TeamOutcome> RefuseIfVisible(
+        TeamContext work, Guid assessment, TeamOutcome refusal, CancellationToken cancel) =>
+        await work.QueryAssessment(assessment).AnyAsync(cancel) ? refusal : TeamOutcome.NotFound;
+
+    private static async Task SaveCorrection(
         TeamContext work,
         CorrectionPlanner answers,
         Correction next,
@@ -122,13 +129,13 @@ public sealed class Corrections
         var why = $"“{answers.Asked.Title}” was {(next.IsLeftOut ? "left out" : "re-scored")}: {reason}";
         await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, why);
         await FinalResultPublisher.FlagAssessment(work, assessment);
-        return await work.WriteAuditEntry(
+        await work.WriteAuditEntry(
             next.IsLeftOut ? TeamAct.LeftOutQuestion : TeamAct.CorrectedQuestion,
             assessment,
             new AuditDetails { Detail = answers.Asked.Title, Reason = reason, Affected = changes.Length });
     }
 
-    private static async Task<bool> SaveUndo(
+    private static async Task SaveUndo(
         TeamContext work, CorrectionPlanner answers, ImmutableArray<ScoreChange> changes)
     {
         var assessment = answers.Stored.Assessment.Id;
@@ -138,7 +145,7 @@ public sealed class Corrections
         await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), reason);
         await ReplaceCorrections(work, assessment, answers.Asked, answers.Corrections[..^1]);
         await FinalResultPublisher.FlagAssessment(work, assessment);
-        return await work.WriteAuditEntry(
+        await work.WriteAuditEntry(
             TeamAct.UndidCorrection,
             assessment,
             new AuditDetails { Detail = answers.Asked.Title, Affected = changes.Length });
@@ -164,31 +171,41 @@ public sealed class Corrections
     }
 
     /// <summary>Re-scores outside the transaction, and starts over if the assessment changes meanwhile.</summary>
-    private async Task<bool> PlanAndCommit(
-        Guid user, Guid organization, Guid assessment, Func<TeamContext, Task<Commit?>> plan, CancellationToken cancel)
+    private async Task<TeamOutcome> PlanAndCommit(
+        Guid user,
+        Guid organization,
+        Guid assessment,
+        Func<TeamContext, Task<TeamResult<Commit>>> plan,
+        CancellationToken cancel)
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var version = await _authorizer.Read(
                 user, organization, TeamRight.Curate, work => ScoreVersion.Load(work, assessment, cancel), cancel);
-            if (await _authorizer.Read(user, organization, TeamRight.Curate, plan, cancel) is not { } commit)
+            var planned = await _authorizer.Read(user, organization, TeamRight.Curate, plan, cancel);
+            if (planned.Value is not { } commit)
             {
-                return false;
+                return planned.Outcome;
             }
 
-            var isCommitted = await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+            var outcome = await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
             {
                 await work.Lock();
-                var current = await ScoreVersion.Load(work, assessment, CancellationToken.None);
-                return current == version && await commit(work);
+                if (await ScoreVersion.Load(work, assessment, CancellationToken.None) != version)
+                {
+                    return TeamOutcome.EditConflict;
+                }
+
+                await commit(work);
+                return TeamOutcome.Succeeded;
             }, cancel);
-            if (isCommitted)
+            if (outcome != TeamOutcome.EditConflict)
             {
-                return true;
+                return outcome;
             }
         }
 
-        return false;
+        return TeamOutcome.EditConflict;
     }
 
     private async Task<(CorrectionPlanner Answers, Correction Next)?> Plan(

@@ -36,19 +36,28 @@ public sealed class Openers
     /// <summary>
     /// Selects up to <see cref="MaxCount"/> opening answers by position. An empty list restores the suggestions.
     /// </summary>
-    public Task<bool> Choose(
+    public Task<TeamOutcome> Choose(
         Guid user, Guid organization, Guid candidate, IReadOnlyList<int> places, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            var json = places.Count == 0 ? null : JsonSerializer.Serialize(places.Distinct());
-            if (places.Count > MaxCount
-                || await Load(work, candidate, CancellationToken.None) is not { } list
-                || !places.All(place => list.Answers.Any(item => item.Place == place)))
+            if (places.Count > MaxCount)
             {
-                return false;
+                return TeamOutcome.TooManyOpeners;
             }
 
-            return await InvitationStore.SetOpeners(work.QueryCandidate(candidate), json) == 1;
+            if (await Load(work, candidate, CancellationToken.None) is not { } list)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (!places.All(place => list.Answers.Any(item => item.Place == place)))
+            {
+                return TeamOutcome.InvalidChoice;
+            }
+
+            var json = places.Count == 0 ? null : JsonSerializer.Serialize(places.Distinct());
+            var updated = await InvitationStore.SetOpeners(work.QueryCandidate(candidate), json);
+            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
 
     /// <summary>
@@ -82,7 +91,7 @@ public sealed class Openers
     /// <param name="place">The answer's position in the attempt.</param>
     /// <param name="mark">The grade, or null to clear it.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> SaveGrade(
+    public Task<TeamOutcome> SaveGrade(
         Guid user,
         Guid organization,
         Guid candidate,
@@ -92,22 +101,32 @@ public sealed class Openers
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
+            if (!Enum.IsDefined(mark ?? OpenerMark.Explained))
+            {
+                return TeamOutcome.InvalidChoice;
+            }
+
+            var list = await Load(work, candidate, CancellationToken.None);
+            if (list is null || !list.Answers.Any(item => item.Place == place))
+            {
+                return TeamOutcome.NotFound;
+            }
+
             var own = work.Db.CandidateInterviews
                 .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user);
 
             // The update locks the row until the transaction ends, so concurrent grades aren't lost.
-            if (!Enum.IsDefined(mark ?? OpenerMark.Explained)
-                || await Load(work, candidate, CancellationToken.None) is not { } list
-                || !list.Answers.Any(item => item.Place == place)
-                || await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, row => row.Notes)) == 0)
+            var locked = await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, row => row.Notes));
+            if (locked == 0)
             {
-                return false;
+                return TeamOutcome.NotFound;
             }
 
             var marks = ParseGrades(await own.Select(row => row.OpenerMarks).SingleAsync());
             var changed = mark is { } given ? marks.SetItem(place, given) : marks.Remove(place);
             var json = JsonSerializer.Serialize(changed, Json);
-            return await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenerMarks, json)) == 1;
+            await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenerMarks, json));
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Parses an interview's stored grades, keyed by answer index.</summary>

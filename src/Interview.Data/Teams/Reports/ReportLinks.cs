@@ -30,13 +30,18 @@ public sealed class ReportLinks
     /// <param name="days">The link's lifetime, from 1 to <see cref="MaxDays"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
-    public Task<string?> Share(
+    public Task<TeamResult<string>> Share(
         Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Curate, async work =>
         {
-            if (days is < 1 or > MaxDays || !await work.QueryAssessment(assessment).AnyAsync())
+            if (days is < 1 or > MaxDays)
             {
-                return null;
+                return TeamOutcome.InvalidLifetime;
+            }
+
+            if (!await work.QueryAssessment(assessment).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
             }
 
             var key = LinkKey.Generate();
@@ -70,7 +75,7 @@ public sealed class ReportLinks
         }, cancel);
 
     /// <summary>Revokes a share link.</summary>
-    public Task<bool> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, work => Withdraw(work, link), cancel);
 
     /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
@@ -108,11 +113,22 @@ public sealed class ReportLinks
         };
     }
 
-    internal static async Task<bool> Withdraw(TeamContext work, Guid link) =>
-        await QueryForTeam(work).SingleOrDefaultAsync(row => row.Id == link) is { } known
-        && await QueryForTeam(work).Where(row => row.Id == link).ExecuteDeleteAsync() == 1
-        && await work.WriteAuditEntry(
-            TeamAct.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
+    internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid link)
+    {
+        if (await QueryForTeam(work).SingleOrDefaultAsync(row => row.Id == link) is not { } known)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var deleted = await QueryForTeam(work).Where(row => row.Id == link).ExecuteDeleteAsync();
+        if (deleted == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        await work.WriteAuditEntry(TeamAct.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
+        return TeamOutcome.Succeeded;
+    }
 
     internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext work)
     {

@@ -56,42 +56,53 @@ public sealed class QuestionSets
             return new QuestionSet(row.Id, row.Title, ParseDraft(row), row.ChangedAt, [.. versions]);
         }, cancel);
 
-    /// <summary>Creates an empty question set. Returns null if the title is invalid.</summary>
-    public Task<Guid?> Create(Guid user, Guid organization, string title, CancellationToken cancel = default) =>
-        _authorizer.Write(
-            user,
-            organization,
-            TeamRight.Curate,
-            async work => IsValidTitle(title) ? await Add(work, title, SetDefinition.Empty) : (Guid?)null,
-            cancel);
+    /// <summary>Creates an empty question set.</summary>
+    public Task<TeamResult<Guid>> Create(
+        Guid user, Guid organization, string title, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!IsValidTitle(title))
+            {
+                return TeamOutcome.InvalidTitle;
+            }
+
+            return await Add(work, title, SetDefinition.Empty);
+        }, cancel);
 
     /// <summary>Saves a set's draft, even if it has validation errors.</summary>
-    public Task<bool> Save(
+    public Task<TeamOutcome> Save(
         Guid user,
         Guid organization,
         Guid set,
         string title,
         SetDefinition draft,
         CancellationToken cancel = default) =>
-        _authorizer.Write(
-            user,
-            organization,
-            TeamRight.Curate,
-            async work => IsValidTitle(title) && await Update(work, set, title, draft),
-            cancel);
+        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!IsValidTitle(title))
+            {
+                return TeamOutcome.InvalidTitle;
+            }
+
+            return await Update(work, set, title, draft);
+        }, cancel);
 
     /// <summary>
     /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
     /// </summary>
-    /// <returns>The result, or null if the title is invalid or the user can't edit the set.</returns>
-    public Task<SetSaveResult?> Merge(
+    public Task<TeamResult<SetSaveResult>> Merge(
         Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Write<TeamResult<SetSaveResult>>(user, organization, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            if (!IsValidTitle(changed.Title) || await QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            if (!IsValidTitle(changed.Title))
             {
-                return null;
+                return TeamOutcome.InvalidTitle;
+            }
+
+            if (await QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
+            {
+                return TeamOutcome.NotFound;
             }
 
             // The editor shows an empty set with one section, which isn't stored until it's first changed.
@@ -196,16 +207,17 @@ public sealed class QuestionSets
         return id;
     }
 
-    /// <summary>Saves a validated title and a new draft. Returns false if the organization has no such set.</summary>
-    internal static async Task<bool> Update(TeamContext work, Guid set, string title, SetDefinition draft)
+    /// <summary>Saves a validated title and a new draft.</summary>
+    internal static async Task<TeamOutcome> Update(TeamContext work, Guid set, string title, SetDefinition draft)
     {
         var (name, json) = (title.Trim(), JsonSerializer.Serialize(draft));
-        return await QuerySet(work, set).ExecuteUpdateAsync(rows => rows
+        var updated = await QuerySet(work, set).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Title, name)
             .SetProperty(row => row.Draft, json)
             .SetProperty(row => row.ChangedAt, work.Now)
             .SetProperty(row => row.ChangedBy, work.User)
-            .SetProperty(row => row.IsInReview, false)) == 1;
+            .SetProperty(row => row.IsInReview, false));
+        return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
     }
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
@@ -238,18 +250,23 @@ public sealed class QuestionSets
         return frozen.Check(number);
     }
 
-    /// <summary>
-    /// Creates and publishes a set of bank questions. Returns null, with nothing added, if it has errors or the
-    /// organization requires approval.
-    /// </summary>
-    internal async Task<Guid?> PublishNew(TeamContext work, SetDraft draft)
+    /// <summary>Creates and publishes a set of bank questions. A refusal adds nothing.</summary>
+    internal async Task<TeamResult<Guid>> PublishNew(TeamContext work, SetDraft draft)
     {
-        var stages = _bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
-        if (!IsValidTitle(draft.Title)
-            || await SetReviews.AreRequired(work)
-            || !SetFreezer.Freeze(draft.Definition, [.. stages, .. _bank.ListForTeams()]).Faults.IsEmpty)
+        if (!IsValidTitle(draft.Title))
         {
-            return null;
+            return TeamOutcome.InvalidTitle;
+        }
+
+        if (await SetReviews.AreRequired(work))
+        {
+            return TeamOutcome.ApprovalRequired;
+        }
+
+        var stages = _bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
+        if (!SetFreezer.Freeze(draft.Definition, [.. stages, .. _bank.ListForTeams()]).Faults.IsEmpty)
+        {
+            return TeamOutcome.SetHasErrors;
         }
 
         var set = await Add(work, draft.Title, draft.Definition);
@@ -257,15 +274,13 @@ public sealed class QuestionSets
         return set;
     }
 
-    /// <summary>
-    /// Returns the version that matches the draft, published now if necessary. Null if the draft has errors or needs
-    /// approval.
-    /// </summary>
-    internal async Task<int?> EnsurePublished(TeamContext work, Guid set)
+    /// <summary>Returns the version that matches the draft, published now if necessary.</summary>
+    internal async Task<TeamResult<int>> EnsurePublished(TeamContext work, Guid set)
     {
-        if (await Freeze(work, set, CancellationToken.None) is not { Faults.IsEmpty: true } draft)
+        var draft = await Freeze(work, set, CancellationToken.None);
+        if (draft is not { Faults.IsEmpty: true })
         {
-            return null;
+            return draft is null ? TeamOutcome.NotFound : TeamOutcome.SetHasErrors;
         }
 
         var latest = await work.Db.SetVersions
@@ -275,7 +290,13 @@ public sealed class QuestionSets
             return latest.Number;
         }
 
-        return await SetReviews.AreRequired(work) ? null : (await Publish(work, set))?.Version;
+        if (await SetReviews.AreRequired(work))
+        {
+            return TeamOutcome.ApprovalRequired;
+        }
+
+        var check = await Publish(work, set);
+        return check?.Version is { } number ? number : TeamOutcome.SetHasErrors;
     }
 
     /// <summary>Queries one of the organization's sets.</summary>

@@ -16,26 +16,49 @@ public sealed class SetImports
         (_authorizer, _proofs) = (authorizer, proofs);
     }
 
-    /// <summary>Saves a set's draft and its questions atomically. Returns null on failure.</summary>
+    /// <summary>Saves a set's draft and its questions atomically.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the set.</returns>
-    public async Task<Guid?> Save(
-        Guid user, Guid organization, ImportedSet imported, CancellationToken cancel = default) =>
-        !await _proofs.AreValid(user, imported.Questions, cancel) ? null
-        : await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+    public async Task<TeamResult<Guid>> Save(
+        Guid user, Guid organization, ImportedSet imported, CancellationToken cancel = default)
+    {
+        if (!await _proofs.AreValid(user, imported.Questions, cancel))
         {
-            var (known, title, draft, questions) = imported;
-            if (!QuestionSets.IsValidTitle(title) || !await TeamItems.Save(work, questions))
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (!QuestionSets.IsValidTitle(imported.Title))
             {
-                return (Guid?)null;
+                return TeamOutcome.InvalidTitle;
             }
 
-            var set = known is { } id && await QuestionSets.Update(work, id, title, draft)
-                ? id
-                : await QuestionSets.Add(work, title, draft);
-            await work.WriteAuditEntry(TeamAct.ImportedSet, set, $"{questions.Length}");
+            var outcome = await TeamItems.Save(work, imported.Questions);
+            if (outcome != TeamOutcome.Succeeded)
+            {
+                return outcome;
+            }
+
+            var set = await UpdateOrAdd(work, imported);
+            await work.WriteAuditEntry(TeamAct.ImportedSet, set, $"{imported.Questions.Length}");
             return set;
         }, cancel);
+    }
+
+    private static async Task<Guid> UpdateOrAdd(TeamContext work, ImportedSet imported)
+    {
+        if (imported.Set is { } set)
+        {
+            var outcome = await QuestionSets.Update(work, set, imported.Title, imported.Draft);
+            if (outcome == TeamOutcome.Succeeded)
+            {
+                return set;
+            }
+        }
+
+        return await QuestionSets.Add(work, imported.Title, imported.Draft);
+    }
 }
 
 /// <summary>A question set that comes from files.</summary>

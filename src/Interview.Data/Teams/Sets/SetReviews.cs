@@ -38,7 +38,7 @@ public sealed class SetReviews
     /// </param>
     /// <param name="comment">The comment. Required only for <see cref="ItemStep.Commented"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public async Task<bool> ApplyStep(
+    public async Task<TeamOutcome> ApplyStep(
         Guid user,
         Guid organization,
         Guid set,
@@ -57,19 +57,22 @@ public sealed class SetReviews
             // Lock the set, so that no other draft is saved before this one is published.
             await QuestionSets.QuerySet(work, set)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
-            if (comment.Length > TeamItems.MaxCommentLength
-                || (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
-                || await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row
-                || LinkKey.Hash(row.Draft) != contentHash
-                || GetNextState(row, step, work) is not { } next
-                || (step == ItemStep.Published && await _sets.Publish(work, set) is not { Version: not null }))
+            if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
-                return false;
+                return refusal;
             }
 
-            await QuestionSets.QuerySet(work, set).ExecuteUpdateAsync(
-                rows => rows.SetProperty(it => it.IsInReview, next == ItemState.InReview));
-            return await ItemEvents.Add(work, set, contentHash, step, comment);
+            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } stored)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (LinkKey.Hash(stored.Draft) != contentHash)
+            {
+                return TeamOutcome.EditConflict;
+            }
+
+            return await SaveStep(work, stored, step, comment);
         }, cancel);
     }
 
@@ -90,9 +93,32 @@ public sealed class SetReviews
         }
     }
 
-    private static ItemState? GetNextState(QuestionSetRow row, ItemStep step, TeamContext work) =>
-        step is ItemStep.Commented or ItemStep.SentBack or ItemStep.Published
-        && (step != ItemStep.Published || row.ChangedBy != work.User)
-            ? ItemWorkflow.GetNextState(row.IsInReview ? ItemState.InReview : ItemState.Draft, step, work.Role)
-            : null;
+    private async Task<TeamOutcome> SaveStep(TeamContext work, QuestionSetRow set, ItemStep step, string comment)
+    {
+        if (step == ItemStep.Published && set.ChangedBy == work.User)
+        {
+            return TeamOutcome.SelfApproval;
+        }
+
+        var state = set.IsInReview ? ItemState.InReview : ItemState.Draft;
+        if (step is not (ItemStep.Commented or ItemStep.SentBack or ItemStep.Published)
+            || ItemWorkflow.GetNextState(state, step, work.Role) is not { } next)
+        {
+            return TeamOutcome.StepNotAllowed;
+        }
+
+        if (step == ItemStep.Published)
+        {
+            var check = await _sets.Publish(work, set.Id);
+            if (check?.Version is null)
+            {
+                return TeamOutcome.SetHasErrors;
+            }
+        }
+
+        await QuestionSets.QuerySet(work, set.Id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, next == ItemState.InReview));
+        await ItemEvents.Add(work, set.Id, LinkKey.Hash(set.Draft), step, comment);
+        return TeamOutcome.Succeeded;
+    }
 }

@@ -32,15 +32,23 @@ public sealed class TrackedCandidates
                 .OrderByDescending(row => row.Number)
                 .ToListAsync();
             var known = invited.Find(row => row.ExternalId == application.Id) ?? invited.Find(HasSameEmail);
-            return known switch
+            if (known is null)
             {
-                null => new Tracking(TrackingState.NotInvited, Guid.Empty),
-                _ when (known.ExternalId ?? application.Id) != application.Id
-                    || (known.Tracker ?? application.Tracker) != application.Tracker =>
-                    new Tracking(TrackingState.OtherApplication, known.Id),
-                { SessionId: null } when !HasSameEmail(known) => new Tracking(TrackingState.OtherAddress, known.Id),
-                _ => await LinkApplication(work, known, application),
-            };
+                return new Tracking(TrackingState.NotInvited, Guid.Empty);
+            }
+
+            if ((known.ExternalId ?? application.Id) != application.Id
+                || (known.Tracker ?? application.Tracker) != application.Tracker)
+            {
+                return new Tracking(TrackingState.OtherApplication, known.Id);
+            }
+
+            if (known.SessionId is null && !HasSameEmail(known))
+            {
+                return new Tracking(TrackingState.OtherAddress, known.Id);
+            }
+
+            return await LinkApplication(work, known, application);
 
             bool HasSameEmail(CandidateRow row) => row.HasEmail(application.Email);
         }, cancel);
@@ -54,9 +62,12 @@ public sealed class TrackedCandidates
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
-    public Task<bool> Unlink(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Unlink(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-            await InvitationStore.ClearTracker(work.QueryCandidate(candidate)) == 1, cancel);
+        {
+            var updated = await InvitationStore.ClearTracker(work.QueryCandidate(candidate));
+            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+        }, cancel);
 
     private static async Task<Tracking> LinkApplication(TeamContext work, CandidateRow known, Application application)
     {

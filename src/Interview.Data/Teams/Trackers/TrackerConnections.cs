@@ -25,14 +25,14 @@ public sealed class TrackerConnections
         _protector = protection.CreateProtector("applicant tracking systems");
     }
 
-    /// <summary>Connects a tracking system or rotates its key. Returns null if the API key limit is reached.</summary>
+    /// <summary>Connects a tracking system or rotates its key.</summary>
     /// <param name="address">This site's URL, for links to reports.</param>
     /// <param name="secret">
     /// The key for outgoing calls, or null if the system expects the key that it uses for incoming calls.
     /// </param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The API key for the system's incoming calls, which is returned only once.</returns>
-    public Task<string?> Connect(
+    public Task<TeamResult<string>> Connect(
         Guid user,
         Guid organization,
         Tracker tracker,
@@ -42,34 +42,14 @@ public sealed class TrackerConnections
     {
         var key = ApiKeys.Generate();
         var encrypted = _protector.Protect(secret ?? key);
-        return _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        return _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Manage, async work =>
         {
-            await work.Lock();
-            var before =
-                await WebhookEndpoints.QueryWithTrackers(work).SingleOrDefaultAsync(row => row.Tracker == tracker);
-            if (!Enum.IsDefined(tracker) || await ApiKeys.Add(work, $"{tracker}", Scopes, key) is not { } id)
+            if (!Enum.IsDefined(tracker))
             {
-                return null;
+                return TeamOutcome.InvalidChoice;
             }
 
-            work.Db.Webhooks.Add(new WebhookRow
-            {
-                Id = id,
-                OrganizationId = organization,
-                Address = address,
-                Secret = encrypted,
-                Tracker = tracker,
-                CreatedAt = work.Now,
-            });
-            await work.WriteAuditEntry(TeamAct.ConnectedTracker, id, $"{tracker}");
-            if (before is not null)
-            {
-                await work.Db.Deliveries.Where(row => row.WebhookId == before.Id)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.WebhookId, id));
-                await ApiKeys.Withdraw(work, before.Id);
-            }
-
-            return key;
+            return await ReplaceConnection(work, tracker, address, key, encrypted);
         }, cancel);
     }
 
@@ -123,6 +103,37 @@ public sealed class TrackerConnections
         {
             return null;
         }
+    }
+
+    private static async Task<TeamResult<string>> ReplaceConnection(
+        TeamContext work, Tracker tracker, string address, string key, string encryptedSecret)
+    {
+        await work.Lock();
+        var before = await WebhookEndpoints.QueryWithTrackers(work).SingleOrDefaultAsync(row => row.Tracker == tracker);
+        var added = await ApiKeys.Add(work, $"{tracker}", Scopes, key);
+        if (added is not { Succeeded: true, Value: var id })
+        {
+            return added.Outcome;
+        }
+
+        work.Db.Webhooks.Add(new WebhookRow
+        {
+            Id = id,
+            OrganizationId = work.Organization,
+            Address = address,
+            Secret = encryptedSecret,
+            Tracker = tracker,
+            CreatedAt = work.Now,
+        });
+        await work.WriteAuditEntry(TeamAct.ConnectedTracker, id, $"{tracker}");
+        if (before is not null)
+        {
+            await work.Db.Deliveries.Where(row => row.WebhookId == before.Id)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.WebhookId, id));
+            await ApiKeys.Withdraw(work, before.Id);
+        }
+
+        return key;
     }
 }
 

@@ -52,7 +52,12 @@ public sealed class DeliveryQueue
                 },
             })
             .ToListAsync(cancel);
-        return due.Count == 0 ? [] : await _transactions.Run(
+        if (due.Count == 0)
+        {
+            return [];
+        }
+
+        return await _transactions.Run(
             async work =>
             {
                 var taken = new List<DueDelivery>();
@@ -74,7 +79,7 @@ public sealed class DeliveryQueue
     /// <summary>Records a delivery attempt's outcome, and schedules a retry if it failed and retries remain.</summary>
     /// <param name="delivery">The id of the delivery.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<bool> RecordOutcome(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
+    public Task RecordOutcome(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             var now = _time.GetNow();
@@ -91,6 +96,6 @@ public sealed class DeliveryQueue
                 .SetProperty(row => row.Tries, tries + 1)
                 .SetProperty(row => row.Outcome, outcome.Text)
                 .SetProperty(row => row.DueAt, dueAt)
-                .SetProperty(row => row.DeliveredAt, deliveredAt)) == 1;
+                .SetProperty(row => row.DeliveredAt, deliveredAt));
         }, cancel);
 }

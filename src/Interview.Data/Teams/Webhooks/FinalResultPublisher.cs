@@ -21,7 +21,7 @@ internal sealed class FinalResultPublisher(
     ILogger<FinalResultPublisher> log)
 {
     /// <summary>Records that any of an assessment's results may have changed.</summary>
-    public static Task<bool> FlagAssessment(TeamContext work, Guid assessment) =>
+    public static Task FlagAssessment(TeamContext work, Guid assessment) =>
         Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment));
 
     /// <summary>Records that a candidate's result may have changed.</summary>
@@ -42,17 +42,14 @@ internal sealed class FinalResultPublisher(
         foreach (var candidate in due)
         {
             await WorkItem.Run(
-                log, candidate, () => transactions.Run(work => PublishIfChanged(work, candidate), cancel), cancel);
+                log, candidate, () => transactions.Run(work => TryPublishChange(work, candidate), cancel), cancel);
         }
     }
 
-    private static async Task<bool> Flag(TeamContext work, IQueryable<CandidateRow> candidates)
-    {
-        await InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), work.Now);
-        return true;
-    }
+    private static Task<int> Flag(TeamContext work, IQueryable<CandidateRow> candidates) =>
+        InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), work.Now);
 
-    private async Task<bool> PublishIfChanged(InterviewDb db, Guid candidateId)
+    private async Task<bool> TryPublishChange(InterviewDb db, Guid candidateId)
     {
         // Clear the flag first: any change that commits after this sets it again.
         var query = db.Candidates.Where(row => row.Id == candidateId);

@@ -51,6 +51,6 @@ internal sealed class InvitationStatusPublisher(
             || (row.PublishedStatus == InvitationStatus.Expired && open.Contains(row.AssessmentId)));
     }
 
-    private Task<InvitationResult<Invitation>> Publish(InterviewDb db, Guid id) => InvitationStore.Apply(
+    private Task<TeamResult<Invitation>> Publish(InterviewDb db, Guid id) => InvitationStore.Apply(
         db, db.Candidates.Where(row => row.Id == id), time.GetNow(), invitation => invitation.PublishStatus());
 }

@@ -75,17 +75,9 @@ public sealed class TimedEvents
     private async Task FinishAttempt(Guid session, DateTimeOffset now, CancellationToken cancel)
     {
         await _code.TryJudge(session, cancel);
-        await RunInTransaction(db => AttemptCompletion.TryPublish(db, session, now), cancel);
+        await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, now), cancel);
     }
 
-    private Task<bool> CloseAssessment(Guid assessment, DateTimeOffset now, CancellationToken cancel) =>
-        RunInTransaction(db => WebhookEvents.PublishClosed(db, assessment, now), cancel);
-
-    private Task<bool> RunInTransaction(Func<InterviewDb, Task> write, CancellationToken cancel) => _transactions.Run(
-        async db =>
-        {
-            await write(db);
-            return true;
-        },
-        cancel);
+    private Task CloseAssessment(Guid assessment, DateTimeOffset now, CancellationToken cancel) =>
+        _transactions.Run(db => WebhookEvents.PublishClosed(db, assessment, now), cancel);
 }

@@ -26,16 +26,19 @@ public sealed class WebhookEndpoints
         _authorizer = authorizer;
     }
 
-    /// <summary>Adds a webhook endpoint. Returns null if the URL is invalid or the endpoint limit is reached.</summary>
-    public Task<NewWebhook?> Add(
+    /// <summary>Adds a webhook endpoint.</summary>
+    public Task<TeamResult<NewWebhook>> Add(
         Guid user, Guid organization, string address, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        _authorizer.Write<TeamResult<NewWebhook>>(user, organization, TeamRight.Manage, async work =>
         {
-            if (address.Length > MaxUrlLength
-                || !Uri.IsWellFormedUriString(address, UriKind.Absolute)
-                || await QueryWebhooks(work).CountAsync() >= MaxEndpoints)
+            if (address.Length > MaxUrlLength || !Uri.IsWellFormedUriString(address, UriKind.Absolute))
             {
-                return null;
+                return TeamOutcome.InvalidUrl;
+            }
+
+            if (await QueryWebhooks(work).CountAsync() >= MaxEndpoints)
+            {
+                return TeamOutcome.TooManyWebhooks;
             }
 
             var secret = SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes));
@@ -62,7 +65,7 @@ public sealed class WebhookEndpoints
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
-    public Task<bool> Remove(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Remove(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
     /// <summary>Lists the most recent deliveries across an organization's endpoints, newest first.</summary>
@@ -89,16 +92,18 @@ public sealed class WebhookEndpoints
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
-    public Task<bool> SendAgain(Guid user, Guid organization, Guid delivery, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> SendAgain(
+        Guid user, Guid organization, Guid delivery, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
             var own = QueryWithTrackers(work).Select(webhook => webhook.Id);
-            return await work.Db.Deliveries
+            var updated = await work.Db.Deliveries
                 .Where(row => row.Id == delivery && own.Contains(row.WebhookId))
                 .ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.DueAt, work.Now)
                     .SetProperty(row => row.Tries, 0)
-                    .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null)) == 1;
+                    .SetProperty(row => row.DeliveredAt, (DateTimeOffset?)null));
+            return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
 
     /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
@@ -117,10 +122,22 @@ public sealed class WebhookEndpoints
             return new DueDelivery(test.Id, found.Address, found.Secret, test.Body);
         }, cancel);
 
-    internal static async Task<bool> Remove(TeamContext work, Guid webhook) =>
-        await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is { } found
-        && await QueryWebhooks(work).Where(row => row.Id == webhook).ExecuteDeleteAsync() == 1
-        && await work.WriteAuditEntry(TeamAct.RemovedWebhook, webhook, new Uri(found.Address).Host);
+    internal static async Task<TeamOutcome> Remove(TeamContext work, Guid webhook)
+    {
+        if (await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var deleted = await QueryWebhooks(work).Where(row => row.Id == webhook).ExecuteDeleteAsync();
+        if (deleted == 0)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        await work.WriteAuditEntry(TeamAct.RemovedWebhook, webhook, new Uri(found.Address).Host);
+        return TeamOutcome.Succeeded;
+    }
 
     internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext work) =>
         QueryWithTrackers(work).Where(row => row.Tracker == null);

@@ -34,9 +34,13 @@ internal sealed class ApiInvitationHandler(
             // A stored response contains links, so replaying it requires the same API key.
             Name = string.IsNullOrEmpty(requestKey) ? null : $"{request.Headers.Authorization} {requestKey}",
         };
-        if (found is null
-            || await teams.Find(caller.Key, caller.Team, cancel) is not { } team
-            || await invitations.Invite(caller.Key, team, found, inviting, request) is not { } answer)
+        if (found is null || await teams.Find(caller.Key, caller.Team, cancel) is not { } team)
+        {
+            return ApiProblems.NotFound("assessment");
+        }
+
+        var result = await invitations.Invite(caller.Key, team, found, inviting, request);
+        if (result.Value is not { } answer)
         {
             return ApiProblems.NotFound("assessment");
         }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -89,15 +90,20 @@ internal static class CandidateApi
         return ToResult(await candidates.Withdraw(caller.Key, caller.Team, candidate, cancel));
     }
 
-    private static Results<NoContent, ProblemHttpResult> ToResult(InvitationOutcome outcome)
+    private static Results<NoContent, ProblemHttpResult> ToResult(TeamOutcome outcome)
     {
-        if (outcome == InvitationOutcome.Succeeded)
+        if (outcome == TeamOutcome.Succeeded)
         {
             return TypedResults.NoContent();
         }
 
-        var status = InvitationRefusals.GetStatusCode(outcome);
-        return ApiProblems.Create(status, InvitationRefusals.DescribeForTeam(outcome));
+        if (outcome == TeamOutcome.NotFound)
+        {
+            return ApiProblems.NotFound("candidate");
+        }
+
+        var status = TeamRefusals.GetStatusCode(outcome);
+        return ApiProblems.Create(status, TeamRefusals.DescribeForTeam(outcome));
     }
 }
 

@@ -33,8 +33,8 @@ internal static class AssessmentEndpoints
     /// <param name="key">The secret part of the link.</param>
     public static string GetUrl(string key) => $"/assess/{Uri.EscapeDataString(key)}";
 
-    private static RedirectHttpResult Redirect(string key, InvitationOutcome outcome) => TypedResults.LocalRedirect(
-        outcome == InvitationOutcome.Succeeded ? GetUrl(key) : $"{GetUrl(key)}?problem={outcome}");
+    private static RedirectHttpResult Redirect(string key, TeamOutcome outcome) => TypedResults.LocalRedirect(
+        outcome == TeamOutcome.Succeeded ? GetUrl(key) : $"{GetUrl(key)}?problem={outcome}");
 
     /// <summary>Enrolls a candidate through the public link, and redirects to their personal link.</summary>
     private static async Task<IResult> Enroll(
@@ -47,7 +47,7 @@ internal static class AssessmentEndpoints
     {
         if (!EmailedNames.IsPlain(name) || name.Length > MaxNameLength || EmailAddress.Parse(email) is not { } address)
         {
-            return Redirect(key, InvitationOutcome.InvalidPerson);
+            return Redirect(key, TeamOutcome.InvalidPerson);
         }
 
         var browser = await context.EnsureVisitor(visitors);

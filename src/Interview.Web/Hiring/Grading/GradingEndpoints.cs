@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Shared;
@@ -25,10 +26,10 @@ internal static class GradingEndpoints
 
         var next =
             $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(sent.Question ?? "")}";
-        return await marking.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark)
-            ? TypedResults.LocalRedirect(next)
-            : (await marking.ListByQuestion(context.GetMemberId(), organization, assessment) is not null)
-                .RedirectOrNotFound($"{next}&late=yes");
+        var outcome = await marking.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark);
+        return outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades
+            ? TypedResults.LocalRedirect($"{next}&late=yes")
+            : outcome.RedirectOrNotFound(next);
     }
 
     private static async Task<IResult> SetGrader(
@@ -39,17 +40,25 @@ internal static class GradingEndpoints
         GradingTeams teams,
         HttpContext context)
     {
-        var isDone = Guid.TryParse(member, out var marker)
-            && await teams.SetGrader(context.GetMemberId(), organization, assessment, marker, marks == "on");
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
+        if (!Guid.TryParse(member, out var marker))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await teams.SetGrader(context.GetMemberId(), organization, assessment, marker, marks == "on");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
     }
 
     private static async Task<IResult> SetReviewers(
         Guid organization, Guid assessment, [FromForm] string? reviewers, GradingTeams teams, HttpContext context)
     {
-        var isDone = reviewers is "1" or "2"
-            && await teams.SetOneReviewer(context.GetMemberId(), organization, assessment, reviewers == "1");
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
+        if (reviewers is not ("1" or "2"))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await teams.SetOneReviewer(context.GetMemberId(), organization, assessment, reviewers == "1");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
     }
 
     private static string GetAssessmentUrl(Guid organization, Guid assessment) =>

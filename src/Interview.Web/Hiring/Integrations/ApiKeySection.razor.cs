@@ -36,10 +36,9 @@ public sealed partial class ApiKeySection
         var scopes = (Scopes ?? [])
             .Select(text => FormText.ParseEnum<ApiScopes>(text) ?? ApiScopes.None)
             .Aggregate(ApiScopes.None, (all, scope) => all | scope);
-        _key = await Keys.Create(User, TeamId, Name ?? "", scopes);
-        _problem = _key is null
-            ? $"Enter a name and choose what the key can do. A team can have up to {ApiKeys.MaxKeys} keys."
-            : null;
+        var result = await Keys.Create(User, TeamId, Name ?? "", scopes);
+        _key = result.Value;
+        _problem = result.Succeeded ? null : TeamRefusals.DescribeForTeam(result.Outcome);
         await LoadData();
     }
 }

@@ -1,4 +1,3 @@
-using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Trackers;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Configuration;
@@ -50,8 +49,9 @@ public sealed partial class IntegrationsPage
             return;
         }
 
-        _key = await Connections.Connect(User, Id, tracker, BaseUrl, secret);
-        _problem = _key is null ? $"A team can have up to {ApiKeys.MaxKeys} API keys. Revoke one first." : null;
+        var result = await Connections.Connect(User, Id, tracker, BaseUrl, secret);
+        _key = result.Value;
+        _problem = result.Succeeded ? null : TeamRefusals.DescribeForTeam(result.Outcome);
         await LoadData();
     }
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Webhooks;
 using Interview.Web.Hiring.Webhooks;
 using Microsoft.AspNetCore.Components;
@@ -47,14 +48,21 @@ public sealed partial class WebhookSection
     private async Task Add()
     {
         _address = Address ?? "";
-        if (Addresses.Parse(_address) is { } address
-            && await Webhooks.Add(User, TeamId, address.AbsoluteUri) is { } added)
+        if (Addresses.Parse(_address) is not { } address)
         {
-            (_address, _secret) = (null, added.Secret);
-            await LoadData();
+            _problem = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidUrl);
             return;
         }
 
-        _problem = $"Enter a URL that starts with https://. A team can have up to {WebhookEndpoints.MaxEndpoints}.";
+        var result = await Webhooks.Add(User, TeamId, address.AbsoluteUri);
+        if (result.Value is not { } added)
+        {
+            _problem = TeamRefusals.DescribeForTeam(result.Outcome);
+            return;
+        }
+
+        _address = null;
+        _secret = added.Secret;
+        await LoadData();
     }
 }

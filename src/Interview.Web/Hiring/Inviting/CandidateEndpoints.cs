@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Mvc;
@@ -24,7 +25,7 @@ internal static class CandidateEndpoints
 
         var outcome = await candidates.Withdraw(context.GetMemberId(), organization, id);
         var query = QueryString.Create(context.Request.Query.Where(parameter => parameter.Key != "problem"));
-        if (outcome != InvitationOutcome.Succeeded)
+        if (outcome != TeamOutcome.Succeeded)
         {
             query = query.Add("problem", $"{outcome}");
         }
@@ -46,9 +47,9 @@ internal static class CandidateEndpoints
         var report = $"{list}/candidates/{candidate}/report";
         return outcome switch
         {
-            InvitationOutcome.NotFound => TypedResults.NotFound(),
-            InvitationOutcome.Succeeded => TypedResults.LocalRedirect($"{report}#reopen-heading"),
-            InvitationOutcome.InvalidMinutes or InvitationOutcome.AlreadyDecided =>
+            TeamOutcome.NotFound => TypedResults.NotFound(),
+            TeamOutcome.Succeeded => TypedResults.LocalRedirect($"{report}#reopen-heading"),
+            TeamOutcome.InvalidMinutes or TeamOutcome.AlreadyDecided =>
                 TypedResults.LocalRedirect($"{report}?problem={outcome}#reopen-heading"),
 
             // The report, or its form, is gone.
@@ -59,7 +60,7 @@ internal static class CandidateEndpoints
     private static async Task<IResult> ClosePublicLink(
         Guid organization, Guid assessment, [FromForm] string? _, Assessments assessments, HttpContext context)
     {
-        var isDone = await assessments.RevokePublicLink(context.GetMemberId(), organization, assessment);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}/invite");
+        var outcome = await assessments.RevokePublicLink(context.GetMemberId(), organization, assessment);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}/invite");
     }
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Web.Shared.Controls;
@@ -10,7 +11,7 @@ public sealed partial class CandidateTable
 {
     private CandidateList? _list;
     private SentInvitations? _renewed;
-    private InvitationOutcome? _refusal;
+    private TeamOutcome? _refusal;
 
     [Parameter, EditorRequired] public required Organization Team { get; set; }
     [Parameter, EditorRequired] public required Assessment Assessment { get; set; }
@@ -28,8 +29,8 @@ public sealed partial class CandidateTable
 
     private Guid User => Context.GetMemberId();
 
-    private string? RefusalText => (_refusal ?? InvitationRefusals.Parse(Problem)) is { } refusal
-        ? $"Nothing changed. {InvitationRefusals.DescribeForTeam(refusal)}"
+    private string? RefusalText => (_refusal ?? TeamRefusals.Parse(Problem)) is { } refusal
+        ? $"Nothing changed. {TeamRefusals.DescribeForTeam(refusal)}"
         : null;
 
     /// <summary>A posted form shows its outcome here, even if the last candidate has just left the list.</summary>
@@ -55,9 +56,13 @@ public sealed partial class CandidateTable
 
     private async Task RenewLink()
     {
-        var result = await Candidates.Find(User, Team.Id, Assessment.Id, RenewedId ?? Guid.Empty) is { } candidate
-            ? await Invitations.Renew(User, Team, Assessment, candidate, Context.Request)
-            : InvitationOutcome.NotFound;
+        if (await Candidates.Find(User, Team.Id, Assessment.Id, RenewedId ?? Guid.Empty) is not { } candidate)
+        {
+            _refusal = TeamOutcome.NotFound;
+            return;
+        }
+
+        var result = await Invitations.Renew(User, Team, Assessment, candidate, Context.Request);
         _renewed = result.Value;
         _refusal = result.Succeeded ? null : result.Outcome;
         await LoadData();

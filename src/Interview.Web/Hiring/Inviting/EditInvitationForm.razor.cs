@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
@@ -28,34 +29,40 @@ public sealed partial class EditInvitationForm
 
     private async Task Save(Candidate candidate)
     {
-        var outcome = Added is null
-            ? await Update(candidate)
-            : await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? -1);
-        if (outcome == InvitationOutcome.Succeeded)
+        var outcome = await Update(candidate);
+        if (outcome == TeamOutcome.Succeeded)
         {
             Navigation.NavigateTo(ListUrl);
             return;
         }
 
-        _problem = InvitationRefusals.DescribeForTeam(outcome);
-        if (outcome == InvitationOutcome.InvalidDeadline)
+        _problem = TeamRefusals.DescribeForTeam(outcome);
+        if (outcome == TeamOutcome.InvalidDeadline)
         {
             _problem += $" It closes on {TimeText.FormatDateTime(Assessment.Terms.ClosesAt)}, "
                 + "which you can change in its settings.";
         }
     }
 
-    private async Task<InvitationOutcome> Update(Candidate candidate)
+    private async Task<TeamOutcome> Update(Candidate candidate)
     {
+        if (Added is not null)
+        {
+            return await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? -1);
+        }
+
         var isMoved = Deadline is not null && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline);
         var deadline = isMoved ? LocalTimeInput.Parse(Deadline) : null;
         if (isMoved && deadline is null)
         {
-            return InvitationOutcome.InvalidDeadline;
+            return TeamOutcome.InvalidDeadline;
         }
 
-        return Minutes is null
-            ? InvitationOutcome.InvalidMinutes
-            : await Candidates.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline);
+        if (Minutes is null)
+        {
+            return TeamOutcome.InvalidMinutes;
+        }
+
+        return await Candidates.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline);
     }
 }

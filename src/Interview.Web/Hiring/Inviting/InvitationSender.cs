@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
@@ -49,7 +50,7 @@ internal sealed class InvitationSender(
     /// <param name="team">Their team.</param>
     /// <param name="inviting">The candidates and the invitation options.</param>
     /// <param name="request">Supplies the site's URL if none is configured.</param>
-    public async Task<InvitationAnswer?> Invite(
+    public async Task<TeamResult<InvitationAnswer>> Invite(
         Guid user, Organization team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
@@ -59,7 +60,7 @@ internal sealed class InvitationSender(
     }
 
     /// <inheritdoc cref="RepeatableInvitations.InviteFirst"/>
-    public async Task<InvitationAnswer?> InviteFirst(
+    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
         Guid user,
         Organization team,
         FirstAssessment first,
@@ -74,7 +75,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Gives a candidate a new link, and emails it if the old one was emailed.</summary>
-    public async Task<InvitationResult<SentInvitations>> Renew(
+    public async Task<TeamResult<SentInvitations>> Renew(
         Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         if (CanSend && candidate.EmailState is not null)
@@ -89,7 +90,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Gives a candidate a new link, and emails it.</summary>
-    public async Task<InvitationResult<SentInvitations>> Resend(
+    public async Task<TeamResult<SentInvitations>> Resend(
         Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
@@ -104,16 +105,19 @@ internal sealed class InvitationSender(
     /// <summary>Emails the member what a candidate would get, without a link, and returns a status message.</summary>
     public async Task<string> SendSample(Guid user, Organization team, AssessmentOffer offer, NewCandidate person)
     {
+        if (!CanSend)
+        {
+            return "Not sent. This site isn't set up to send email.";
+        }
+
         var address = team.Members.FirstOrDefault(member => member.Id == user)?.Email ?? "";
         var email = CandidateEmails.BuildInvitation(offer, person, CandidateEmails.PreviewLinkText);
-        var isSent = CanSend
-            && await copies.SendSample(
-                user, team.Id, email with { Address = address, Subject = $"Test: {email.Subject}" });
+        var sample = email with { Address = address, Subject = $"Test: {email.Subject}" };
+        var outcome = await copies.SendSample(user, team.Id, sample);
         outbox.Signal();
-        return isSent
+        return outcome == TeamOutcome.Succeeded
             ? $"It's on its way to {address}. Nothing went to candidates."
-            : $"Not sent. You need a confirmed email address, and can send {InvitationEmails.SamplesPerDay} "
-                + "tests a day.";
+            : $"Not sent. {TeamRefusals.DescribeForTeam(outcome)}";
     }
 
     private async Task<AssessmentOffer> LoadOffer(Guid user, Organization team, Assessment assessment) =>

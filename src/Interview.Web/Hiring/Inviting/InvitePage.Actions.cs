@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components;
@@ -10,7 +12,6 @@ namespace Interview.Web.Hiring.Inviting;
 public sealed partial class InvitePage
 {
     private const int IdempotencyKeyLength = 32;
-    private const string RefusedMessage = "Nothing was saved or sent. Check your choices, and try again.";
 
     private string _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
     private IReadOnlyList<string> _alreadyInvited = [];
@@ -40,22 +41,49 @@ public sealed partial class InvitePage
         await _form.LoadFile(Context.Request);
         var termsError = HasTermsFields ? ApplyTerms() : null;
         _people = InviteeList.Parse(_form, _terms.Minutes);
-        if (_form.Step is not null)
+        if (_form.Step is null)
         {
-            _status = termsError is null && _form.Step == InviteForm.SampleStep
-                ? await Invitations.SendSample(User, Team!, Offer, EmailPreview.GetPreviewRecipient(_people))
-                : termsError;
-            return;
+            _error = await RunAction(termsError);
+        }
+        else if (termsError is null && _form.Step == InviteForm.SampleStep)
+        {
+            _status = await Invitations.SendSample(User, Team!, Offer, EmailPreview.GetPreviewRecipient(_people));
+        }
+        else
+        {
+            _status = termsError;
+        }
+    }
+
+    private async Task<string?> RunAction(string? termsError)
+    {
+        if (IsNew && _form.Copy is not null)
+        {
+            return await CopyTemplate();
         }
 
-        _error = _form switch
+        if ((_selection?.Error ?? termsError) is { } error)
         {
-            { Copy: not null } when IsNew => await CopyTemplate(),
-            _ when (_selection?.Error ?? termsError) is { } error => error,
-            _ when IsSettings => await SaveSettings(),
-            { Later: not null } when IsNew => await CreateWithoutInviting(),
-            _ => _form.FindProblem(_people) ?? await Invite(_people.People),
-        };
+            return error;
+        }
+
+        if (IsSettings)
+        {
+            var outcome = await Assessments.UpdateTerms(User, Id, _assessment!.Id, _terms);
+            return RedirectOrDescribe(outcome, AssessmentUrl);
+        }
+
+        if (IsNew && _form.Later is not null)
+        {
+            return await CreateWithoutInviting();
+        }
+
+        if (_form.FindProblem(_people) is { } problem)
+        {
+            return problem;
+        }
+
+        return await Invite(_people.People);
     }
 
     private string? ApplyTerms()
@@ -71,12 +99,9 @@ public sealed partial class InvitePage
     {
         DraftCleanupMiddleware.Keep(Context);
         var copy = new ImportedSet(null, _selection!.Draft.Title, _selection.Draft.Definition, []);
-        return await Imports.Save(User, Id, copy) is { } set ? Redirect($"{TeamUrl}/sets/{set}") : RefusedMessage;
+        var set = await Imports.Save(User, Id, copy);
+        return RedirectOrDescribe(set.Outcome, $"{TeamUrl}/sets/{set.Value}");
     }
-
-    private async Task<string?> SaveSettings() => await Assessments.UpdateTerms(User, Id, _assessment!.Id, _terms)
-        ? Redirect(AssessmentUrl)
-        : TermsForm.LockedMessage;
 
     private async Task<string?> CreateWithoutInviting()
     {
@@ -85,20 +110,16 @@ public sealed partial class InvitePage
             return "Your list wouldn't be saved. Invite these people now, or clear the list first.";
         }
 
-        return await Assessments.PublishAndCreate(User, Id, NewAssessment) is { } id
-            ? Redirect($"{TeamUrl}/assessments/{id}/invite")
-            : RefusedMessage;
+        var assessment = await Assessments.PublishAndCreate(User, Id, NewAssessment);
+        return RedirectOrDescribe(assessment.Outcome, $"{TeamUrl}/assessments/{assessment.Value}/invite");
     }
 
     private async Task<string?> Invite(IReadOnlyList<NewCandidate> people)
     {
-        var request = _form.ToRequest(people) with { WantsEmails = SendsEmails, Name = _idempotencyKey };
-        var answer = _assessment is null
-            ? await Invitations.InviteFirst(User, Team!, NewAssessment, _kinds, request, Context.Request)
-            : await Invitations.Invite(User, Team!, _assessment, request, Context.Request);
-        if (answer is null)
+        var result = await SendInvitations(people);
+        if (result.Value is not { } answer)
         {
-            return RefusedMessage;
+            return $"Nothing was saved or sent. {TeamRefusals.DescribeForTeam(result.Outcome)}";
         }
 
         if (answer.Known.Count > 0)
@@ -122,12 +143,28 @@ public sealed partial class InvitePage
         return null;
     }
 
+    private Task<TeamResult<InvitationAnswer>> SendInvitations(IReadOnlyList<NewCandidate> people)
+    {
+        var request = _form.ToRequest(people) with { WantsEmails = SendsEmails, Name = _idempotencyKey };
+        if (_assessment is null)
+        {
+            return Invitations.InviteFirst(User, Team!, NewAssessment, _kinds, request, Context.Request);
+        }
+
+        return Invitations.Invite(User, Team!, _assessment, request, Context.Request);
+    }
+
     private async Task<string?> HandleAlreadyInvited(IReadOnlyList<NewCandidate> people, IReadOnlyList<string> known)
     {
         if (_form.SkipsKnown)
         {
             var others = people.ExceptBy(known, person => person.Email, StringComparer.OrdinalIgnoreCase).ToList();
-            return others.Count > 0 ? await Invite(others) : "Everyone on this list is already invited.";
+            if (others.Count == 0)
+            {
+                return "Everyone on this list is already invited.";
+            }
+
+            return await Invite(others);
         }
 
         _candidates = await Candidates.ListForAssessment(User, Id, _assessment!.Id) ?? [];
@@ -135,8 +172,13 @@ public sealed partial class InvitePage
         return null;
     }
 
-    private string? Redirect(string url)
+    private string? RedirectOrDescribe(TeamOutcome outcome, string url)
     {
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            return TeamRefusals.DescribeForTeam(outcome);
+        }
+
         Navigation.NavigateTo(url);
         return null;
     }

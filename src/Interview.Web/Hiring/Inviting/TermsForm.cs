@@ -12,10 +12,6 @@ namespace Interview.Web.Hiring.Inviting;
 /// <remarks>Pages bind it with an empty name, so that the names of its fields have no prefix.</remarks>
 public sealed class TermsForm
 {
-    /// <summary>Why valid settings were refused.</summary>
-    public const string LockedMessage = "These settings can't be saved. Once a candidate has started, the time limit, "
-        + "what they may use, and what's recorded are locked.";
-
     private const int DefaultOpenDays = 14;
 
     /// <summary>One year after the last possible start, as required of US employers.</summary>

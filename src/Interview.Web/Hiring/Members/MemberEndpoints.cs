@@ -23,9 +23,13 @@ internal static class MemberEndpoints
     private static async Task<IResult> ChangeRole(
         Guid organization, Guid member, [FromForm] string? role, Organizations organizations, HttpContext context)
     {
-        var isDone = FormText.ParseEnum<TeamRole>(role) is { } chosen
-            && await organizations.ChangeRole(context.GetMemberId(), organization, member, chosen);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        if (FormText.ParseEnum<TeamRole>(role) is not { } chosen)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await organizations.ChangeRole(context.GetMemberId(), organization, member, chosen);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> GrantAssessments(
@@ -36,18 +40,17 @@ internal static class MemberEndpoints
         ViewerAccess given,
         HttpContext context)
     {
-        var isDone =
-            await given.SetAssessments(
-                context.GetMemberId(), organization, member, all == "on" ? null : assessment ?? []);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await given.SetAssessments(
+            context.GetMemberId(), organization, member, all == "on" ? null : assessment ?? []);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> Remove(
         Guid organization, Guid member, [FromForm] string? _, Organizations organizations, HttpContext context)
     {
         var user = context.GetMemberId();
-        var isDone = await organizations.Remove(user, organization, member);
-        return isDone.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{organization}/members");
+        var outcome = await organizations.Remove(user, organization, member);
+        return outcome.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{organization}/members");
     }
 
     private static async Task<IResult> WithdrawLeftovers(
@@ -63,8 +66,8 @@ internal static class MemberEndpoints
     private static async Task<IResult> WithdrawInvitation(
         Guid organization, Guid invitation, [FromForm] string? _, Organizations organizations, HttpContext context)
     {
-        var isDone = await organizations.Withdraw(context.GetMemberId(), organization, invitation);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await organizations.Withdraw(context.GetMemberId(), organization, invitation);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> SetRule(
@@ -76,15 +79,19 @@ internal static class MemberEndpoints
         HttpContext context)
     {
         var company = new CompanySignIn(provider ?? "", domain ?? "");
-        var isDone = FormText.ParseEnum<TeamRole>(role) is { } chosen
-            && await rules.Set(context.GetMemberId(), organization, company, chosen);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        if (FormText.ParseEnum<TeamRole>(role) is not { } chosen)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await rules.Set(context.GetMemberId(), organization, company, chosen);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 
     private static async Task<IResult> RemoveRule(
         Guid organization, Guid rule, [FromForm] string? _, JoinRules rules, HttpContext context)
     {
-        var isDone = await rules.Remove(context.GetMemberId(), organization, rule);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await rules.Remove(context.GetMemberId(), organization, rule);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 }

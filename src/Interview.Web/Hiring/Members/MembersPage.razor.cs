@@ -67,7 +67,8 @@ public sealed partial class MembersPage
         _role = FormText.ParseEnum<TeamRole>(InvitedRole) ?? TeamRole.Viewer;
         if (!Outbox.IsConfigured || string.IsNullOrWhiteSpace(Colleague))
         {
-            _link = await Teams.Invite(User, Id, _role) is { } key ? GetJoinUrl(key) : null;
+            var joinKey = await Teams.Invite(User, Id, _role);
+            _link = joinKey is null ? null : GetJoinUrl(joinKey);
         }
         else if (EmailAddress.Parse(Colleague) is { } address)
         {

@@ -1,4 +1,5 @@
 using Interview.Data.Emails;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
@@ -26,7 +27,7 @@ public sealed partial class DecisionsPage
     private string? Only { get; set; }
 
     /// <summary>The number of candidates who were just notified.</summary>
-    [SupplyParameterFromQuery(Name = "told")]
+    [SupplyParameterFromQuery(Name = "sentCount")]
     private string? Told { get; set; }
 
     [SupplyParameterFromForm(Name = "")]
@@ -66,31 +67,36 @@ public sealed partial class DecisionsPage
         var letters = _list!.Candidates.Where(IsChosen)
             .GroupBy(candidate => candidate.Decision, candidate => candidate.Id, BuildLetter)
             .ToList();
-        if (letters.Count == 0 || !letters.TrueForAll(letter => letter.IsValid))
+        if (letters.Count == 0)
         {
-            _error = letters.Count == 0
-                ? "Check at least one candidate."
-                : $"Write a message of up to {Numbers.FormatCount(DecisionMessages.MaxMessageLength)} characters, "
-                    + "without a link.";
+            _error = "Check at least one candidate.";
             return;
         }
 
-        var told = 0;
+        // Validate all letters first, so that one isn't sent while the other is refused.
+        if (!letters.TrueForAll(letter => letter.IsValid))
+        {
+            _error = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidMessage);
+            return;
+        }
+
+        var sentCount = 0;
         foreach (var letter in letters)
         {
-            if (await Messages.Send(User, Id, AssessmentId, letter) is not { IsOverLimit: false } sent)
+            var sent = await Messages.Send(User, Id, AssessmentId, letter);
+            if (!sent.Succeeded)
             {
-                _error = $"We sent {(told == 0 ? "nothing" : $"only {Numbers.FormatCount(told)}")}: "
-                    + $"you can email up to {Numbers.FormatCount(InvitationEmails.PerDay)} decisions a day.";
+                _error = $"We sent {(sentCount == 0 ? "nothing" : $"only {Numbers.FormatCount(sentCount)}")}. "
+                    + TeamRefusals.DescribeForTeam(sent.Outcome);
                 await LoadResults();
                 return;
             }
 
-            told += sent.NotifiedCount;
+            sentCount += sent.Value;
             Outbox.Signal();
         }
 
-        Navigation.NavigateTo($"{Address}/decisions?told={told}");
+        Navigation.NavigateTo($"{Address}/decisions?told={sentCount}");
     }
 
     private DecisionLetter BuildLetter(Decision decision, IEnumerable<Guid> candidates) =>

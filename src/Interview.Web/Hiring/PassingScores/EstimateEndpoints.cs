@@ -24,9 +24,13 @@ internal static class EstimateEndpoints
         Estimates estimates,
         HttpContext context)
     {
-        var isDone = (FormText.ParseInt(slot), FormText.ParseInt(estimate)) is ({ } number, { } value)
-            && await estimates.Save(context.GetMemberId(), organization, assessment, number, value);
-        return isDone.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
+        if (FormText.ParseInt(slot) is not { } number || FormText.ParseInt(estimate) is not { } value)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await estimates.Save(context.GetMemberId(), organization, assessment, number, value);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
     }
 
     private static async Task<IResult> Withdraw(

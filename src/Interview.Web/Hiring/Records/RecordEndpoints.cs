@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
 using Interview.Web.Hiring.Assessing;
@@ -29,13 +30,20 @@ internal static class RecordEndpoints
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadTable(
-        Guid organization, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context) =>
-        IsSupportedFormat(format)
-        && await tables.GetForAssessment(
-            context.GetMemberId(), organization, assessment, context.RequestAborted) is { } table
-        && await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Table)
+        Guid organization, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context)
+    {
+        var user = context.GetMemberId();
+        if (!IsSupportedFormat(format)
+            || await tables.GetForAssessment(user, organization, assessment, context.RequestAborted) is not { } table)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await log.RecordDownload(user, organization, assessment, Download.Table);
+        return outcome == TeamOutcome.Succeeded
             ? ToFileResult(RecordTables.BuildPointsTable(table), format, context)
             : TypedResults.NotFound();
+    }
 
     private static async Task<IResult> DownloadFile(
         Guid organization, Guid candidate, string? copy, CandidateFiles files, HttpContext context) => ToFileResult(

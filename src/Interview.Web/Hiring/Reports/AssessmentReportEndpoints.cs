@@ -30,10 +30,15 @@ internal static class AssessmentReportEndpoints
         CandidateReviews reviews,
         HttpContext context)
     {
-        var isDone = sent.ToGrades() is { } marks
-            && await reviews.Submit(
-                context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
+        if (sent.ToGrades() is not { } marks)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await reviews.Submit(
+            context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
+        return outcome.RedirectOrNotFound(
+            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
     }
 
     /// <summary>Handles the form from earlier releases. <see cref="DecisionCard"/> now handles its own posts.</summary>
@@ -46,10 +51,15 @@ internal static class AssessmentReportEndpoints
         CandidateDecisions decisions,
         HttpContext context)
     {
-        var isDone = FormText.ParseEnum<Decision>(decision) is { } chosen
-            && await decisions.Decide(
-                context.GetMemberId(), organization, candidate, chosen, FormText.NormalizeLines(reason));
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
+        if (FormText.ParseEnum<Decision>(decision) is not { } chosen)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await decisions.Decide(
+            context.GetMemberId(), organization, candidate, chosen, FormText.NormalizeLines(reason));
+        return outcome.RedirectOrNotFound(
+            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
     }
 
     private static async Task<IResult> DeleteCandidate(
@@ -60,8 +70,13 @@ internal static class AssessmentReportEndpoints
         CandidateData data,
         HttpContext context)
     {
-        var isDone = sure == "on" && await data.Delete(context.GetMemberId(), organization, candidate);
-        return isDone.RedirectOrNotFound(GetAssessmentUrl(organization, assessment));
+        if (sure != "on")
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await data.Delete(context.GetMemberId(), organization, candidate);
+        return outcome.RedirectOrNotFound(GetAssessmentUrl(organization, assessment));
     }
 
     private static async Task<IResult> ApplyCorrection(
@@ -71,10 +86,9 @@ internal static class AssessmentReportEndpoints
         Corrections corrections,
         HttpContext context)
     {
-        var isDone =
-            await corrections.Apply(
-                context.GetMemberId(), organization, assessment, sent.ToRequest(), sent.Reason ?? "");
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{sent.Text}");
+        var outcome = await corrections.Apply(
+            context.GetMemberId(), organization, assessment, sent.ToRequest(), sent.Reason ?? "");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{sent.Text}");
     }
 
     /// <summary>Puts a replacement question in the draft of the assessment's set and redirects there.</summary>
@@ -98,7 +112,7 @@ internal static class AssessmentReportEndpoints
         var basis = new SetDraft(set.Title, set.Draft);
         var changed = basis with { Definition = set.Draft.ReplaceQuestion(question, successor) };
         var saving = await sets.Merge(context.GetMemberId(), organization, id, basis, changed);
-        return (saving is not null).RedirectOrNotFound($"/teams/{organization}/sets/{id}");
+        return saving.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{id}");
     }
 
     private static async Task<IResult> UndoCorrection(
@@ -109,16 +123,20 @@ internal static class AssessmentReportEndpoints
         Corrections corrections,
         HttpContext context)
     {
-        var isDone = FormText.ParseInt(number) is { } undone
-            && await corrections.Undo(context.GetMemberId(), organization, assessment, text ?? "", undone);
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{text}");
+        if (FormText.ParseInt(number) is not { } undone)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await corrections.Undo(context.GetMemberId(), organization, assessment, text ?? "", undone);
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{text}");
     }
 
     private static async Task<IResult> WithdrawLink(
         Guid organization, Guid assessment, Guid link, [FromForm] string? _, ReportLinks links, HttpContext context)
     {
-        var isDone = await links.Withdraw(context.GetMemberId(), organization, link);
-        return isDone.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}#share");
+        var outcome = await links.Withdraw(context.GetMemberId(), organization, link);
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}#share");
     }
 
     private static string GetAssessmentUrl(Guid organization, Guid assessment) =>

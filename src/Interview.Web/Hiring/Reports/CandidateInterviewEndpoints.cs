@@ -56,7 +56,7 @@ internal static class CandidateInterviewEndpoints
             chosen,
             length,
             AppointmentParser.Parse(when, time.GetUtcNow()));
-        return (session is not null).RedirectOrNotFound(RoomEndpoints.GetUrl(session ?? default));
+        return session is { } id ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id)) : TypedResults.NotFound();
     }
 
     /// <summary>Handles the form from earlier releases. <c>AttachInterviewForm</c> now handles its own posts.</summary>
@@ -68,9 +68,13 @@ internal static class CandidateInterviewEndpoints
         CandidateInterviews interviews,
         HttpContext context)
     {
-        var isDone = ParseSessionId(link ?? "") is { } session
-            && await interviews.Attach(context.GetMemberId(), organization, candidate, session);
-        return isDone.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
+        if (ParseSessionId(link ?? "") is not { } session)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await interviews.Attach(context.GetMemberId(), organization, candidate, session);
+        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
     }
 
     private static async Task<IResult> Annotate(
@@ -82,9 +86,9 @@ internal static class CandidateInterviewEndpoints
         CandidateInterviews interviews,
         HttpContext context)
     {
-        var isDone = await interviews.Annotate(
+        var outcome = await interviews.Annotate(
             context.GetMemberId(), organization, candidate, session, FormText.NormalizeLines(notes));
-        return isDone.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
+        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
     }
 
     /// <summary>
@@ -93,11 +97,15 @@ internal static class CandidateInterviewEndpoints
     private static async Task<IResult> GradeOpener(
         Guid session, [FromForm] string? place, [FromForm] string? mark, Openers openers, HttpContext context)
     {
-        var (user, given) = (context.GetMemberId(), FormText.ParseEnum<OpenerMark>(mark));
-        var isDone = FormText.ParseInt(place) is { } number
-            && await openers.GetForInterview(user, session) is { } room
-            && await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, given);
-        return isDone.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
+        var user = context.GetMemberId();
+        if (FormText.ParseInt(place) is not { } number || await openers.GetForInterview(user, session) is not { } room)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var given = FormText.ParseEnum<OpenerMark>(mark);
+        var outcome = await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, given);
+        return outcome.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
     }
 
     private static string GetReportUrl(Guid organization, Guid assessment, Guid candidate) =>

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Shared;
@@ -55,11 +56,13 @@ public sealed partial class OpenerCards
 
     private async Task SaveSelection()
     {
-        if (await Openers.Choose(Context.GetMemberId(), TeamId, CandidateId, PostedIndexes))
+        var outcome = await Openers.Choose(Context.GetMemberId(), TeamId, CandidateId, PostedIndexes);
+        if (outcome != TeamOutcome.Succeeded)
         {
-            Navigation.NavigateTo($"{Address}#openers");
+            _problem = TeamRefusals.DescribeForTeam(outcome);
+            return;
         }
 
-        _problem = $"Check up to {Openers.MaxCount} answers.";
+        Navigation.NavigateTo($"{Address}#openers");
     }
 }

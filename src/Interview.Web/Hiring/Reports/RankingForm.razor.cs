@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Reports;
-using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
@@ -73,26 +73,26 @@ public sealed partial class RankingForm
 
     private async Task Decide()
     {
-        var reason = FormText.NormalizeLines(Reason);
         if (Selected is not { Length: > 0 } || FormText.ParseEnum<Decision>(PostedDecision) is not { } decision)
         {
             _error = "Select at least one candidate, and choose Advance or Decline.";
+            return;
         }
-        else if (reason.Length is 0 or > CandidateDecisions.MaxReasonLength)
-        {
-            _error = $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.";
-        }
-        else if (ShownScores.FindChange(Scores, Standing.Ranking.IntersectBy(Selected, row => row.Id)) is { } change)
+
+        if (ShownScores.FindChange(Scores, Standing.Ranking.IntersectBy(Selected, row => row.Id)) is { } change)
         {
             _error = change;
+            return;
         }
-        else if (await Decisions.DecideMany(User, TeamId, AssessmentId, Selected, decision, reason))
+
+        var reason = FormText.NormalizeLines(Reason);
+        var outcome = await Decisions.DecideMany(User, TeamId, AssessmentId, Selected, decision, reason);
+        if (outcome != TeamOutcome.Succeeded)
         {
-            Navigation.NavigateTo(PagedRanking.GetPageUrl(Query.Address, _page.Number));
+            _error = TeamRefusals.DescribeForSelection(outcome);
+            return;
         }
-        else
-        {
-            _error = "Nothing was saved: you can no longer decide on one of these candidates. Check your selection.";
-        }
+
+        Navigation.NavigateTo(PagedRanking.GetPageUrl(Query.Address, _page.Number));
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Questions;
@@ -25,13 +26,18 @@ internal static class ResultExportEndpoints
         HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        return await new ExportTables(bank, reports, attempts, interviews)
-            .Load(context.GetMemberId(), organization, assessment, context.RequestAborted) is { } tables
-            && tables.FirstOrDefault(exportTable => table is null || exportTable.Name == table) is { } named
-            && Serialize(tables, format, named) is var (bytes, type)
-            && await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Results)
-                ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
-                : TypedResults.NotFound();
+        var tables = await new ExportTables(bank, reports, attempts, interviews)
+            .Load(context.GetMemberId(), organization, assessment, context.RequestAborted);
+        if (tables?.FirstOrDefault(exportTable => table is null || exportTable.Name == table) is not { } named
+            || Serialize(tables.Value, format, named) is not var (bytes, type))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Results);
+        return outcome == TeamOutcome.Succeeded
+            ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
+            : TypedResults.NotFound();
     }
 
     /// <summary>The file and its media type, or null for an unknown format.</summary>

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.Sets.Files;
@@ -20,15 +21,20 @@ internal static class QuestionSetEndpoints
         Guid organization, [FromForm] string? title, QuestionSets sets, HttpContext context)
     {
         var set = await sets.Create(context.GetMemberId(), organization, title ?? "");
-        return (set is not null).RedirectOrNotFound($"/teams/{organization}/sets/{set}");
+        return set.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{set.Value}");
     }
 
     private static async Task<IResult> Export(
         Guid organization, Guid set, SetFolders folders, AuditLog log, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        return await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted) is { } zip
-            && await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set)
+        if (await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted) is not { } zip)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set);
+        return outcome == TeamOutcome.Succeeded
             ? TypedResults.File(zip, "application/zip", "question-set.zip")
             : TypedResults.NotFound();
     }
@@ -36,7 +42,7 @@ internal static class QuestionSetEndpoints
     private static async Task<IResult> SetReviewPolicy(
         Guid organization, [FromForm] string? reviews, Organizations organizations, HttpContext context)
     {
-        var isDone = await organizations.RequireSetApproval(context.GetMemberId(), organization, reviews == "on");
-        return isDone.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await organizations.RequireSetApproval(context.GetMemberId(), organization, reviews == "on");
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 }

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Sets;
 
 namespace Interview.Web.Hiring.Sets;
@@ -5,7 +6,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>One user's edits to a question set, saved in order and merged with other users' edits.</summary>
 /// <param name="shown">The initial draft.</param>
 /// <param name="save">Saves a changed draft, given the version that it was based on.</param>
-internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Task<SetSaveResult?>> save)
+internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Task<TeamResult<SetSaveResult>>> save)
 {
     private SetDraft _basis = shown;
 
@@ -41,11 +42,16 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
     {
         await before;
         var sent = Draft;
-        var saving = SetMerge.AreEqual(sent, _basis) ? new SetSaveResult(_basis, Refused) : await save(_basis, sent);
-        Problem = saving is null ? "Not saved. Give the set a title, and check that you can still edit it." : null;
-        if (saving is { Stored: var now })
+        TeamResult<SetSaveResult> result = new SetSaveResult(_basis, Refused);
+        if (!SetMerge.AreEqual(sent, _basis))
         {
-            ApplySaveResult(sent, now, saving.Refused);
+            result = await save(_basis, sent);
+        }
+
+        Problem = result.Succeeded ? null : $"Not saved. {TeamRefusals.DescribeForTeam(result.Outcome)}";
+        if (result.Value is { } saved)
+        {
+            ApplySaveResult(sent, saved.Stored, saved.Refused);
         }
 
         Saves++;

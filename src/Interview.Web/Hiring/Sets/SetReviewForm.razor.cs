@@ -59,14 +59,20 @@ public sealed partial class SetReviewForm
 
     private async Task ApplyStep()
     {
-        var (step, comment) = (FormText.ParseEnum<ItemStep>(Step), FormText.NormalizeLines(Comment));
-        if (step is { } taken && await Reviews.ApplyStep(User, TeamId, Set, ContentHash ?? "", taken, comment))
+        if (FormText.ParseEnum<ItemStep>(Step) is not { } step)
         {
-            Navigation.NavigateTo($"/teams/{TeamId}/sets/{Set}");
+            _problem = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidChoice);
+            return;
         }
 
-        _problem = comment.Length == 0 && step == ItemStep.Commented
-            ? "Write a comment first."
-            : "Someone else changed this set in the meantime, or it has a problem. Read it again, then decide.";
+        var comment = FormText.NormalizeLines(Comment);
+        var outcome = await Reviews.ApplyStep(User, TeamId, Set, ContentHash ?? "", step, comment);
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            _problem = TeamRefusals.DescribeForTeam(outcome);
+            return;
+        }
+
+        Navigation.NavigateTo($"/teams/{TeamId}/sets/{Set}");
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
@@ -61,14 +62,20 @@ public sealed partial class ItemPage
 
     private async Task ApplyStep()
     {
-        var (step, comment) = (FormText.ParseEnum<ItemStep>(Step), FormText.NormalizeLines(Comment));
-        if (step is { } taken && await Items.ApplyStep(User, Id, _item!.Question.Id, ContentHash ?? "", taken, comment))
+        if (FormText.ParseEnum<ItemStep>(Step) is not { } step)
         {
-            Navigation.NavigateTo($"{TeamUrl}/items/{Slug}");
+            _problem = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidChoice);
+            return;
         }
 
-        _problem = comment.Length == 0 && step == ItemStep.Commented
-            ? "Write a comment first."
-            : "Someone else changed this question in the meantime. Read it again, then decide.";
+        var comment = FormText.NormalizeLines(Comment);
+        var outcome = await Items.ApplyStep(User, Id, _item!.Question.Id, ContentHash ?? "", step, comment);
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            _problem = TeamRefusals.DescribeForTeam(outcome);
+            return;
+        }
+
+        Navigation.NavigateTo($"{TeamUrl}/items/{Slug}");
     }
 }

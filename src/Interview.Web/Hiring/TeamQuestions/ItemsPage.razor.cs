@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Questions;
 using Interview.Web.Shared;
@@ -13,6 +14,8 @@ public sealed partial class ItemsPage(TeamItems items, NavigationManager navigat
     private List<TeamItem> _matches = [];
 
     private int PageNumber => Pager.ParsePage(navigation.GetQueryValue(ListUrl.Page));
+
+    private TeamOutcome? Refusal => TeamRefusals.Parse(navigation.GetQueryValue("problem"));
 
     private int WaitingCount => _all.Count(item => item.State is ItemState.Draft or ItemState.InReview);
 
@@ -50,7 +53,7 @@ public sealed partial class ItemsPage(TeamItems items, NavigationManager navigat
 
     private async Task PublishAll()
     {
-        await items.PublishWaiting(User, Id);
-        navigation.NavigateTo($"{TeamUrl}/items");
+        var result = await items.PublishWaiting(User, Id);
+        navigation.NavigateTo(result.Succeeded ? $"{TeamUrl}/items" : $"{TeamUrl}/items?problem={result.Outcome}");
     }
 }

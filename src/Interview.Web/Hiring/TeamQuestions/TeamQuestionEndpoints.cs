@@ -1,4 +1,5 @@
 using Interview.Data.Questions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Hiring.TeamQuestions.Editing;
@@ -27,12 +28,16 @@ internal static class TeamQuestionEndpoints
         var outdated = await keys.List(user, organization, context.RequestAborted);
         if (outdated?.FirstOrDefault(key => key.Question.Id == id) is not { } found)
         {
-            return (outdated is not null).RedirectOrNotFound(url);
+            return outdated is null ? TypedResults.NotFound() : TypedResults.LocalRedirect(url);
         }
 
-        if (Rewrite(found) is not { } text
-            || reader.Parse(id, text).Question is not { } question
-            || !await items.Replace(user, organization, basis ?? "", question))
+        if (Rewrite(found) is not { } text || reader.Parse(id, text).Question is not { } question)
+        {
+            return TypedResults.LocalRedirect($"{url}/edit");
+        }
+
+        var outcome = await items.Replace(user, organization, basis ?? "", question);
+        if (outcome != TeamOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect($"{url}/edit");
         }

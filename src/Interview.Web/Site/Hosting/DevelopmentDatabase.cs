@@ -38,7 +38,8 @@ internal static class DevelopmentDatabase
         if (File.Exists(own.DescribeLocation()))
         {
             await output.WriteLineAsync(
-                $"{inBin.DescribeLocation()} isn't used, because {own.DescribeLocation()} exists. To use it, rename {own.DescribeLocation()}.");
+                $"{inBin.DescribeLocation()} isn't used, because {own.DescribeLocation()} exists. "
+                + $"To use it, rename {own.DescribeLocation()}.");
             return;
         }
 

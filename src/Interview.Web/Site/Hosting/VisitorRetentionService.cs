@@ -29,7 +29,13 @@ internal sealed partial class VisitorRetentionService(
     {
         await drafts.DeleteExpired(cancel);
         var expired = await signIns.DeleteExpired(cancel);
-        LogDeleted(idle is { } limit ? await visitors.Delete(limit, cancel) : 0, expired);
+        var deleted = 0;
+        if (idle is { } limit)
+        {
+            deleted = await visitors.Delete(limit, cancel);
+        }
+
+        LogDeleted(deleted, expired);
     }
 
     [LoggerMessage(LogLevel.Information, "Deleted idle visitors: {Deleted}. Deleted expired sign-ins: {Expired}.")]

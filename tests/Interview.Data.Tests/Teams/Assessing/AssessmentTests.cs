@@ -1,5 +1,6 @@
 using Interview.Data.Crash;
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -55,7 +56,7 @@ public abstract class AssessmentTests(Database database)
         var phone = await database.Visitors.Create(Learner.Cancel);
 
         Assert.Equal(AttemptState.Elsewhere, (await database.Links.Open(key, phone, Learner.Cancel))!.State);
-        Assert.Equal(InvitationOutcome.AlreadyStarted, await Seats.Start(key, phone, Learner.Cancel));
+        Assert.Equal(TeamOutcome.AlreadyStarted, await Seats.Start(key, phone, Learner.Cancel));
         Assert.Equal(first.Candidate, await Seats.Continue(key, phone, Learner.Cancel));
 
         Assert.Equal(AnswerOutcome.NotFound, await first.Answers(1, "1"));
@@ -83,19 +84,20 @@ public abstract class AssessmentTests(Database database)
         var counted = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
         Assert.Equal(2, counted!.Candidates);
         Assert.Null(await database.Links.Open(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Equal(InvitationOutcome.NotFound, await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
-        Assert.Equal(InvitationOutcome.NotFound, await Seats.Start(renewed.Key, browser, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await Seats.Start(withdrawn.Key, browser, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await Seats.Start(renewed.Key, browser, Learner.Cancel));
         Assert.Equal(renewed.Candidate, await Seats.Start(key.Value!, browser, Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         Assert.Equal(AttemptState.Shut, (await database.Links.Open(late.Key, browser, Learner.Cancel))!.State);
-        Assert.Equal(InvitationOutcome.NotOpen, await Seats.Start(late.Key, browser, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotOpen, await Seats.Start(late.Key, browser, Learner.Cancel));
     }
 
     [Fact]
     public async Task A_public_link_brings_so_many_candidates_and_each_browser_once()
     {
         var (team, assessment) = await Assessment();
-        var open = (await database.Assessments.CreatePublicLink(team.Curator, team.Id, assessment, 2, Learner.Cancel))!;
+        var open = (await database.Assessments.CreatePublicLink(
+            team.Curator, team.Id, assessment, 2, Learner.Cancel)).Value!;
         var browsers = new List<Guid>();
         for (var person = 0; person < 3; person++)
         {
@@ -105,7 +107,7 @@ public abstract class AssessmentTests(Database database)
         Assert.True((await Enroll(browsers[0])).Succeeded);
         var again = await Enroll(browsers[0]);
         Assert.True((await Enroll(browsers[1])).Succeeded);
-        Assert.Equal(InvitationOutcome.Full, await Enroll(browsers[2]));
+        Assert.Equal(TeamOutcome.Full, await Enroll(browsers[2]));
 
         Assert.True((await Seats.Start(again.Value!, browsers[0], Learner.Cancel)).Succeeded);
         var shown = await database.Assessments.Find(team.Viewer, team.Id, assessment, Learner.Cancel);
@@ -113,7 +115,7 @@ public abstract class AssessmentTests(Database database)
         await database.Assessments.RevokePublicLink(team.Curator, team.Id, assessment, Learner.Cancel);
         Assert.Null(await database.Links.Open(open, browsers[2], Learner.Cancel));
 
-        Task<InvitationResult<string>> Enroll(Guid browser) =>
+        Task<TeamResult<string>> Enroll(Guid browser) =>
             database.Links.Enroll(open, browser, "A name", "a@example.org", Learner.Cancel);
     }
 
@@ -123,14 +125,14 @@ public abstract class AssessmentTests(Database database)
         var (team, assessment) = await Assessment(Team.Terms(database) with { RecordsPastes = true });
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
 
-        Assert.False(await Note(attempt.Browser, EvidenceKind.LeftPage));
-        Assert.False(await Note(attempt.Browser, EvidenceKind.MovedDevice));
-        Assert.False(await Note(team.Owner, EvidenceKind.Pasted));
-        Assert.True(await Note(attempt.Browser, EvidenceKind.Pasted));
-        Assert.False(await database.Assessments.UpdateTerms(
+        Assert.Equal(TeamOutcome.InvalidChoice, await Note(attempt.Browser, EvidenceKind.LeftPage));
+        Assert.Equal(TeamOutcome.InvalidChoice, await Note(attempt.Browser, EvidenceKind.MovedDevice));
+        Assert.Equal(TeamOutcome.NotFound, await Note(team.Owner, EvidenceKind.Pasted));
+        Assert.Equal(TeamOutcome.Succeeded, await Note(attempt.Browser, EvidenceKind.Pasted));
+        Assert.Equal(TeamOutcome.RulesLocked, await database.Assessments.UpdateTerms(
             team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
 
-        Task<bool> Note(Guid browser, EvidenceKind kind) =>
+        Task<TeamOutcome> Note(Guid browser, EvidenceKind kind) =>
             Seats.RecordEvidence(browser, attempt.Candidate, kind, 120, Learner.Cancel);
     }
 

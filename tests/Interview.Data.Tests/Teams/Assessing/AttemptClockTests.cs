@@ -2,6 +2,7 @@ using Interview.Data.Backups;
 using Interview.Data.Drafts;
 using Interview.Data.Outages;
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
@@ -170,7 +171,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         Assert.Equal((changesText ? 1 : 1.5, changesText), (report.Candidate.Points, report.Items[1].Score is null));
         Assert.Equal(TimeSpan.FromMinutes(40), report.Candidate.Took);
         Assert.Equal(
-            InvitationOutcome.AlreadyFinished, await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel));
+            TeamOutcome.AlreadyFinished, await database.Seats.Continue(_link.Key, _attempt.Browser, Cancel));
     }
 
     private Task<SessionCommandResult<Draft>> Type(string text, int number = 0, DateTimeOffset? receivedAt = null) =>

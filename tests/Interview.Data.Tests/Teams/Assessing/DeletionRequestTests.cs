@@ -18,11 +18,11 @@ public abstract class DeletionRequestTests(Database database)
         var candidate = await team.Invites(assessment);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(InvitationOutcome.NotFound, await database.DeletionRequests.Submit("unknown", Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await database.DeletionRequests.Submit("unknown", Learner.Cancel));
         Assert.Equal(
-            InvitationOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
+            TeamOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
         Assert.Equal(
-            InvitationOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
+            TeamOutcome.Succeeded, await database.DeletionRequests.Submit(candidate.Key, Learner.Cancel));
 
         var asked = Assert.Single(await Open());
         Assert.Equal(

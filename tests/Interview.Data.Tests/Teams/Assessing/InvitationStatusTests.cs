@@ -36,7 +36,7 @@ public abstract class InvitationStatusTests(Database database)
         await database.Services.GetRequiredService<LearnerData>().Delete(attempt.Browser, Cancel);
 
         Assert.Equal(AttemptState.Withdrawn, (await database.Links.Open(link.Key, phone, Cancel))!.State);
-        Assert.Equal(InvitationOutcome.DataDeleted, await seats.Continue(link.Key, phone, Cancel));
+        Assert.Equal(TeamOutcome.DataDeleted, await seats.Continue(link.Key, phone, Cancel));
         Assert.Equal(Data.Sessions.AnswerOutcome.NotFound, await attempt.Answers(0, "1"));
     }
 
@@ -79,14 +79,14 @@ public abstract class InvitationStatusTests(Database database)
         var late = await Invite();
         var browser = await database.Visitors.Create(Cancel);
 
-        Assert.Equal(InvitationOutcome.NotOpen, await database.Seats.Start(early.Key, browser, Cancel));
+        Assert.Equal(TeamOutcome.NotOpen, await database.Seats.Start(early.Key, browser, Cancel));
         Assert.Equal(start.AddDays(7), (await Expect(late, Invited)).Deadline);
-        Assert.Equal(InvitationOutcome.InvalidDeadline, await Extend(3));
-        Assert.Equal(InvitationOutcome.InvalidDeadline, await Extend(8));
-        Assert.Equal(InvitationOutcome.Succeeded, await Extend(5));
+        Assert.Equal(TeamOutcome.InvalidDeadline, await Extend(3));
+        Assert.Equal(TeamOutcome.InvalidDeadline, await Extend(8));
+        Assert.Equal(TeamOutcome.Succeeded, await Extend(5));
         Assert.True((await database.Seats.Start(early.Key, browser, Cancel)).Succeeded);
 
-        Task<InvitationOutcome> Extend(int days) => database.Candidates.UpdateInvitation(
+        Task<TeamOutcome> Extend(int days) => database.Candidates.UpdateInvitation(
             _team.Owner, _team.Id, early.Candidate, extraMinutes: null, start.AddDays(days), Cancel);
     }
 
@@ -157,7 +157,7 @@ public abstract class InvitationStatusTests(Database database)
             InvitesAgain = true,
             Write = (person, key) => new Email(person.Email, "Invitation", key),
         };
-        return (await database.Repeatable.Invite(_team.Owner, _team.Id, _assessment, request, Cancel))!.Links![0];
+        return (await database.Repeatable.Invite(_team.Owner, _team.Id, _assessment, request, Cancel)).Value!.Links![0];
     }
 
     private async Task<Candidate> Expect(CandidateLink link, InvitationStatus status)

@@ -79,7 +79,7 @@ public abstract class InvitationStoreTests(Database database)
             var start = database.Seats.Start(link.Key, _browsers[0], Cancel);
             var withdrawal = await database.Candidates.Withdraw(_team.Owner, _team.Id, link.Candidate, Cancel);
 
-            var expected = (await start).Succeeded ? InvitationOutcome.AlreadyStarted : InvitationOutcome.Succeeded;
+            var expected = (await start).Succeeded ? TeamOutcome.AlreadyStarted : TeamOutcome.Succeeded;
             Assert.Equal(expected, withdrawal);
         }
     }
@@ -165,7 +165,7 @@ public abstract class InvitationStoreTests(Database database)
     private Task Enroll(Guid browser, string email) =>
         Remember(database.Links.Enroll(_publicKey, browser, "Some Name", email, Cancel), email);
 
-    private async Task Remember(Task<InvitationResult<string>> result, string email)
+    private async Task Remember(Task<TeamResult<string>> result, string email)
     {
         if ((await result).Value is { } key)
         {
@@ -176,7 +176,9 @@ public abstract class InvitationStoreTests(Database database)
     private async Task Postpone(DateTimeOffset opening, int? daysToStart)
     {
         _terms = _terms with { OpensAt = opening, ClosesAt = opening.AddDays(7), DaysToStart = daysToStart };
-        Assert.True(await database.Assessments.UpdateTerms(_team.Owner, _team.Id, _assessment, _terms, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.Assessments.UpdateTerms(_team.Owner, _team.Id, _assessment, _terms, Cancel));
     }
 
     private async Task DeleteData(int browser)
@@ -199,7 +201,8 @@ public abstract class InvitationStoreTests(Database database)
         _terms = Team.Terms(database) with { DaysToStart = 1 };
         var question = database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a"));
         _assessment = await _team.Assesses(await _team.Publishes(new FixedPart(question.Id)), _terms);
-        _publicKey = (await database.Assessments.CreatePublicLink(_team.Owner, _team.Id, _assessment, 100, Cancel))!;
+        _publicKey = (await database.Assessments.CreatePublicLink(
+            _team.Owner, _team.Id, _assessment, 100, Cancel)).Value!;
         _browsers[0] = await database.Visitors.Create(Cancel);
         _browsers[1] = await database.Visitors.Create(Cancel);
     }

@@ -1,5 +1,6 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 
@@ -76,9 +77,9 @@ public sealed class InvitationTests
             Create("Started").Extend(minutes),
             Create("Finished").Reopen(minutes),
         ],
-        result => Assert.Equal(InvitationOutcome.InvalidMinutes, result.Outcome));
+        result => Assert.Equal(TeamOutcome.InvalidMinutes, result.Outcome));
 
-    private static InvitationResult<Invitation> Run(string command, Invitation it) => command switch
+    private static TeamResult<Invitation> Run(string command, Invitation it) => command switch
     {
         "EnrollAgain" => it.EnrollAgain("new key", Browser),
         "Renew" => it.Renew("new key"),

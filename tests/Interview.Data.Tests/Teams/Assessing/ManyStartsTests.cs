@@ -52,7 +52,7 @@ public abstract class ManyStartsTests(Database database)
         var assessment = await team.Assesses(await team.Publishes([.. parts]));
         var people = Enumerable.Range(1, People)
             .Select(number => new NewCandidate($"Candidate {number}", $"{number}@example.org")).ToList();
-        var links = await database.Candidates.Invite(team.Curator, team.Id, assessment, people, Learner.Cancel);
+        var links = (await database.Candidates.Invite(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
         return (assessment, links!);
     }
 }

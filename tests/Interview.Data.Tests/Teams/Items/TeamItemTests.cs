@@ -1,4 +1,5 @@
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
@@ -14,7 +15,7 @@ public abstract class TeamItemTests(Database database)
     public async Task A_new_team_can_use_a_question_as_soon_as_it_is_saved()
     {
         var owner = await Team.Account(database);
-        var team = (await database.Organizations.Create(owner, "Payments", Learner.Cancel))!.Value;
+        var team = (await database.Organizations.Create(owner, "Payments", Learner.Cancel)).Value;
         var id = database.Own.NewIds().First();
 
         await Items.Save(owner, team, database.Own.Parse(id, $"{id}: Why?").Question!, Learner.Cancel);
@@ -42,13 +43,14 @@ public abstract class TeamItemTests(Database database)
         var first = await Written(team);
         await Take(team, team.Curator, await Written(team), ItemStep.SentToReview);
         await Written(team);
-        Assert.Equal(0, await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.ApprovalRequired, (await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Outcome);
 
         await database.Organizations.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
 
-        Assert.False(await Take(team, team.Reviewer, first, ItemStep.Published));
-        Assert.True(await Take(team, team.Curator, first, ItemStep.Published));
-        Assert.Equal(2, await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel));
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, ItemStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, ItemStep.Published));
+        Assert.Equal(2, (await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Value);
         var items = (await Items.ListForTeam(team.Owner, team.Id, Learner.Cancel))!;
         Assert.All(items, item => Assert.Equal(ItemState.Published, item.State));
     }
@@ -59,10 +61,10 @@ public abstract class TeamItemTests(Database database)
         var team = await Team.Create(database);
         var question = await Written(team);
 
-        Assert.True(await Take(team, team.Curator, question, ItemStep.SentToReview));
-        Assert.False(await Take(team, team.Curator, question, ItemStep.Published));
-        Assert.False(await Take(team, team.Viewer, question, ItemStep.Published));
-        Assert.True(await Take(team, team.Reviewer, question, ItemStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, ItemStep.SentToReview));
+        Assert.Equal(TeamOutcome.SelfApproval, await Take(team, team.Curator, question, ItemStep.Published));
+        Assert.Equal(TeamOutcome.NotFound, await Take(team, team.Viewer, question, ItemStep.Published));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ItemStep.Published));
 
         var item = (await Items.Find(team.Viewer, team.Id, question.Id, Learner.Cancel))!;
         Assert.Equal(ItemState.Published, item.State);
@@ -80,9 +82,11 @@ public abstract class TeamItemTests(Database database)
         await Take(team, team.Reviewer, question, ItemStep.Published);
 
         var changed = database.Own.Parse(question.Id, $"{question.Id}: Another text").Question!;
-        Assert.True(await Items.Save(team.Owner, team.Id, changed, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(team.Owner, team.Id, changed, Learner.Cancel));
 
-        Assert.False(await Take(team, team.Reviewer, question, ItemStep.Commented, "I read the old text."));
+        Assert.Equal(
+            TeamOutcome.EditConflict,
+            await Take(team, team.Reviewer, question, ItemStep.Commented, "I read the old text."));
         var item = Assert.Single((await Items.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((changed, ItemState.Draft), (item.Question, item.State));
         Assert.Equal(question.Source, await Items.FindSource(
@@ -95,11 +99,13 @@ public abstract class TeamItemTests(Database database)
         var team = await Team.Create(database);
         var question = await Written(team);
 
-        Assert.False(await Take(team, team.Reviewer, question, ItemStep.Commented));
-        Assert.True(await Take(team, team.Reviewer, question, ItemStep.Commented, "Can a refund be partial?"));
-        Assert.False(await Take(team, team.Reviewer, question, ItemStep.SentBack));
+        Assert.Equal(TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, ItemStep.Commented));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Take(team, team.Reviewer, question, ItemStep.Commented, "Can a refund be partial?"));
+        Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, question, ItemStep.SentBack));
         await Take(team, team.Curator, question, ItemStep.SentToReview);
-        Assert.True(await Take(team, team.Reviewer, question, ItemStep.SentBack, "Not yet."));
+        Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Reviewer, question, ItemStep.SentBack, "Not yet."));
 
         Assert.Equal(ItemState.Draft, (await Items.Find(team.Owner, team.Id, question.Id, Learner.Cancel))!.State);
     }
@@ -113,7 +119,7 @@ public abstract class TeamItemTests(Database database)
         Assert.Empty(await database.Own.ListForUser(team.Curator, Learner.Cancel));
         Assert.Null(await database.Own.Find(team.Curator, question.Id, Learner.Cancel));
         Assert.Null(await Items.Find(other.Owner, other.Id, question.Id, Learner.Cancel));
-        Assert.False(await Items.Save(other.Owner, other.Id, question, Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await Items.Save(other.Owner, other.Id, question, Learner.Cancel));
     }
 
     [Fact]
@@ -136,11 +142,11 @@ public abstract class TeamItemTests(Database database)
     {
         var id = database.Own.NewIds().First();
         var question = database.Own.Parse(id, $"{id}: What does a refund do?").Question!;
-        Assert.True(await Items.Save(team.Curator, team.Id, question, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(team.Curator, team.Id, question, Learner.Cancel));
         return question;
     }
 
-    private Task<bool> Take(Team team, Guid member, Question question, ItemStep step, string comment = "") =>
+    private Task<TeamOutcome> Take(Team team, Guid member, Question question, ItemStep step, string comment = "") =>
         Items.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
 }
 

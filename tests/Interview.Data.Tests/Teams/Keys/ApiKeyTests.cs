@@ -18,7 +18,7 @@ public abstract class ApiKeyTests(Database database)
     {
         var team = await Team.Create(database);
         var key = (await database.Keys.Create(
-            team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel))!;
+            team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel)).Value!;
         var caller = (await database.Keys.Find(key, Learner.Cancel))!;
 
         Assert.Equal((team.Id, ApiScopes.ReadSets), (caller.Organization, caller.Scopes));
@@ -29,7 +29,8 @@ public abstract class ApiKeyTests(Database database)
             await StoredRows.Read(db, Learner.Cancel),
             row => Assert.DoesNotContain(key, row, StringComparison.Ordinal));
 
-        Assert.True(await database.Keys.Withdraw(team.Owner, team.Id, caller.Key, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await database.Keys.Withdraw(team.Owner, team.Id, caller.Key, Learner.Cancel));
         Assert.Null(await database.Keys.Find(key, Learner.Cancel));
         Assert.Null(await database.Assessments.ListForTeam(caller.Key, team.Id, Learner.Cancel));
     }
@@ -47,7 +48,8 @@ public abstract class ApiKeyTests(Database database)
         Assert.NotNull(await database.Assessments.ListForTeam(key, team.Id, Learner.Cancel));
         Assert.Null(await database.Assessments.ListForTeam(key, other.Id, Learner.Cancel));
         Assert.Equal(
-            invites, await database.Candidates.Invite(key, team.Id, assessment, People, Learner.Cancel) is not null);
+            invites, (await database.Candidates.Invite(
+                key, team.Id, assessment, People, Learner.Cancel)).Value is not null);
         Assert.Null(await database.Audit.ListPage(key, team.Id, 1, 1, Learner.Cancel));
     }
 
@@ -85,8 +87,11 @@ public abstract class ApiKeyTests(Database database)
         Assert.Equal(
             3, (await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Learner.Cancel))!.Count);
 
-        Task<InvitationAnswer?> Invite(string request, NewCandidate[] people) => database.Repeatable.Invite(
-            team.Curator, team.Id, assessment, new(people) { Name = request, InvitesAgain = true }, Learner.Cancel);
+        async Task<InvitationAnswer?> Invite(string name, NewCandidate[] people)
+        {
+            var request = new InvitationRequest(people) { Name = name, InvitesAgain = true };
+            return (await database.Repeatable.Invite(team.Curator, team.Id, assessment, request, Learner.Cancel)).Value;
+        }
     }
 
     private async Task<Guid> Assessment(Team team)
@@ -97,7 +102,7 @@ public abstract class ApiKeyTests(Database database)
 
     private async Task<Guid> Key(Team team, ApiScopes scopes)
     {
-        var key = await database.Keys.Create(team.Owner, team.Id, "Some name", scopes, Learner.Cancel);
+        var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", scopes, Learner.Cancel)).Value;
         return (await database.Keys.Find(key!, Learner.Cancel))!.Key;
     }
 }

@@ -36,13 +36,13 @@ public abstract class LineTests(Database database)
         Assert.Equal(
             [round.Attempts[7].Candidate, udo],
             preview.Changes.Where(change => change.ChangesGroup).Select(change => change.Candidate));
-        Assert.True(await round.Applies(both));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(both));
         var corrected = await round.Standing();
         Assert.Equal(.862, corrected.Scale.Reliability!.Value, .0005);
         Assert.Equal(Decision.Open, corrected.Ranking.Single(candidate => candidate.Id == udo).Decision);
         Assert.All(corrected.Statistics.Items, item => Assert.Null(item.CommonMistake));
 
-        Assert.True(await round.Undoes(doubted, 1));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(doubted, 1));
         Assert.Equal(first.Ranking, (await round.Standing()).Ranking.AsEnumerable());
 
         var without = (await round.Previews(new(doubted.ContentHash, "") { LeavesOut = true }))!;
@@ -67,9 +67,15 @@ public abstract class LineTests(Database database)
         Assert.Equal([false, true], sheet.Slots.Select(slot => slot.IsDisputed));
         Assert.Equal([3, 6], sheet.Slots[1].Others.Order());
         Assert.Equal((1.3, false), (Math.Round(scale.Line!.Value, 9), scale.FollowsScores));
-        Assert.False(await round.Service<Estimates>().Withdraw(team.Owner, team.Id, round.Id, round.Later));
-        Assert.False(await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 0, 11, round.Later));
-        Assert.False(await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 2, 5, round.Later));
+        Assert.Equal(
+            TeamOutcome.EstimatesComplete,
+            await round.Service<Estimates>().Withdraw(team.Owner, team.Id, round.Id, round.Later));
+        Assert.Equal(
+            TeamOutcome.InvalidEstimate,
+            await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 0, 11, round.Later));
+        Assert.Equal(
+            TeamOutcome.NotFound,
+            await round.Service<Estimates>().Save(team.Owner, team.Id, round.Id, 2, 5, round.Later));
     }
 
     [Fact]
@@ -123,11 +129,12 @@ public abstract class LineTests(Database database)
         var round = await ScriptedRound.Of(team, first, second, (new DrawnPart(1, "consensus", 3, 3), 2));
         await round.Hears(["0", "1", "1"]);
 
-        Assert.True(await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
 
         Assert.True((await round.Standing()).Ranking is [{ Points: 2, Highest: 4 }]);
-        Assert.False(await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
-        Assert.True(await round.Undoes(drawn, 1));
+        Assert.Equal(
+            TeamOutcome.InvalidCorrection, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(drawn, 1));
         Assert.True((await round.Standing()).Ranking is [{ Points: 1, Highest: 4 }]);
     }
 
@@ -138,10 +145,11 @@ public abstract class LineTests(Database database)
         var only = await ScriptedRound.Choice(team);
         var round = await ScriptedRound.Of(team, (new FixedPart(only.Id), 1));
 
-        Assert.False(await round.Applies(new(only.ContentHash, "") { LeavesOut = true }));
+        Assert.Equal(
+            TeamOutcome.InvalidCorrection, await round.Applies(new(only.ContentHash, "") { LeavesOut = true }));
         foreach (var key in new HashSet<int>[] { [], [0], [0, 3], [-1] })
         {
-            Assert.False(await round.Applies(new(only.ContentHash, "") { Key = key }));
+            Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(new(only.ContentHash, "") { Key = key }));
         }
     }
 

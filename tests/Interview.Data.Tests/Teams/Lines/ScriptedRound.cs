@@ -50,7 +50,7 @@ internal sealed class ScriptedRound
     public static async Task<ScriptedRound> Of(Team team, params IEnumerable<(SetPart Part, double Points)> parts)
     {
         var sets = team.Database.Sets;
-        var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
         var sections = parts.Select((one, index) => new SetSection($"Part {index}", one.Points, 1, false, [one.Part]));
         await sets.Save(team.Curator, team.Id, set, "Senior", new SetDefinition([.. sections], []), Learner.Cancel);
         Assert.Empty((await sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Faults);
@@ -83,14 +83,16 @@ internal sealed class ScriptedRound
         return attempt;
     }
 
-    public Task<bool> Marks(Guid member, Attempt attempt, int place, params int[] found) => Service<BlindGrading>()
-        .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new ReviewMark(place, [.. found]), Later);
+    public Task<TeamOutcome> Marks(Guid member, Attempt attempt, int place, params int[] found) =>
+        Service<BlindGrading>()
+            .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new ReviewMark(place, [.. found]), Later);
 
     public async Task Estimates(Guid member, params int[] estimates)
     {
         foreach (var (slot, estimate) in estimates.Index())
         {
-            Assert.True(await Service<Estimates>().Save(member, Team.Id, Id, slot, estimate, Later));
+            Assert.Equal(
+                TeamOutcome.Succeeded, await Service<Estimates>().Save(member, Team.Id, Id, slot, estimate, Later));
         }
     }
 
@@ -100,9 +102,9 @@ internal sealed class ScriptedRound
     public async Task<CorrectionPreview?> Previews(CorrectionRequest request) =>
         await Service<Corrections>().Preview(Team.Curator, Team.Id, Id, request, Later);
 
-    public Task<bool> Applies(CorrectionRequest request) =>
+    public Task<TeamOutcome> Applies(CorrectionRequest request) =>
         Service<Corrections>().Apply(Team.Curator, Team.Id, Id, request, "It's ambiguous", Later);
 
-    public Task<bool> Undoes(Question question, int number) =>
+    public Task<TeamOutcome> Undoes(Question question, int number) =>
         Service<Corrections>().Undo(Team.Curator, Team.Id, Id, question.ContentHash, number, Later);
 }

@@ -45,10 +45,10 @@ public abstract class MarkingTests(Database database)
         Assert.Equal([new PendingGrades(round.Id, "Senior engineer", 1)], await Waiting(round, team.Reviewer));
         Assert.Empty(await Waiting(round, team.Owner));
 
-        Assert.False(await Ask(round, team.Owner, team.Reviewer, isWanted: false));
-        Assert.True(await Ask(round, team.Reviewer, team.Reviewer, isWanted: false));
-        Assert.True(await Ask(round, team.Reviewer, team.Owner, isWanted: true));
-        Assert.False(await Ask(round, team.Reviewer, team.Viewer, isWanted: true));
+        Assert.Equal(TeamOutcome.NotFound, await Ask(round, team.Owner, team.Reviewer, isWanted: false));
+        Assert.Equal(TeamOutcome.Succeeded, await Ask(round, team.Reviewer, team.Reviewer, isWanted: false));
+        Assert.Equal(TeamOutcome.Succeeded, await Ask(round, team.Reviewer, team.Owner, isWanted: true));
+        Assert.Equal(TeamOutcome.NotFound, await Ask(round, team.Reviewer, team.Viewer, isWanted: true));
 
         Assert.True(await Seen(round, TeamRole.Reviewer) is { Name: "Some Name", Points: .75 });
         Assert.True(await Seen(round, TeamRole.Owner) is { Highest: 0, IsForReader: true });
@@ -64,10 +64,10 @@ public abstract class MarkingTests(Database database)
         await round.Marks(team.Reviewer, attempt, 0, 0, 1);
 
         Assert.True(await Seen(round, TeamRole.Viewer) is { Points: .625, IsFinal: true });
-        Assert.False(await round.Marks(team.Owner, attempt, 0, 0));
-        Assert.False(await round.Marks(team.Reviewer, attempt, 0, 4));
-        Assert.False(await round.Marks(team.Reviewer, attempt, 0, 1, 1));
-        Assert.True(await round.Marks(team.Reviewer, attempt, 0, 0, 1, 2));
+        Assert.Equal(TeamOutcome.GradeNotNeeded, await round.Marks(team.Owner, attempt, 0, 0));
+        Assert.Equal(TeamOutcome.InvalidGrades, await round.Marks(team.Reviewer, attempt, 0, 4));
+        Assert.Equal(TeamOutcome.InvalidGrades, await round.Marks(team.Reviewer, attempt, 0, 1, 1));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Marks(team.Reviewer, attempt, 0, 0, 1, 2));
         Assert.Equal(.75, (await Seen(round, TeamRole.Viewer)).Points);
     }
 
@@ -98,7 +98,7 @@ public abstract class MarkingTests(Database database)
             Task.Run(() => round.Marks(team.Owner, attempt, 0, 0), Learner.Cancel),
             Task.Run(() => round.Marks(team.Curator, attempt, 0, 0), Learner.Cancel));
 
-        Assert.Single(saved, isSaved => isSaved);
+        Assert.Equal([TeamOutcome.Succeeded, TeamOutcome.GradeNotNeeded], saved.Order());
     }
 
     [Theory]
@@ -145,7 +145,10 @@ public abstract class MarkingTests(Database database)
         foreach (var (index, attempt) in round.Attempts.Index())
         {
             await round.Marks(team.Reviewer, attempt, 0, 0, 1);
-            _ = index < 20 && await round.Marks(team.Curator, attempt, 0, index < 16 ? [0] : [0, 1]);
+            if (index < 20)
+            {
+                await round.Marks(team.Curator, attempt, 0, index < 16 ? [0] : [0, 1]);
+            }
         }
 
         var teams = round.Service<GradingTeams>();
@@ -156,14 +159,16 @@ public abstract class MarkingTests(Database database)
         Assert.Equal([0, 16, 0, 0], report.Questions[0].Points.Select(point => point.Differences));
         Assert.Equal(-.8, report.Members.Single(member => member.Id == team.Curator).Lead!.Value, 1e-9);
         Assert.Equal(1, (await round.Standing()).Unfinished);
-        Assert.True(await teams.SetOneReviewer(team.Curator, team.Id, round.Id, isWanted: true, round.Later));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await teams.SetOneReviewer(team.Curator, team.Id, round.Id, isWanted: true, round.Later));
         Assert.Equal(0, (await round.Standing()).Unfinished);
     }
 
     private static async Task<RankedCandidate> Seen(ScriptedRound round, TeamRole reader) =>
         (await round.Standing(reader)).Ranking.Single();
 
-    private static Task<bool> Ask(ScriptedRound round, Guid member, Guid marker, bool isWanted) =>
+    private static Task<TeamOutcome> Ask(ScriptedRound round, Guid member, Guid marker, bool isWanted) =>
         round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, marker, isWanted, round.Later);
 
     private static async Task<IReadOnlyList<PendingGrades>> Waiting(ScriptedRound round, Guid member) =>

@@ -61,7 +61,8 @@ public abstract class JoinRuleTests(Database database)
         var (team, company) = await TeamWithRule();
         var user = await Team.Account(database);
         await Team.SignsIn(database, user, $"user@{company.Domain}");
-        Assert.True(await database.Organizations.Remove(team.Owner, team.Id, user, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await database.Organizations.Remove(team.Owner, team.Id, user, Learner.Cancel));
 
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}"));
 
@@ -77,7 +78,7 @@ public abstract class JoinRuleTests(Database database)
         await Team.SignsIn(database, before, $"before@{company.Domain}");
         var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
 
-        Assert.True(await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel));
 
         Assert.Equal(0, await Team.SignsIn(database, after, $"after@{company.Domain}"));
         Assert.NotNull(await database.Organizations.Find(before, team.Id, Learner.Cancel));
@@ -91,8 +92,10 @@ public abstract class JoinRuleTests(Database database)
         await Team.SignsIn(database, other.Owner, "owner@gmail.com");
 
         Assert.Empty((await Rules.ListEligibleCompanies(other.Owner, other.Id, Learner.Cancel))!);
-        Assert.False(await Rules.Set(other.Owner, other.Id, company, TeamRole.Viewer, Learner.Cancel));
-        Assert.False(await Rules.Set(
+        Assert.Equal(
+            TeamOutcome.UnverifiedDomain,
+            await Rules.Set(other.Owner, other.Id, company, TeamRole.Viewer, Learner.Cancel));
+        Assert.Equal(TeamOutcome.UnverifiedDomain, await Rules.Set(
             other.Owner, other.Id, new CompanySignIn("Company", "gmail.com"), TeamRole.Viewer, Learner.Cancel));
     }
 
@@ -101,8 +104,10 @@ public abstract class JoinRuleTests(Database database)
     {
         var (team, company) = await TeamWithRule();
 
-        Assert.False(await Rules.Set(team.Owner, team.Id, company, TeamRole.Owner, Learner.Cancel));
-        Assert.True(await Rules.Set(team.Owner, team.Id, company, TeamRole.Curator, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.InvalidChoice, await Rules.Set(team.Owner, team.Id, company, TeamRole.Owner, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Rules.Set(team.Owner, team.Id, company, TeamRole.Curator, Learner.Cancel));
 
         var rule = Assert.Single((await Rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal((company, TeamRole.Curator), (rule.Company, rule.Role));
@@ -114,7 +119,7 @@ public abstract class JoinRuleTests(Database database)
         var company = new CompanySignIn("Company", $"{team.Id:n}.example");
         await Team.SignsIn(database, team.Owner, $"owner@{company.Domain}");
         Assert.Equal([company], await Rules.ListEligibleCompanies(team.Owner, team.Id, Learner.Cancel));
-        Assert.True(await Rules.Set(team.Owner, team.Id, company, role, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await Rules.Set(team.Owner, team.Id, company, role, Learner.Cancel));
         return (team, company);
     }
 }

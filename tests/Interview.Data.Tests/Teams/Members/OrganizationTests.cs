@@ -22,7 +22,7 @@ public abstract class OrganizationTests(Database database)
 
         var id = await Organizations.Create(user, " Payments ", Learner.Cancel);
 
-        Assert.Equal([new Membership(id!.Value, "Payments", TeamRole.Owner)],
+        Assert.Equal([new Membership(id.Value, "Payments", TeamRole.Owner)],
             await Organizations.ListForUser(user, Learner.Cancel));
         var found = await Organizations.Find(user, id.Value, Learner.Cancel);
         Assert.Equal((user, TeamRole.Owner), (found!.Members.Single().Id, found.Members.Single().Role));
@@ -34,9 +34,12 @@ public abstract class OrganizationTests(Database database)
         var visitor = await database.Visitors.Create(Learner.Cancel);
         var user = await Team.Account(database);
 
-        Assert.Null(await Organizations.Create(visitor, "Payments", Learner.Cancel));
-        Assert.Null(await Organizations.Create(user, " ", Learner.Cancel));
-        Assert.Null(await Organizations.Create(user, new string('x', Organizations.MaxNameLength + 1), Learner.Cancel));
+        Assert.Equal(TeamOutcome.NotFound, (await Organizations.Create(visitor, "Payments", Learner.Cancel)).Outcome);
+        Assert.Equal(TeamOutcome.InvalidTeamName, (await Organizations.Create(user, " ", Learner.Cancel)).Outcome);
+        Assert.Equal(
+            TeamOutcome.InvalidTeamName,
+            (await Organizations.Create(
+                user, new string('x', Organizations.MaxNameLength + 1), Learner.Cancel)).Outcome);
     }
 
     [Fact]
@@ -47,7 +50,8 @@ public abstract class OrganizationTests(Database database)
         var created = await Task.WhenAll(Enumerable.Range(0, Organizations.MaxOwned + 3)
             .Select(_ => Organizations.Create(user, "Payments", Learner.Cancel)));
 
-        Assert.Equal(Organizations.MaxOwned, created.Count(id => id is not null));
+        Assert.Equal(Organizations.MaxOwned, created.Count(result => result.Succeeded));
+        Assert.Equal(3, created.Count(result => result.Outcome == TeamOutcome.TooManyTeams));
     }
 
     [Theory]
@@ -60,26 +64,33 @@ public abstract class OrganizationTests(Database database)
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
         var terms = Team.Terms(database) with { Title = text };
 
-        Assert.Null(await Organizations.Create(team.Owner, text, Learner.Cancel));
-        Assert.False(await Organizations.Rename(team.Owner, team.Id, text, Learner.Cancel));
-        Assert.Null(await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel));
-        Assert.Null(await database.Candidates.Invite(
-            team.Owner, team.Id, await team.Assesses(set), [new NewCandidate(text, "a@example.org")], Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.InvalidTeamName, (await Organizations.Create(team.Owner, text, Learner.Cancel)).Outcome);
+        Assert.Equal(
+            TeamOutcome.InvalidTeamName, await Organizations.Rename(team.Owner, team.Id, text, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.InvalidTerms,
+            (await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel)).Outcome);
+        Assert.Equal(
+            TeamOutcome.InvalidPerson,
+            (await database.Candidates.Invite(
+                team.Owner, team.Id, await team.Assesses(
+                    set), [new NewCandidate(text, "a@example.org")], Learner.Cancel)).Outcome);
     }
 
     [Fact]
     public async Task An_invitation_that_ended_with_its_makers_role_does_not_come_back_with_it()
     {
         var team = await Team.Create(database);
-        Assert.True(await Makes(TeamRole.Owner));
+        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Owner));
         var key = (await Organizations.Invite(team.Curator, team.Id, TeamRole.Owner, Learner.Cancel))!;
 
-        Assert.True(await Makes(TeamRole.Curator));
-        Assert.True(await Makes(TeamRole.Owner));
+        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Curator));
+        Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Owner));
 
         Assert.Null(await Organizations.FindOffer(key, Learner.Cancel));
 
-        Task<bool> Makes(TeamRole role) =>
+        Task<TeamOutcome> Makes(TeamRole role) =>
             Organizations.ChangeRole(team.Owner, team.Id, team.Curator, role, Learner.Cancel);
     }
 
@@ -89,7 +100,8 @@ public abstract class OrganizationTests(Database database)
         var team = await Team.Create(database);
         var (ours, other) = (await Tries(team), await Tries(await team.Again()));
 
-        Assert.True(await Organizations.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Organizations.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
 
         Assert.Null(await database.Sessions.Find(team.Curator, ours, Learner.Cancel));
         Assert.NotNull(await database.Sessions.Find(team.Curator, other, Learner.Cancel));
@@ -119,13 +131,14 @@ public abstract class OrganizationTests(Database database)
         await Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
         await Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Owner, Learner.Cancel);
         await Organizations.Remove(team.Curator, team.Id, team.Owner, Learner.Cancel);
-        Assert.True(await leftovers.Keep(team.Reviewer, team.Id, team.Owner, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await leftovers.Keep(team.Reviewer, team.Id, team.Owner, Learner.Cancel));
         Assert.Empty(await Kinds());
 
         await Organizations.Remove(team.Curator, team.Id, team.Reviewer, Learner.Cancel);
 
         Assert.Equal([LeftoverKind.Key, LeftoverKind.Webhook, LeftoverKind.JoinRule], await Kinds());
-        Assert.True(await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
         Assert.Empty((await database.Webhooks.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
         Assert.Empty((await database.JoinRules.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
 
@@ -156,7 +169,8 @@ public abstract class OrganizationTests(Database database)
         var team = await Team.Create(database);
         var withdrawn = (await Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         var invitation = Assert.Single((await Organizations.ListInvitations(team.Owner, team.Id, Learner.Cancel))!);
-        Assert.True(await Organizations.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Organizations.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel));
         var old = (await Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         database.Clock.Advance(TimeSpan.FromDays(7));
         var user = await Team.Account(database);
@@ -182,12 +196,16 @@ public abstract class OrganizationTests(Database database)
     {
         var team = await Team.Create(database);
 
-        Assert.False(await Organizations.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
-        Assert.False(await Organizations.ChangeRole(
+        Assert.Equal(
+            TeamOutcome.LastOwner, await Organizations.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
+        Assert.Equal(TeamOutcome.LastOwner, await Organizations.ChangeRole(
             team.Owner, team.Id, team.Owner, TeamRole.Viewer, Learner.Cancel));
 
-        Assert.True(await Organizations.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Owner, Learner.Cancel));
-        Assert.True(await Organizations.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Organizations.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Owner, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Organizations.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
         Assert.Null(await Organizations.Find(team.Owner, team.Id, Learner.Cancel));
     }
 
@@ -201,7 +219,7 @@ public abstract class OrganizationTests(Database database)
             Organizations.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel),
             Organizations.Remove(team.Curator, team.Id, team.Curator, Learner.Cancel));
 
-        Assert.Single(left, isGone => isGone);
+        Assert.Equal([TeamOutcome.Succeeded, TeamOutcome.LastOwner], left.Order());
     }
 
     [Fact]
@@ -209,9 +227,12 @@ public abstract class OrganizationTests(Database database)
     {
         var team = await Team.Create(database);
 
-        Assert.False(await Organizations.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel));
-        Assert.True(await Organizations.Remove(team.Viewer, team.Id, team.Viewer, Learner.Cancel));
-        Assert.True(await Organizations.Remove(team.Owner, team.Id, team.Curator, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.NotFound, await Organizations.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Organizations.Remove(team.Viewer, team.Id, team.Viewer, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Organizations.Remove(team.Owner, team.Id, team.Curator, Learner.Cancel));
     }
 
     [Fact]

@@ -30,18 +30,18 @@ public abstract class CandidateMessageTests(Database database)
             database.Repeatable.InviteFirst(team.Curator, team.Id, first, inviting, Cancel)));
 
         var assessment = Assert.Single((await database.Assessments.ListForTeam(team.Owner, team.Id, Cancel))!).Id;
-        Assert.All(answers, answer => Assert.Equal(assessment, answer!.Assessment));
+        Assert.All(answers, answer => Assert.Equal(assessment, answer.Value!.Assessment));
         Assert.Equal(1, Assert.Single((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!).Version);
         Assert.True((await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel))!
             .Single().IsColleague);
-        Assert.Equal(answers[0]!.Links![0].Key, Assert.Single(await database.Delivers()).Text);
+        Assert.Equal(answers[0].Value!.Links![0].Key, Assert.Single(await database.Delivers()).Text);
     }
 
     [Theory]
-    [InlineData("a link in the email")]
-    [InlineData("a question that is gone")]
-    [InlineData("a team that approves its sets")]
-    public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason)
+    [InlineData("a link in the email", TeamOutcome.InvalidTerms)]
+    [InlineData("a question that is gone", TeamOutcome.SetHasErrors)]
+    [InlineData("a team that approves its sets", TeamOutcome.ApprovalRequired)]
+    public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, TeamOutcome expected)
     {
         var team = await Team.Create(database);
         await database.Organizations.RequireSetApproval(
@@ -54,7 +54,9 @@ public abstract class CandidateMessageTests(Database database)
             _ => good,
         };
 
-        Assert.Null(await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel));
+        Assert.Equal(
+            expected,
+            (await database.Repeatable.InviteFirst(team.Curator, team.Id, first, Inviting("ann"), Cancel)).Outcome);
 
         Assert.Empty((await database.Sets.ListForTeam(team.Owner, team.Id, Cancel))!);
     }
@@ -117,7 +119,8 @@ public abstract class CandidateMessageTests(Database database)
         var sent = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
             Messages.Send(team.Curator, team.Id, assessment, letter, Cancel)));
 
-        Assert.Equal([0, 1], sent.Select(letter => letter!.NotifiedCount).Order());
+        Assert.Equal([0, 1], sent.Select(result => result.Value).Order());
+        Assert.All(sent, result => Assert.True(result.Succeeded));
         Assert.Equal(links[0].Key, Assert.Single(await database.Delivers(EmailState.Refused)).Text);
         Assert.Equal("Thank you.", (await database.Links.Open(links[0].Key, null, Cancel))!.Decision!.Message);
         Assert.Null((await database.Links.Open(links[1].Key, null, Cancel))!.Decision);
@@ -136,8 +139,10 @@ public abstract class CandidateMessageTests(Database database)
         var copies = database.Services.GetRequiredService<InvitationCopies>();
         var own = new Email($"{team.Curator:n}@example.org", "Test", "Hi");
 
-        Assert.False(await copies.SendSample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel));
-        Assert.True(await copies.SendSample(team.Curator, team.Id, own, Cancel));
+        Assert.Equal(
+            TeamOutcome.UnconfirmedEmail,
+            await copies.SendSample(team.Curator, team.Id, own with { Address = "ann@example.org" }, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await copies.SendSample(team.Curator, team.Id, own, Cancel));
 
         Assert.Equal([own], await database.Delivers());
     }
@@ -158,7 +163,8 @@ public abstract class CandidateMessageTests(Database database)
     private async Task<(Team Team, Guid Assessment, IReadOnlyList<CandidateLink> Links)> Invited(params string[] names)
     {
         var team = await Team.Create(database);
-        var answer = await database.Repeatable.InviteFirst(team.Curator, team.Id, First(team), Inviting(names), Cancel);
+        var answer = (await database.Repeatable.InviteFirst(
+            team.Curator, team.Id, First(team), Inviting(names), Cancel)).Value;
         await database.Delivers();
         return (team, answer!.Assessment, answer.Links!);
     }
@@ -171,7 +177,7 @@ public abstract class CandidateMessageTests(Database database)
         return (await database.Delivers()).FindAll(email => email.Subject == $"{team.Id}");
     }
 
-    private Task<bool> Decide(Team team, CandidateLink link, Decision decision) => database.Services
+    private Task<TeamOutcome> Decide(Team team, CandidateLink link, Decision decision) => database.Services
         .GetRequiredService<CandidateDecisions>()
         .Decide(team.Curator, team.Id, link.Candidate, decision, "For the team only", Cancel);
 }

@@ -133,7 +133,7 @@ public abstract class NewsTests(Database database)
     private async Task Finishes(Team team, Guid assessment, bool isColleague = false)
     {
         var inviting = new InvitationRequest([new NewCandidate("Some Name", "")]) { AreColleagues = isColleague };
-        var answer = await database.Repeatable.Invite(team.Curator, team.Id, assessment, inviting, Cancel);
+        var answer = (await database.Repeatable.Invite(team.Curator, team.Id, assessment, inviting, Cancel)).Value;
         await (await Attempt.Start(database, answer!.Links![0].Key)).Submits();
     }
 

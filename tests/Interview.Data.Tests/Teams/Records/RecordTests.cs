@@ -101,17 +101,18 @@ public abstract class RecordTests(Database database)
         var round = await Round.Of(database);
         var (team, groups) = (round.Team, round.Service<DemographicSurveys>());
         var links = await round.Invites(60);
-        Assert.False(await Say(links[0], "Man"));
+        Assert.Equal(TeamOutcome.NotFound, await Say(links[0], "Man"));
         await round.Sends(Decision.Advance, links[..18].ConvertAll(link => link.Candidate));
         await round.Sends(Decision.Decline, links[18..].ConvertAll(link => link.Candidate));
 
-        Assert.False(await Say(links[0], "Robot"));
+        Assert.Equal(TeamOutcome.InvalidChoice, await Say(links[0], "Robot"));
         foreach (var (some, group) in new[] { (0..8, "Man"), (8..12, "Woman"), (18..28, "Man"), (28..42, "Woman") })
         {
-            Assert.DoesNotContain(false, await Task.WhenAll(links[some].Select(link => Say(link, group))));
+            var outcomes = await Task.WhenAll(links[some].Select(link => Say(link, group)));
+            Assert.All(outcomes, outcome => Assert.Equal(TeamOutcome.Succeeded, outcome));
         }
 
-        Assert.False(await Say(links[0], "Woman"));
+        Assert.Equal(TeamOutcome.AlreadySubmitted, await Say(links[0], "Woman"));
         Assert.Empty(await Table());
         database.Clock.Advance(TimeSpan.FromDays(7));
         Assert.Equal([("Man", .4068, 1, 1), ("Woman", .1967, .48, .289)], await Table());
@@ -119,7 +120,7 @@ public abstract class RecordTests(Database database)
         await database.CandidateData.Delete(team.Owner, team.Id, links[59].Candidate, Cancel);
         Assert.Equal([("Man", .4068, 1, 1), ("Woman", .1967, .48, .289)], await Table());
 
-        Task<bool> Say(CandidateLink link, string group) =>
+        Task<TeamOutcome> Say(CandidateLink link, string group) =>
             groups.Submit(
                 link.Key, new Dictionary<string, string>(StringComparer.Ordinal) { ["gender"] = group }, Cancel);
 
@@ -206,11 +207,13 @@ public abstract class RecordTests(Database database)
         var corrected =
             await team.Writes(Round.Choice, "Which one elects?\n\n- [ ] Raft\n- [x] FTP\n- [ ] DNS", round.Question.Id);
         var asked = round.Question.ContentHash;
-        Assert.True(await database.Corrections.Apply(
+        Assert.Equal(TeamOutcome.Succeeded, await database.Corrections.Apply(
             team.Curator, team.Id, round.Assessment, new(asked, corrected.ContentHash), "Wrong key", round.Later));
         Assert.Equal(["candidate.decided open", "result.corrected"], await News());
 
-        Assert.True(await database.Corrections.Undo(team.Curator, team.Id, round.Assessment, asked, 1, round.Later));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.Corrections.Undo(team.Curator, team.Id, round.Assessment, asked, 1, round.Later));
         Assert.Equal(["candidate.decided decline", "result.corrected"], await News());
         Assert.Empty(await News());
 
@@ -236,13 +239,15 @@ public abstract class RecordTests(Database database)
         var round = await Round.Of(database);
         var (team, given) = (round.Team, round.Service<ViewerAccess>());
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
-        var key = await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel);
+        var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Value;
         var viewer = await Team.Account(database);
         await database.Organizations.Join(
             viewer, (await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
         Assert.Equal((0, 0, 0), await Sees(viewer));
 
-        Assert.True(await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
         await database.Organizations.ChangeRole(team.Owner, team.Id, viewer, TeamRole.Viewer, Cancel);
         await database.Organizations.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Cancel);
         await database.Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel);
@@ -251,7 +256,7 @@ public abstract class RecordTests(Database database)
         Assert.Equal((0, 0, 0), await Sees(team.Reviewer));
         Assert.Equal((2, 2, 1), await Sees(team.Viewer));
         Assert.Equal((2, 2, 1), await Sees((await database.Keys.Find(key!, Cancel))!.Key));
-        Assert.False(await given.SetAssessments(team.Owner, team.Id, team.Curator, [], Cancel));
+        Assert.Equal(TeamOutcome.NotFound, await given.SetAssessments(team.Owner, team.Id, team.Curator, [], Cancel));
 
         async Task<(int Assessments, int Sets, int Questions)> Sees(Guid user) => (
             (await database.Assessments.ListForTeam(user, team.Id, Cancel))!.Count,

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
@@ -48,7 +49,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
                 .. Enumerable.Range(1, count)
                     .Select(value => new NewCandidate("Ann", "a@example.org") { ExternalId = $"ats-{value}" }),
             ],
-            Later))!,
+            Later)).Value!,
     ];
 
     public async Task<(Attempt Attempt, string Key)> Hears(string answer)
@@ -64,7 +65,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
     {
         foreach (var candidate in candidates)
         {
-            Assert.True(await Service<CandidateDecisions>()
+            Assert.Equal(TeamOutcome.Succeeded, await Service<CandidateDecisions>()
                 .Decide(Team.Owner, Team.Id, candidate, decision, "Ann was clear", Later));
         }
     }
@@ -72,8 +73,8 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
     public async Task Sends(Decision decision, params IReadOnlyList<Guid> candidates)
     {
         await Decides(decision, candidates);
-        Assert.NotNull(await Service<DecisionMessages>()
-            .Send(Team.Owner, Team.Id, Assessment, new(decision, "Thank you", candidates), Later));
+        Assert.Equal(TeamOutcome.Succeeded, (await Service<DecisionMessages>()
+            .Send(Team.Owner, Team.Id, Assessment, new(decision, "Thank you", candidates), Later)).Outcome);
     }
 
     public async Task<IReadOnlyList<AuditEntry>> Log() =>

@@ -1,5 +1,6 @@
 using Interview.Data.Crash;
 using Interview.Data.Mocks;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -18,7 +19,7 @@ public abstract class CandidateInterviewTests(Database database)
     {
         var (team, attempt) = await Applied();
         var (session, _) = await Held(team, attempt.Candidate);
-        Assert.True(await Interviews.Annotate(
+        Assert.Equal(TeamOutcome.Succeeded, await Interviews.Annotate(
             team.Reviewer, team.Id, attempt.Candidate, session, "Asked about scale.", Learner.Cancel));
 
         var seen = Assert.Single(await Of(team, team.Curator, attempt));
@@ -57,20 +58,20 @@ public abstract class CandidateInterviewTests(Database database)
         var (team, attempt) = await Applied();
         var round = await Round.Between(database, attempt.Browser, team.Reviewer);
         await round.Clock(MockEventKind.Started);
-        Assert.False(await Attach(team.Reviewer));
+        Assert.Equal(TeamOutcome.InvalidInterview, await Attach(team.Reviewer));
         await round.Clock(MockEventKind.Ended);
 
         var friends = await Round.Between(database, await database.Visitors.Create(Learner.Cancel), team.Reviewer);
         await friends.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.False(await Interviews.Attach(
+        Assert.Equal(TeamOutcome.InvalidInterview, await Interviews.Attach(
             team.Reviewer, team.Id, attempt.Candidate, friends.Id, Learner.Cancel));
-        Assert.False(await Attach(team.Curator));
-        Assert.True(await Attach(team.Reviewer));
-        Assert.False(await Attach(team.Reviewer));
+        Assert.Equal(TeamOutcome.InvalidInterview, await Attach(team.Curator));
+        Assert.Equal(TeamOutcome.Succeeded, await Attach(team.Reviewer));
+        Assert.Equal(TeamOutcome.AlreadyAttached, await Attach(team.Reviewer));
 
         Assert.Equal(round.Id, Assert.Single(await Of(team, team.Viewer, attempt)).Session.Id);
 
-        Task<bool> Attach(Guid member) =>
+        Task<TeamOutcome> Attach(Guid member) =>
             Interviews.Attach(member, team.Id, attempt.Candidate, round.Id, Learner.Cancel);
     }
 
@@ -81,9 +82,13 @@ public abstract class CandidateInterviewTests(Database database)
         var (session, _) = await Held(team, attempt.Candidate);
         var round = await Round.Between(database, attempt.Browser, team.Reviewer);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.True(await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, round.Id, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, round.Id, Learner.Cancel));
 
-        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
 
         Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
         Assert.Equal(round.Id, (await round.SeenBy(MockRole.Candidate)).Id);
@@ -110,10 +115,14 @@ public abstract class CandidateInterviewTests(Database database)
         var (session, _) = await Held(team, attempt.Candidate);
         var added = await Round.Between(database, attempt.Browser, team.Reviewer);
         await added.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.True(await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, added.Id, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Interviews.Attach(team.Reviewer, team.Id, attempt.Candidate, added.Id, Learner.Cancel));
         var rehearsal = await Round.Between(database, attempt.Browser, team.Reviewer);
 
-        Assert.True(await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
 
         Assert.Equal(
             rehearsal.Id, Assert.Single(await database.MockSummaries.ListForUser(team.Reviewer, Learner.Cancel)).Id);
@@ -146,7 +155,9 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.True(await changes.MoveNextAsync());
         var next = changes.MoveNextAsync().AsTask();
 
-        Assert.True(await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
 
         Assert.False(await next.WaitAsync(Follower.Patience, Learner.Cancel));
     }
@@ -161,7 +172,7 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.Null(await Interviews.ListForCandidate(other.Reviewer, other.Id, attempt.Candidate, Learner.Cancel));
         Assert.Null(await Interviews.Create(
             other.Reviewer, other.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel));
-        Assert.False(await Interviews.Annotate(
+        Assert.Equal(TeamOutcome.NotFound, await Interviews.Annotate(
             other.Reviewer, other.Id, attempt.Candidate, session, "Mine", Learner.Cancel));
         Assert.Empty(Assert.Single(await Of(team, team.Viewer, attempt)).Notes);
     }
@@ -190,7 +201,8 @@ public abstract class CandidateInterviewTests(Database database)
             Assert.Equal(held, read.Select(interview => interview.Session.Id));
             Assert.All(read, interview => Assert.Equal(
                 ("Payments", true, true, 3),
-                (interview.Session.Host?.Team, interview.Session.HasPartner, interview.By is not null, interview.Session.Events.Length)));
+                (interview.Session.Host?.Team, interview.Session.HasPartner,
+                    interview.By is not null, interview.Session.Events.Length)));
         });
     }
 

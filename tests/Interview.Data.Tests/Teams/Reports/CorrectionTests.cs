@@ -54,7 +54,7 @@ public abstract class CorrectionTests(Database database)
     {
         var round = await Round.Of(database, kind, asked, answer);
 
-        Assert.True(await round.Applies(await round.Corrects(kind, corrected)));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(kind, corrected)));
 
         var item = await round.Item(0);
         Assert.Equal((carried, 1), (item.Response, item.Score));
@@ -65,7 +65,9 @@ public abstract class CorrectionTests(Database database)
     {
         var round = await Round.Of(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
 
-        Assert.True(await round.Applies(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it.")));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await round.Applies(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it.")));
 
         Assert.Equal(("0", 1), ((await round.Item(0)).Response, (await round.Item(0)).Score));
     }
@@ -93,17 +95,17 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(
             [("Raft", 1, 0, Decision.Advance), ("FTP", 0, 1, Decision.Open)],
             preview.Changes.Select(change => (change.Answer, (int)change.Before, (int)change.After, change.Decision)));
-        Assert.False(await round.Applies(request, reason: " "));
+        Assert.Equal(TeamOutcome.InvalidCorrectionReason, await round.Applies(request, reason: " "));
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
 
-        Assert.True(await round.Applies(request));
-        Assert.False(await round.Applies(request));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
+        Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(request));
         Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Standing());
         Assert.Equal(TeamAct.CorrectedQuestion, await round.LastAct());
 
         await round.Decides(Decision.Open, Decision.Advance);
-        Assert.True(await round.Undoes(1));
-        Assert.False(await round.Undoes(1));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(1));
+        Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
         Assert.Equal(TeamAct.UndidCorrection, await round.LastAct());
     }
@@ -114,10 +116,10 @@ public abstract class CorrectionTests(Database database)
         var round = await Round.Of(database, Choice, Asked, "0");
         await round.Applies(await round.Corrects(Choice, OtherKey));
 
-        Assert.True(await round.Applies(await round.Corrects(Choice, Asked)));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(Choice, Asked)));
         Assert.Equal("1 Open", await round.Standing());
-        Assert.False(await round.Undoes(1));
-        Assert.True(await round.Undoes(2));
+        Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
         Assert.Equal("0 Open", await round.Standing());
     }
 
@@ -163,9 +165,9 @@ public abstract class CorrectionTests(Database database)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Entries, (string?)null), Learner.Cancel);
 
         Assert.Equal(("0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
-        Assert.True(await round.Applies(request));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
         Assert.Equal(("1 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
-        Assert.True(await round.Undoes(2));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
         Assert.Equal("0 Open", await round.Standing());
     }
 
@@ -180,7 +182,7 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
         var change = Assert.Single((await round.Previews(request)).Changes);
         Assert.Equal(("2", "2,000"), (change.Answer, change.Meant));
-        Assert.True(await round.Applies(request));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
         Assert.Equal(("1 Open, 0 Open, 0 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
     }
 
@@ -229,10 +231,10 @@ public abstract class CorrectionTests(Database database)
         public async Task<CorrectionPreview> Previews(CorrectionRequest request) =>
             (await Database.Corrections.Preview(Team.Curator, Team.Id, Assessment, request, Learner.Cancel))!;
 
-        public Task<bool> Applies(CorrectionRequest request, string reason = "The key was wrong") =>
+        public Task<TeamOutcome> Applies(CorrectionRequest request, string reason = "The key was wrong") =>
             Database.Corrections.Apply(Team.Curator, Team.Id, Assessment, request, reason, Later());
 
-        public Task<bool> Undoes(int number) =>
+        public Task<TeamOutcome> Undoes(int number) =>
             Database.Corrections.Undo(Team.Curator, Team.Id, Assessment, Question.ContentHash, number, Later());
 
         public async Task<AttemptItem> Item(int candidate) =>

@@ -24,7 +24,7 @@ public abstract class DecisionTests(Database database)
         var (round, _) = await Play("0000", "0011", "1111");
         Assert.Equal([null, null, null], await LoadApiGroups());
 
-        Assert.True(await SetPassingScore(round, points));
+        Assert.Equal(TeamOutcome.Succeeded, await SetPassingScore(round, points));
 
         Assert.Equal([ScoreGroup.Above, halfCorrect, ScoreGroup.Below], await LoadApiGroups());
 
@@ -45,7 +45,7 @@ public abstract class DecisionTests(Database database)
 
         foreach (var invalid in new[] { 0, -1, 0.001, 4.01, double.NaN, double.PositiveInfinity })
         {
-            Assert.False(await SetPassingScore(round, invalid));
+            Assert.Equal(TeamOutcome.InvalidPassingScore, await SetPassingScore(round, invalid));
         }
 
         await SetPassingScore(round, 3);
@@ -74,6 +74,23 @@ public abstract class DecisionTests(Database database)
     }
 
     [Fact]
+    public async Task A_refused_decision_on_many_says_who_has_not_finished()
+    {
+        var (round, _) = await Play("0000");
+        var team = round.Team;
+        var link = await team.Invites(round.Id);
+        Guid[] ids = [round.Attempts[0].Candidate, link.Candidate];
+
+        Assert.Equal(TeamOutcome.NotStarted, await DecideBoth());
+        await Attempt.Start(database, link.Key);
+        Assert.Equal(TeamOutcome.StillRunning, await DecideBoth());
+        Assert.Equal("Open", await LoadDecisions(round));
+
+        Task<TeamOutcome> DecideBoth() => round.Service<CandidateDecisions>()
+            .DecideMany(team.Owner, team.Id, round.Id, ids, Decision.Advance, "Why", round.Later);
+    }
+
+    [Fact]
     public async Task No_one_is_decided_if_one_of_the_selected_withdrew()
     {
         var (round, _) = await Play("0000", "0000", "0000");
@@ -82,10 +99,10 @@ public abstract class DecisionTests(Database database)
         await db.Candidates.Where(row => row.Id == withdrawn)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, (string?)null), round.Later);
 
-        Assert.False(await Decide(round, Decision.Advance, 0, 1, 2));
+        Assert.Equal(TeamOutcome.DataDeleted, await Decide(round, Decision.Advance, 0, 1, 2));
         Assert.Equal("Open Open Open", await LoadDecisions(round));
 
-        Assert.True(await Decide(round, Decision.Advance, 0, 1));
+        Assert.Equal(TeamOutcome.Succeeded, await Decide(round, Decision.Advance, 0, 1));
         Assert.Equal("Advance Advance Open", await LoadDecisions(round));
     }
 
@@ -115,7 +132,8 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
         await Decide(round, Decision.Decline, 0);
 
-        Assert.True(await round.Applies(new(first.ContentHash, "") { Key = new HashSet<int> { 1 } }));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await round.Applies(new(first.ContentHash, "") { Key = new HashSet<int> { 1 } }));
 
         Assert.Equal("Decline", await LoadDecisions(round));
     }
@@ -149,17 +167,17 @@ public abstract class DecisionTests(Database database)
             isWanted, await round.Service<DemographicSurveys>().HasAnswered(link.Key, round.Later) is not null);
     }
 
-    private static Task<bool> SetPassingScore(ScriptedRound round, double? points) =>
+    private static Task<TeamOutcome> SetPassingScore(ScriptedRound round, double? points) =>
         round.Service<TypedPassingScores>().Save(round.Team.Owner, round.Team.Id, round.Id, points, round.Later);
 
-    private static Task<bool> Decide(ScriptedRound round, Decision decision, params int[] indexes)
+    private static Task<TeamOutcome> Decide(ScriptedRound round, Decision decision, params int[] indexes)
     {
         var ids = Array.ConvertAll(indexes, index => round.Attempts[index].Candidate);
         return round.Service<CandidateDecisions>()
             .DecideMany(round.Team.Owner, round.Team.Id, round.Id, ids, decision, "Why", round.Later);
     }
 
-    private static Task<SentLetter?> SendRejection(ScriptedRound round, Guid assessment, Guid candidate) =>
+    private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid assessment, Guid candidate) =>
         round.Service<DecisionMessages>().Send(
             round.Team.Owner, round.Team.Id, assessment, new(Decision.Decline, "Sorry", [candidate]), round.Later);
 

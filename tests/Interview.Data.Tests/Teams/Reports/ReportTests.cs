@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -47,15 +48,15 @@ public abstract class ReportTests
         await attempt.Answers(1, OpenQuestion.Submission("0,1,2,3", "By votes of the majority."));
         await attempt.Submits();
 
-        Assert.False(await Mark(team, team.Owner, attempt, 4));
-        Assert.True(await Mark(team, team.Owner, attempt, 0, 1, 2));
+        Assert.Equal(TeamOutcome.InvalidGrades, await Mark(team, team.Owner, attempt, 4));
+        Assert.Equal(TeamOutcome.Succeeded, await Mark(team, team.Owner, attempt, 0, 1, 2));
         var before = await Report(team, team.Reviewer, attempt);
         var links = database.Services.GetRequiredService<ReportLinks>();
-        var link = (await links.Share(team.Owner, team.Id, assessment, 1, Learner.Cancel))!;
+        var link = (await links.Share(team.Owner, team.Id, assessment, 1, Learner.Cancel)).Value!;
         var shared = (await links.Open(link, team.Reviewer, Learner.Cancel))!.Ranking.Single();
         var outside = (await links.Open(link, reader: null, Learner.Cancel))!.Ranking.Single();
-        Assert.True(await Mark(team, team.Reviewer, attempt, 1));
-        Assert.False(await Mark(team, team.Reviewer, attempt, 1, 2));
+        Assert.Equal(TeamOutcome.Succeeded, await Mark(team, team.Reviewer, attempt, 1));
+        Assert.Equal(TeamOutcome.AlreadySubmitted, await Mark(team, team.Reviewer, attempt, 1, 2));
         var after = await Report(team, team.Reviewer, attempt);
 
         Assert.Null(before.Candidate.Name);
@@ -153,7 +154,7 @@ public abstract class ReportTests
     private static async Task<string> Ask(Team team, string kind, string body) =>
         (await team.Writes($"kind: {kind}", body)).Id;
 
-    private static Task<bool> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
+    private static Task<TeamOutcome> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
         team.Database.Reviews.Submit(
             member, team.Id, attempt.Candidate, [new ReviewMark(1, [.. found])], "", Learner.Cancel);
 

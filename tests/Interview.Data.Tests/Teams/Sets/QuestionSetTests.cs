@@ -17,7 +17,7 @@ public abstract class QuestionSetTests(Database database)
     {
         var team = await Team.Create(database);
         var (first, second) = (Ask("a"), Ask("b"));
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
         await Save(team, set, new FixedPart(first));
         Assert.Equal(1, (await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
         var before = (await Sets.GetVersion(team.Viewer, team.Id, set, 1, Learner.Cancel))!;
@@ -40,7 +40,7 @@ public abstract class QuestionSetTests(Database database)
     public async Task A_set_with_faults_is_not_published()
     {
         var team = await Team.Create(database);
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
 
         Assert.Null((await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
         await Save(team, set, new FixedPart("nobody/knows"));
@@ -54,7 +54,7 @@ public abstract class QuestionSetTests(Database database)
     public async Task A_set_says_how_many_answers_stand_on_this_site()
     {
         var team = await Team.Create(database);
-        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel))!.Value;
+        var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
         await Save(team, set, new FixedPart(Ask("a")), new FixedPart(Ask("b")));
 
         var check = (await Sets.Check(team.Viewer, team.Id, set, Learner.Cancel))!;
@@ -70,17 +70,20 @@ public abstract class QuestionSetTests(Database database)
         var imports = database.Services.GetRequiredService<SetImports>();
         var questions = database.Own.NewIds().Take(2)
             .Select(id => database.Own.Parse(id, $"{id}: A question").Question!).ToList();
-        Assert.True(await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.TeamItems.Save(other.Curator, other.Id, questions[1], Learner.Cancel));
         var imported = new ImportedSet(null, "Senior", SetDefinition.Empty, [.. questions]);
 
-        Assert.Null(await imports.Save(team.Curator, team.Id, imported, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.NotFound, (await imports.Save(team.Curator, team.Id, imported, Learner.Cancel)).Outcome);
         Assert.Empty((await database.TeamItems.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Empty((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
 
         var own = imported with { Questions = [questions[0]] };
-        var set = await imports.Save(team.Curator, team.Id, own, Learner.Cancel);
-        var again = await imports.Save(
-            team.Curator, team.Id, own with { Set = set, Title = "Staff" }, Learner.Cancel);
+        var set = (await imports.Save(team.Curator, team.Id, own, Learner.Cancel)).Value;
+        var again = (await imports.Save(
+            team.Curator, team.Id, own with { Set = set, Title = "Staff" }, Learner.Cancel)).Value;
 
         Assert.Equal(set, again);
         Assert.Equal("Staff", Assert.Single((await Sets.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!).Title);
@@ -94,7 +97,7 @@ public abstract class QuestionSetTests(Database database)
     /// <summary>A question of the bank that no other test edits.</summary>
     private string Ask(string name) => database.Bank.Put(SelfGraded.Ask($"{Guid.NewGuid():n}/{name}")).Id;
 
-    private Task<bool> Save(Team team, Guid set, params SetPart[] parts) => Sets.Save(
+    private Task<TeamOutcome> Save(Team team, Guid set, params SetPart[] parts) => Sets.Save(
         team.Curator,
         team.Id,
         set,

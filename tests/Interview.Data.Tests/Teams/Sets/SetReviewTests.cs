@@ -1,4 +1,5 @@
 using Interview.Data.Crash;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
@@ -16,10 +17,13 @@ public abstract class SetReviewTests(Database database)
         var review = (await Review(team, team.Reviewer, set))!;
 
         Assert.Equal((true, false), (own.IsInReview, own.CanApprove));
-        Assert.False(await Take(team, team.Curator, set, own.ContentHash, ItemStep.Published));
+        Assert.Equal(
+            TeamOutcome.SelfApproval, await Take(team, team.Curator, set, own.ContentHash, ItemStep.Published));
         Assert.True(review.CanApprove);
-        Assert.True(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
-        Assert.False(await Take(team, team.Owner, set, review.ContentHash, ItemStep.Published));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+        Assert.Equal(
+            TeamOutcome.StepNotAllowed, await Take(team, team.Owner, set, review.ContentHash, ItemStep.Published));
 
         var after = (await Review(team, team.Reviewer, set))!;
         Assert.False(after.IsInReview);
@@ -38,7 +42,8 @@ public abstract class SetReviewTests(Database database)
         await database.Sets.Save(team.Curator, team.Id, set, "Senior", changed, Learner.Cancel);
         await database.Sets.Publish(team.Curator, team.Id, set, Learner.Cancel);
 
-        Assert.False(await Take(team, team.Reviewer, set, before.ContentHash, ItemStep.Published));
+        Assert.Equal(
+            TeamOutcome.EditConflict, await Take(team, team.Reviewer, set, before.ContentHash, ItemStep.Published));
         Assert.Equal(0, await Versions(team, set));
     }
 
@@ -48,9 +53,13 @@ public abstract class SetReviewTests(Database database)
         var (team, set) = await SetInReview();
         var review = (await Review(team, team.Reviewer, set))!;
 
-        Assert.False(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Commented));
-        Assert.True(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.SentBack, "Too long"));
-        Assert.False(await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
+        Assert.Equal(
+            TeamOutcome.CommentRequired, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Commented));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.SentBack, "Too long"));
+        Assert.Equal(
+            TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, set, review.ContentHash, ItemStep.Published));
 
         var after = (await Review(team, team.Curator, set))!;
         Assert.Equal((false, "Too long"), (after.IsInReview, after.Events[^1].Comment));
@@ -60,7 +69,7 @@ public abstract class SetReviewTests(Database database)
     private Task<SetReview?> Review(Team team, Guid member, Guid set) =>
         database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
 
-    private Task<bool> Take(
+    private Task<TeamOutcome> Take(
         Team team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
     {
         // What happens is listed in the order of the clock.
@@ -75,7 +84,8 @@ public abstract class SetReviewTests(Database database)
     private async Task<(Team Team, Guid Set)> SetInReview()
     {
         var team = await Team.Create(database);
-        Assert.True(
+        Assert.Equal(
+            TeamOutcome.Succeeded,
             await database.Organizations.RequireSetApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var set = await team.Publishes(new FixedPart(question));

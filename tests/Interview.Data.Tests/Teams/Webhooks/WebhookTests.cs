@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Crash;
 using Interview.Data.Sessions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
@@ -49,7 +50,7 @@ public abstract class WebhookTests(Database database)
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "candidate.finished"], await Events());
 
-        Assert.True(await database.Assessments.UpdateTerms(
+        Assert.Equal(TeamOutcome.Succeeded, await database.Assessments.UpdateTerms(
             team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         await database.TimedEvents.PublishDue(Learner.Cancel);
@@ -81,7 +82,7 @@ public abstract class WebhookTests(Database database)
         Assert.Equal(waits[..^1].Order(), waits[..^1]);
         Assert.Equal((TimeSpan.FromSeconds(5), TimeSpan.Zero), (waits[0], waits[^1]));
 
-        Assert.True(await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await database.Webhooks.SendAgain(team.Owner, team.Id, id, Learner.Cancel));
         Assert.Contains(await database.Deliveries.Take(100, Learner.Cancel), delivery => delivery.Id == id);
         await database.Deliveries.RecordOutcome(
             id, new DeliveryOutcome(HasArrived: true, "Answered 204"), Learner.Cancel);
@@ -113,7 +114,8 @@ public abstract class WebhookTests(Database database)
     private async Task<(Team Team, Guid Assessment)> Assessment()
     {
         var team = await Team.Create(database);
-        Assert.NotNull(await database.Webhooks.Add(team.Owner, team.Id, Address, Learner.Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded, (await database.Webhooks.Add(team.Owner, team.Id, Address, Learner.Cancel)).Outcome);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         return (team, await team.Assesses(await team.Publishes(new FixedPart(question))));
     }

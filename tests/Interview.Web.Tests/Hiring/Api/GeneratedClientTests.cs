@@ -158,7 +158,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
         var team = await HiringTeam.Create(app);
         await team.Hears(await team.Assesses("replication/overlap"), "Ann", "0");
         return (await app.Services.GetRequiredService<ApiKeys>().Create(
-            team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel))!;
+            team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel)).Value!;
     }
 
     /// <summary>The app on a port of loopback, where Node.js reaches it.</summary>

@@ -346,11 +346,11 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     }
 
     private async Task Marks(HiringTeam team, string candidate) =>
-        Assert.True(await app.Services.GetRequiredService<CandidateReviews>().Submit(
+        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateReviews>().Submit(
         (await team.Joins(TeamRole.Reviewer)).User, team.Id, Guid.Parse(candidate), [new(1, [])], "", Cancel));
 
     private async Task Decides(HiringTeam team, string candidate) =>
-        Assert.True(await app.Services.GetRequiredService<CandidateDecisions>().Decide(
+        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateDecisions>().Decide(
         team.Owner, team.Id, Guid.Parse(candidate), Decision.Advance, "Strong", Cancel));
 
     /// <summary>An applicant tracking system that calls the app.</summary>

@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Members;
@@ -56,22 +57,22 @@ internal sealed class HiringTeam
         IServiceProvider services, AssessmentTerms terms, params string[] questions)
     {
         var owner = await Register(services);
-        var id = (await services.GetRequiredService<Organizations>().Create(owner, Name, Cancel))!.Value;
+        var id = (await services.GetRequiredService<Organizations>().Create(owner, Name, Cancel)).Value;
         var sets = services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(owner, id, "Senior", Cancel))!.Value;
+        var set = (await sets.Create(owner, id, "Senior", Cancel)).Value;
         SetPart[] parts = [.. questions.Select(question => new FixedPart(question))];
         var draft = new SetDefinition([new SetSection("Core", 1, 60, IsShuffled: false, [.. parts])], []);
         await sets.Save(owner, id, set, "Senior", draft, Cancel);
         Assert.Empty((await sets.Publish(owner, id, set, Cancel))!.Faults);
         var assessment = await services.GetRequiredService<Assessments>().Create(owner, id, set, 1, terms, Cancel);
-        return new HiringTeam(services, owner, id, set, assessment!.Value);
+        return new HiringTeam(services, owner, id, set, assessment.Value);
     }
 
     /// <summary>Invites somebody.</summary>
     public async Task<CandidateLink> Invite()
     {
-        var links = await _services.GetRequiredService<Candidates>().Invite(
-            _owner, _id, Assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel);
+        var links = (await _services.GetRequiredService<Candidates>().Invite(
+            _owner, _id, Assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
         return links!.Single();
     }
 
@@ -79,7 +80,7 @@ internal sealed class HiringTeam
     public Task Withdraw(Guid candidate) =>
         _services.GetRequiredService<Candidates>().Withdraw(_owner, _id, candidate, Cancel);
 
-    public Task<bool> Change(AssessmentTerms terms) =>
+    public Task<TeamOutcome> Change(AssessmentTerms terms) =>
         _services.GetRequiredService<Assessments>().UpdateTerms(_owner, _id, Assessment, terms, Cancel);
 
     public async Task<IReadOnlyList<Candidate>> ListCandidates() =>
@@ -88,7 +89,7 @@ internal sealed class HiringTeam
     /// <summary>Makes a link for so many people, and gives the secret part of it.</summary>
     public async Task<string> OpenToAll(
         int most) => (await _services.GetRequiredService<Assessments>().CreatePublicLink(
-        _owner, _id, Assessment, most, Cancel))!;
+        _owner, _id, Assessment, most, Cancel)).Value!;
 
     /// <summary>What the team learns about a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>

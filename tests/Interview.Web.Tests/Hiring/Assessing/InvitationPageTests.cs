@@ -1,4 +1,5 @@
 using System.Net;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
@@ -55,7 +56,8 @@ public sealed class InvitationPageTests(SmallApp app)
         await team.Invite();
         var opening = new DateTimeOffset(DateTime.UtcNow.Date).AddDays(7);
 
-        Assert.True(await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) }));
+        Assert.Equal(
+            TeamOutcome.Succeeded, await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) }));
 
         Assert.Equal(opening.AddDays(2), Assert.Single(await team.ListCandidates()).Deadline);
     }

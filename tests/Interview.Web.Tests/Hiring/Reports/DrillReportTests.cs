@@ -1,4 +1,5 @@
 using AngleSharp.Html.Dom;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Sets;
 using Interview.Questions.Tests;
 using Interview.Web.Tests.Hosting;
@@ -81,7 +82,7 @@ public sealed class DrillReportTests(TeamApp app)
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
         var sets = app.Services.GetRequiredService<QuestionSets>();
         var cancel = TestContext.Current.CancellationToken;
-        var set = (await sets.Create(member.Id, team, "Senior", cancel))!.Value;
+        var set = (await sets.Create(member.Id, team, "Senior", cancel)).Value;
 
         Assert.Equal((1, 1), await Check(new DrawnPart(1, "replication", 1, 5)));
         Assert.Equal((2, 2), await Check(new FixedPart(TeamApp.Varied), new FixedPart(TeamApp.Fix)));
@@ -89,7 +90,7 @@ public sealed class DrillReportTests(TeamApp app)
         async Task<(int Questions, int Public)> Check(params SetPart[] parts)
         {
             var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
-            Assert.True(await sets.Save(member.Id, team, set, "Senior", draft, cancel));
+            Assert.Equal(TeamOutcome.Succeeded, await sets.Save(member.Id, team, set, "Senior", draft, cancel));
             var check = (await sets.Check(member.Id, team, set, cancel))!;
             Assert.Empty(check.Faults);
             return (check.Questions, check.PublicQuestions);

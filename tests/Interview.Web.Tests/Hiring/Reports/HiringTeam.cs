@@ -35,7 +35,7 @@ internal sealed class HiringTeam
     {
         var (browser, owner) = await app.Register();
         var id = await app.Services.GetRequiredService<Organizations>().Create(owner, "Payments", Cancel);
-        return new HiringTeam(app, browser, owner, id!.Value);
+        return new HiringTeam(app, browser, owner, id.Value);
     }
 
     /// <summary>The browser of a new member.</summary>
@@ -50,7 +50,7 @@ internal sealed class HiringTeam
         var items = _app.Services.GetRequiredService<TeamItems>();
         var id = known ?? texts.NewIds().First();
         var question = texts.Parse(id, ItemText.WithId(id, ItemText.WithoutId(file))).Question!;
-        Assert.True(await items.Save(_owner, Id, question, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await items.Save(_owner, Id, question, Cancel));
         return id;
     }
 
@@ -58,7 +58,7 @@ internal sealed class HiringTeam
     public async Task<string> Assesses(params string[] questions)
     {
         var sets = _app.Services.GetRequiredService<QuestionSets>();
-        var set = (await sets.Create(_owner, Id, "Senior", Cancel))!.Value;
+        var set = (await sets.Create(_owner, Id, "Senior", Cancel)).Value;
         var section = new SetSection(
             "Core", 1, 60, IsShuffled: false, [.. questions.Select(question => new FixedPart(question))]);
         await sets.Save(_owner, Id, set, "Senior", new SetDefinition([section], []), Cancel);
@@ -74,14 +74,14 @@ internal sealed class HiringTeam
         };
         var assessment = await _app.Services.GetRequiredService<Assessments>()
             .Create(_owner, Id, set, 1, terms, Cancel);
-        return $"/teams/{Id}/assessments/{assessment}";
+        return $"/teams/{Id}/assessments/{assessment.Value}";
     }
 
     /// <summary>Invites somebody, and gives the key of their link.</summary>
     public async Task<string> Invites(string assessment, string name, string email = "")
     {
-        var links = await _app.Services.GetRequiredService<Candidates>().Invite(
-            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel);
+        var links = (await _app.Services.GetRequiredService<Candidates>().Invite(
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel)).Value;
         return links!.Single().Key;
     }
 
@@ -117,8 +117,8 @@ internal sealed class HiringTeam
     /// <summary>Makes a link to the results, and gives its address.</summary>
     public async Task<string> Shares(string assessment)
     {
-        var key = await _app.Services.GetRequiredService<ReportLinks>().Share(
-            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel);
+        var key = (await _app.Services.GetRequiredService<ReportLinks>().Share(
+            _owner, Id, Guid.Parse(assessment.Split('/')[^1]), days: 1, Cancel)).Value;
         return $"/reports/{key}";
     }
 

@@ -144,6 +144,6 @@ public sealed class RecordPageTests(TeamApp app)
     ];
 
     private async Task Decide(HiringTeam team, string report, Decision decision, string reason) =>
-        Assert.True(await app.Services.GetRequiredService<CandidateDecisions>().Decide(
+        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateDecisions>().Decide(
             team.Owner, team.Id, Guid.Parse(report.Split('/')[^2]), decision, reason, Cancel));
 }

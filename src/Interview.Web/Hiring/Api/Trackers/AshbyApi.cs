@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Trackers;
 using Interview.Web.Shared.Configuration;
@@ -62,13 +63,20 @@ internal static class AshbyApi
     private static async Task<IResult> Cancel(
         CallerIdentity caller, CancelRequest body, TrackedCandidates tracked, Candidates candidates, TimeProvider time)
     {
-        if (!Guid.TryParse(body.Candidate, out var id) || !await tracked.Unlink(caller.Key, caller.Team, id))
+        var notFound = TypedResults.Ok(new { success = false, errors = new List<string> { "assessment_not_found" } });
+        if (!Guid.TryParse(body.Candidate, out var id))
         {
-            return TypedResults.Ok(new { success = false, errors = new List<string> { "assessment_not_found" } });
+            return notFound;
+        }
+
+        var unlinked = await tracked.Unlink(caller.Key, caller.Team, id);
+        if (unlinked != TeamOutcome.Succeeded)
+        {
+            return notFound;
         }
 
         var outcome = await candidates.Withdraw(caller.Key, caller.Team, id);
-        return CreateSuccess(id, outcome == InvitationOutcome.Succeeded
+        return CreateSuccess(id, outcome == TeamOutcome.Succeeded
             ? AshbyUpdate.CreateCanceled(id, time.GetUtcNow())
             : AshbyUpdate.CreateCanceled(
                 id, time.GetUtcNow(), "The candidate had started. The result stays in Interview."));

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
@@ -68,12 +69,15 @@ internal sealed class TrackerInvitationHandler(
     private async Task<TrackerStartResult> Resend(Assessment assessment, Candidate candidate, HttpContext context)
     {
         var (key, teamId) = CallerIdentity.Of(context);
-        var link = await teams.Find(key, teamId) is { } team
-            ? await invitations.Resend(key, team, assessment, candidate, context.Request)
-            : InvitationOutcome.NotFound;
+        if (await teams.Find(key, teamId) is not { } team)
+        {
+            return TrackerStartResult.RejectUnprocessable(TeamRefusals.DescribeForTeam(TeamOutcome.NotFound));
+        }
+
+        var link = await invitations.Resend(key, team, assessment, candidate, context.Request);
         var reason = link.Succeeded
             ? EmailStatusLabels.DescribeFailure(link.Value!.Emails)
-            : InvitationRefusals.DescribeForTeam(link.Outcome);
+            : TeamRefusals.DescribeForTeam(link.Outcome);
         return reason is not null
             ? TrackerStartResult.RejectUnprocessable(reason)
             : new TrackerStartResult(candidate.Id);
@@ -85,9 +89,12 @@ internal sealed class TrackerInvitationHandler(
     {
         var (key, team) = CallerIdentity.Of(context);
         var inviting = new InvitationRequest([person]) { WantsEmails = true };
-        var answer = await teams.Find(key, team) is { } found
-            ? await invitations.Invite(key, found, assessment, inviting, context.Request)
-            : null;
+        InvitationAnswer? answer = null;
+        if (await teams.Find(key, team) is { } found)
+        {
+            answer = (await invitations.Invite(key, found, assessment, inviting, context.Request)).Value;
+        }
+
         if (answer is { Links: [var link] } && EmailStatusLabels.DescribeFailure(answer.Emails) is { } reason)
         {
             await candidates.Withdraw(key, team, link.Candidate);
@@ -100,9 +107,8 @@ internal sealed class TrackerInvitationHandler(
         }
 
         // If two requests race, only one creates the invitation, and both find it here.
-        return await tracked.Link(key, team, assessment.Id, application) is { State: TrackingState.Followed } now
-            ? new TrackerStartResult(now.Candidate)
-            : AlreadyInvited;
+        var tracking = await tracked.Link(key, team, assessment.Id, application);
+        return tracking?.State == TrackingState.Followed ? new TrackerStartResult(tracking.Candidate) : AlreadyInvited;
     }
 }
 

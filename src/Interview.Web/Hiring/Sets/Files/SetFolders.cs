@@ -75,11 +75,10 @@ internal sealed class SetFolders(
             return new FolderImportResult(null, faults);
         }
 
-        return await imports.Save(user, team, read, cancel) is { } set
-            ? new FolderImportResult(set, [])
-            : FolderImportResult.Fail(
-                $"Not saved. A set needs a title of up to {QuestionSets.MaxTitleLength} characters, and a team can have up "
-                + $"to {OwnQuestions.MaxQuestions} questions.");
+        var saved = await imports.Save(user, team, read, cancel);
+        return saved.Succeeded
+            ? new FolderImportResult(saved.Value, [])
+            : FolderImportResult.Fail($"Not saved. {TeamRefusals.DescribeForTeam(saved.Outcome)}");
     }
 
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
-using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
@@ -19,6 +18,7 @@ public sealed partial class TeamImportPage
     private const string SetTitle = "Technical screening";
 
     private ImportPreview? _preview;
+    private string? _setError;
     private ImmutableArray<string> _setProblems = [];
 
     /// <summary>The preview's ID, or null for the first step.</summary>
@@ -92,9 +92,10 @@ public sealed partial class TeamImportPage
             return $"Nothing was imported. {problem}";
         }
 
-        if (await ItemImports.Save(User, Id, _preview.Questions, Context.RequestAborted) is not { } ids)
+        var saved = await ItemImports.Save(User, Id, _preview.Questions, Context.RequestAborted);
+        if (saved.Value is not { } ids)
         {
-            return $"Nothing was imported. A team can have up to {OwnQuestions.MaxQuestions:N0} questions.";
+            return $"Nothing was imported. {TeamRefusals.DescribeForTeam(saved.Outcome)}";
         }
 
         Importer.CachePreview(User, PreviewId!.Value, _preview with { SavedIds = ids });
@@ -104,11 +105,25 @@ public sealed partial class TeamImportPage
 
     private async Task CreateSet(ImportPreview preview)
     {
-        var imported = new ImportedSet(null, SetTitle, CreateDraft(preview), []);
-        if (Next is not null && (await FindSameSet(imported) ?? await SetImports.Save(User, Id, imported)) is { } set)
+        if (Next is null)
         {
-            Navigation.NavigateTo(Next == "invite" ? $"{TeamUrl}/start?set={set}" : $"{TeamUrl}/sets/{set}");
+            return;
         }
+
+        var imported = new ImportedSet(null, SetTitle, CreateDraft(preview), []);
+        if (await FindSameSet(imported) is not { } set)
+        {
+            var saved = await SetImports.Save(User, Id, imported);
+            if (!saved.Succeeded)
+            {
+                _setError = TeamRefusals.DescribeForTeam(saved.Outcome);
+                return;
+            }
+
+            set = saved.Value;
+        }
+
+        Navigation.NavigateTo(Next == "invite" ? $"{TeamUrl}/start?set={set}" : $"{TeamUrl}/sets/{set}");
     }
 
     private async Task<Guid?> FindSameSet(ImportedSet imported)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Questions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Questions;
@@ -97,7 +98,13 @@ public sealed partial class ItemEditForm
         }
 
         _errors = await Verify(question);
-        _problem = _errors.IsEmpty ? await Store(question) : "Not saved: this question didn't pass its checks.";
+        if (!_errors.IsEmpty)
+        {
+            _problem = "Not saved: this question didn't pass its checks.";
+            return;
+        }
+
+        _problem = await Store(question);
         if (_problem is null)
         {
             Navigation.NavigateTo(QuestionUrl);
@@ -152,14 +159,13 @@ public sealed partial class ItemEditForm
     {
         if (_basis is null)
         {
-            return await Items.Save(User, Team.Id, question)
-                ? null
-                : "Not saved: your team has reached its limit of questions.";
+            return DescribeRefusal(await Items.Save(User, Team.Id, question));
         }
 
-        if (await Items.Replace(User, Team.Id, _basis, question))
+        var outcome = await Items.Replace(User, Team.Id, _basis, question);
+        if (outcome != TeamOutcome.EditConflict)
         {
-            return null;
+            return DescribeRefusal(outcome);
         }
 
         var current = (await Items.Find(User, Team.Id, _id))?.Question;
@@ -167,4 +173,7 @@ public sealed partial class ItemEditForm
         _basis = current?.ContentHash ?? _basis;
         return ConflictMessage;
     }
+
+    private static string? DescribeRefusal(TeamOutcome outcome) =>
+        outcome == TeamOutcome.Succeeded ? null : $"Not saved. {TeamRefusals.DescribeForTeam(outcome)}";
 }

@@ -1,0 +1,55 @@
+using System.Net;
+using Interview.Data.Teams;
+using Interview.Web.Hiring;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Hiring;
+
+[Collection(nameof(SharedSmallApps))]
+public sealed class TeamRefusalTests(SmallApp app)
+{
+    [Fact]
+    public void Each_refusal_that_a_team_can_get_has_a_message()
+    {
+        var fallback = TeamRefusals.DescribeForTeam(TeamOutcome.NotFound);
+
+        Assert.Equal(
+            [TeamOutcome.NotFound, TeamOutcome.Succeeded, TeamOutcome.NotOpen, TeamOutcome.Full],
+            Enum.GetValues<TeamOutcome>().Where(outcome => TeamRefusals.DescribeForTeam(outcome) == fallback));
+    }
+
+    [Fact]
+    public async Task The_last_owner_learns_why_they_cannot_leave_and_a_stranger_learns_nothing()
+    {
+        var owner = await Member.Register(app);
+        var stranger = await Member.Register(app);
+        var url = $"{await owner.CreatesTeam()}/members/{owner.Id}/remove";
+
+        Assert.Contains("A team needs an owner.", await PostRefused(owner, url), StringComparison.Ordinal);
+        Assert.Contains("Page not found", await PostRefused(stranger, url), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_public_link_with_an_invalid_limit_shows_the_range()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var url = await owner.Assesses(team, await owner.Publishes(team));
+
+        using var refused = await owner.Sends(url, "open", ("most", "0"));
+
+        Assert.Contains("Enter a limit from 1 to 10,000.", await refused.Text(), StringComparison.Ordinal);
+    }
+
+    private static async Task<string> PostRefused(Member member, string url)
+    {
+        const string tokenName = "__RequestVerificationToken";
+        var page = await member.Browser.Page("/teams?all=yes");
+        var token = page.QuerySelector($"[name={tokenName}]")!.GetAttribute("value")!;
+        using var form = new FormUrlEncodedContent([new(tokenName, token)]);
+        using var response = await member.Browser.PostAsync(url, form, TestContext.Current.CancellationToken);
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        return await response.Text();
+    }
+}
