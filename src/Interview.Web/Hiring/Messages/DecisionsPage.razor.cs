@@ -27,7 +27,7 @@ public sealed partial class DecisionsPage
     private string? Only { get; set; }
 
     /// <summary>The number of candidates who were just notified.</summary>
-    [SupplyParameterFromQuery(Name = "sentCount")]
+    [SupplyParameterFromQuery(Name = "told")]
     private string? Told { get; set; }
 
     [SupplyParameterFromForm(Name = "")]
