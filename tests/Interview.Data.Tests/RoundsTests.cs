@@ -87,7 +87,7 @@ public sealed class RoundsTests
         protected override void LogFailure(Exception reason) => Logged.Enqueue(reason);
     }
 
-    /// <summary>Its pauses end when the test says so.</summary>
+    /// <summary>A clock whose timers fire only when the test triggers them.</summary>
     private sealed class StepClock : TimeProvider
     {
         private readonly Channel<Pause> _pauses = Channel.CreateUnbounded<Pause>();
@@ -104,7 +104,7 @@ public sealed class RoundsTests
             return base.CreateTimer(_ => { }, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         }
 
-        /// <summary>Fails if the rounds end instead.</summary>
+        /// <summary>Waits for the service's next delay. Fails if the service stops instead.</summary>
         public async Task<Pause> NextPause(PeriodicService rounds)
         {
             var next = _pauses.Reader.ReadAsync(Cancel).AsTask();

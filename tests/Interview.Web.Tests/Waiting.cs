@@ -3,7 +3,7 @@ using Bunit;
 
 namespace Interview.Web.Tests;
 
-/// <summary>How long a test waits for what it expects: a machine that does other work too may take its time.</summary>
+/// <summary>Sets bUnit's wait timeout high enough for a busy machine.</summary>
 internal static class Waiting
 {
     [ModuleInitializer]

@@ -117,7 +117,7 @@ public abstract class AccountMergeTests(Database database)
         return await accounts.GetAuthenticatorKeyAsync(account);
     });
 
-    /// <summary>An account that every such column names.</summary>
+    /// <summary>Creates an account that's referenced by every column that can hold a person's ID.</summary>
     private async Task<Guid> UseEverything()
     {
         var team = await Team.Create(database);

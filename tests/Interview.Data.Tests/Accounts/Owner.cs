@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Accounts;
 
-/// <summary>Learners with accounts, in words that tests read well with.</summary>
+/// <summary>Extension methods for setting up accounts.</summary>
 internal static class Owner
 {
     /// <summary>Gives a learner an account.</summary>
@@ -26,7 +26,7 @@ internal static class Owner
         return await change(accounts, (await accounts.FindByIdAsync(account.ToString()))!);
     }
 
-    /// <summary>Signs in where a visitor was until now.</summary>
+    /// <summary>Signs in to an account, optionally from an existing visitor's browser.</summary>
     public static Task<Guid> SignIn(
         this Database database, Guid account, Guid? visitor = null, string browser = "Firefox on Linux") =>
         database.SignIns.Begin(account, visitor, null, browser, Learner.Cancel);

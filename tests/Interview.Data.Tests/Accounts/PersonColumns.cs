@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Interview.Data.Tests.Accounts;
 
-/// <summary>Every column that can hold a person's ID. A new column of IDs is one, until it's listed here.</summary>
+/// <summary>Finds the columns that can hold a person's ID. Every ID column counts unless it's excluded here.</summary>
 internal static class PersonColumns
 {
     private static readonly string[] OfThings =
@@ -17,7 +17,7 @@ internal static class PersonColumns
         "candidates.learner_id", // made for one attempt, and never has an account
     ];
 
-    /// <summary>Each of them, as <c>table.column</c>, with how many of its rows name someone.</summary>
+    /// <summary>Counts the rows that reference a person, keyed by <c>table.column</c>.</summary>
     public static async Task<Dictionary<string, int>> Count(InterviewDb db, Guid person)
     {
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);

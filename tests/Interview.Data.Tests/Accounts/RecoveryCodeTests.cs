@@ -10,7 +10,7 @@ public sealed class RecoveryCodeTests(SqliteDatabase database) : IClassFixture<S
     private const string Provider = "[AspNetUserStore]";
     private const string Name = "RecoveryCodes";
 
-    /// <summary>How the hashes of ASP.NET Core Identity begin that are salted and slow.</summary>
+    /// <summary>The prefix of ASP.NET Core Identity's salted, slow hashes.</summary>
     private const string PasswordHash = "AQAAAA";
 
     [Fact]

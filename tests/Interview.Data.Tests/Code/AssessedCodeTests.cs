@@ -223,7 +223,9 @@ public abstract class AssessedCodeTests(Database database)
         return (statistics.Test.Count, statistics.Items[0].Statistics.Count);
     }
 
-    /// <summary>Says the same about all code; without a judgment, it's busy.</summary>
+    /// <summary>
+    /// A stub queue that returns the same judgment for all code, or acts busy if the judgment is null.
+    /// </summary>
     private sealed class Says(Judgment? judgment) : IJudgeQueue
     {
         public Task<T?> Run<T>(Guid? asker, Func<CancellationToken, T> work, CancellationToken cancel)

@@ -37,7 +37,7 @@ public abstract class Database : IAsyncLifetime
 
     public SelfGradedBank Bank { get; } = new();
 
-    /// <summary>Where questions come from: <see cref="Bank"/>, unless a test has others.</summary>
+    /// <summary>The question source, which defaults to <see cref="Bank"/>.</summary>
     public IQuestionSource Questions
     {
         get => field ?? Bank;
@@ -148,7 +148,7 @@ public abstract class Database : IAsyncLifetime
 
     internal ITransactionRunner Transactions => Services.GetRequiredService<ITransactionRunner>();
 
-    /// <summary>Where it is; made on the first call.</summary>
+    /// <summary>Returns the connection options, creating the database on the first call.</summary>
     public abstract Task<DatabaseOptions> Options();
 
     public async ValueTask InitializeAsync()
@@ -169,7 +169,7 @@ public abstract class Database : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>The services as another server, or this one after a restart, would have them.</summary>
+    /// <summary>Builds a new service provider, to simulate another node or a restart.</summary>
     public async Task<ServiceProvider> Start(Action<IServiceCollection>? more = null)
     {
         var services = new ServiceCollection();
@@ -182,7 +182,7 @@ public abstract class Database : IAsyncLifetime
         return services.BuildServiceProvider();
     }
 
-    /// <summary>Creates its tables, and closes it again.</summary>
+    /// <summary>Creates the tables and closes the database.</summary>
     protected async Task Migrate()
     {
         await using var services = await Start();
@@ -192,7 +192,7 @@ public abstract class Database : IAsyncLifetime
     internal InterviewDb Context() =>
         Services.GetRequiredService<IDbContextFactory<InterviewDb>>().CreateDbContext();
 
-    /// <summary>Unless it's there already, begins as a copy of one that was migrated once for all tests.</summary>
+    /// <summary>Copies the shared, already migrated template, unless the database exists.</summary>
     protected abstract Task CopyTemplate();
 
     protected abstract Task Drop();

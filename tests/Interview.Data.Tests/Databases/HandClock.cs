@@ -1,6 +1,6 @@
 namespace Interview.Data.Tests.Databases;
 
-/// <summary>A clock that a test sets by hand.</summary>
+/// <summary>A clock that tests advance manually.</summary>
 public sealed class HandClock : TimeProvider
 {
     private DateTimeOffset _now = new(2026, 3, 1, 9, 0, 0, TimeSpan.Zero);

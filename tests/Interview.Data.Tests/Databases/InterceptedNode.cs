@@ -12,7 +12,7 @@ internal sealed class InterceptedNode(Database database) : ITransactionRunner, I
     private ServiceProvider _services = null!;
     private bool _isInTransaction;
 
-    /// <summary>Before each transaction, the next of these runs.</summary>
+    /// <summary>Callbacks to run, one before each transaction.</summary>
     public Queue<Func<Task>> BeforeTransaction { get; } = new();
 
     public int QuestionsParsedInTransactions { get; private set; }

@@ -30,11 +30,11 @@ public sealed class OwnServer : IAsyncDisposable
     public string Connection(string database) =>
         $"Host=127.0.0.1;Port={Port};Username={User};Password={Password};Database={database}";
 
-    /// <summary>Makes an empty database and gives its connection string.</summary>
+    /// <summary>Creates an empty database and returns its connection string.</summary>
     public Task<string> CreateDatabase() => CreateDatabase("template1");
 
-    /// <summary>Makes a copy of the template, and gives its connection string.</summary>
-    /// <param name="fill">Fills the template, given its connection string; only the first caller's is run.</param>
+    /// <summary>Copies the template database and returns the copy's connection string.</summary>
+    /// <param name="fill">Populates the template, given its connection string. Runs only on the first call.</param>
     public async Task<string> CopyDatabase(Func<string, Task> fill)
     {
         await Start();
@@ -50,7 +50,7 @@ public sealed class OwnServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts the server if it does not run; skips the test where PostgreSQL is not installed.</summary>
+    /// <summary>Starts the server unless it's running. Skips the test if PostgreSQL isn't installed.</summary>
     public async Task Start()
     {
         Assert.SkipWhen(_programs is null, "PostgreSQL wasn't found. Install it, or add its bin folder to PATH.");
@@ -79,7 +79,7 @@ public sealed class OwnServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the server in the middle of its work; what is committed stays.</summary>
+    /// <summary>Stops the server immediately. Committed data survives.</summary>
     public Task Crash() => Run(_programs + "/pg_ctl", "-D", _folder + "/data", "-m", "immediate", "-s", "-w", "stop");
 
     /// <summary>Starts the server again after a crash.</summary>

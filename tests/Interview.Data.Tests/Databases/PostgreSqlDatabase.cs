@@ -13,7 +13,7 @@ public sealed class PostgreSqlDatabase(OwnServer server) : Database
     protected override async Task CopyTemplate() => _connection ??= await server.CopyDatabase(
         template => new PostgreSqlDatabase(server) { _connection = template }.Migrate());
 
-    /// <summary>Ends the connections, too: a pool would keep them, and the server has so many only.</summary>
+    /// <summary>Also closes pooled connections, which count against the server's limit.</summary>
     protected override async Task Drop()
     {
         if (_connection is null)

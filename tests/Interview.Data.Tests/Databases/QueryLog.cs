@@ -11,7 +11,7 @@ internal sealed class QueryLog : DbCommandInterceptor
 {
     private readonly ConcurrentQueue<string> _queries = new();
 
-    /// <summary>The queries of some work, which is done by a server of its own.</summary>
+    /// <summary>Runs an action on a separate node and returns the queries that it sent.</summary>
     public static async Task<IReadOnlyList<string>> Of<TService>(Database database, Func<TService, Task> work)
         where TService : notnull
     {

@@ -2,7 +2,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Interview.Data.Tests.Databases;
 
-/// <summary>A file in a folder that does not exist yet.</summary>
+/// <summary>A SQLite database in a folder that doesn't exist yet.</summary>
 public sealed class SqliteDatabase : Database
 {
     private static readonly Lazy<Task<byte[]>> Template = new(ReadTemplate);

@@ -4,7 +4,7 @@ using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Faults;
 
-/// <summary>The server's clock is wrong by an hour for a while, as after a change by hand.</summary>
+/// <summary>Simulates a server clock that's temporarily off by an hour.</summary>
 public abstract class ClockStepTests(Database database)
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);

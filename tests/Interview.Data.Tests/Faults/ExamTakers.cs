@@ -7,10 +7,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;
 
-/// <summary>Learners who change an answer without a pause, and remember what they were told is saved.</summary>
+/// <summary>Simulated learners who keep changing an answer, and record each acknowledged save.</summary>
 internal sealed class ExamTakers
 {
-    /// <summary>Enough for every learner to be in the middle of it.</summary>
+    /// <summary>Enough answers for every learner to be active.</summary>
     private const int Many = 200;
 
     private readonly Database _database;
@@ -23,7 +23,7 @@ internal sealed class ExamTakers
         (_database, _learners) = (database, learners);
     }
 
-    /// <summary>Ends when many answers are saved.</summary>
+    /// <summary>A task that completes when <see cref="Many"/> answers are saved.</summary>
     public Task Busy => _busy.Task.WaitAsync(Learner.Cancel);
 
     public static async Task<ExamTakers> Start(Database database, int count = 8)
@@ -37,15 +37,15 @@ internal sealed class ExamTakers
         return new ExamTakers(database, learners);
     }
 
-    /// <summary>All answer until each is refused; gives the reasons.</summary>
+    /// <summary>Submits answers until every learner gets an error, and returns the errors.</summary>
     public Task<DatabaseUnavailableException[]> AnswerUntilRefused() =>
         Task.WhenAll(_learners.Select(learner => Task.Run(() => AnswerUntilRefused(learner), Learner.Cancel)));
 
-    /// <summary>All give one more answer.</summary>
+    /// <summary>Submits one more answer for each learner.</summary>
     public Task AnswerOnce() =>
         Task.WhenAll(_learners.Select(async learner => await Answer(learner, await NextTry(learner))));
 
-    /// <summary>Every answer that was acknowledged is there, and every score is what its answer is worth.</summary>
+    /// <summary>Asserts that every acknowledged answer is stored with the correct score.</summary>
     public async Task NothingIsLost()
     {
         var sessions = _learners.Select(learner => (Guid?)learner.Session).ToList();

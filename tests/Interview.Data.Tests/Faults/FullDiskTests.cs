@@ -26,8 +26,8 @@ public sealed class FullDiskTests(SqliteDatabase database) : IClassFixture<Sqlit
         await learners.NothingIsLost();
     }
 
-    /// <summary>SQLite refuses to grow beyond the limit as it does where the disk is full.</summary>
-    /// <remarks>The limit is that of a connection: one learner needs only one, which the pool keeps.</remarks>
+    /// <summary>Limits the page count, so that SQLite fails as it would on a full disk.</summary>
+    /// <remarks>The limit is per connection. A single learner reuses one pooled connection.</remarks>
     private Task<int> AllowPages(long pages)
     {
         var limit = string.Create(CultureInfo.InvariantCulture, $"PRAGMA max_page_count = {pages}");

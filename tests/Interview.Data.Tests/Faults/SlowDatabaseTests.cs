@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;
 
-/// <summary>Somebody else holds the lock that every answer needs.</summary>
+/// <summary>Another connection holds the lock that every answer needs.</summary>
 public abstract class SlowDatabaseTests(Database database, string takeLock)
 {
     [Fact]

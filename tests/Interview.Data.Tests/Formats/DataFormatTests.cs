@@ -16,10 +16,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Formats;
 
-/// <summary>Data that a released app stored is complete, and works, in today's app.</summary>
+/// <summary>Data stored by an earlier release is intact and usable in the current version.</summary>
 public abstract class DataFormatTests
 {
-    /// <summary>What ASP.NET Core protects its cookies for.</summary>
+    /// <summary>The data protection purposes for ASP.NET Core's authentication cookies.</summary>
     private static readonly string[] CookiePurpose =
         ["Microsoft.AspNetCore.Authentication.Cookies.CookieAuthenticationMiddleware", "Cookies", "v2"];
 
@@ -153,7 +153,7 @@ public abstract class DataFormatTests
         Assert.Equal([1.75, 0.67], history.Entries.Select(entry => Math.Round(entry.Score!.Value, 2)));
     }
 
-    /// <summary>The format's database after today's app has started on it.</summary>
+    /// <summary>Opens and upgrades a data format's database.</summary>
     private protected abstract Task<Database> Open(DataFormat format);
 
     private protected abstract Database CreateEmpty();

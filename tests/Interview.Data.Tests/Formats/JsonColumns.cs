@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore.Storage.Json;
 
 namespace Interview.Data.Tests.Formats;
 
-/// <summary>Columns that hold a JSON object: each database has its own text for the times and bytes in it.</summary>
+/// <summary>Converts JSON columns, in which each engine encodes timestamps and bytes differently.</summary>
 internal static class JsonColumns
 {
     /// <summary>The values of an object by name, as the app reads them.</summary>
@@ -21,7 +21,7 @@ internal static class JsonColumns
             select KeyValuePair.Create(property.Key, text is null ? null : property.Value.FromJsonString(text));
     }
 
-    /// <summary>An object from SQLite as the app writes it for another database.</summary>
+    /// <summary>Converts SQLite's JSON to another engine's encoding.</summary>
     public static string FromSqlite(IModel to, string table, string column, string json)
     {
         using var sqlite = ((IDesignTimeDbContextFactory<SqliteDb>)new DesignTimeContextFactory()).CreateDbContext([]);

@@ -24,14 +24,12 @@ public sealed record Shown(
     public void Write(string file) => File.WriteAllText(file, JsonSerializer.Serialize(this, Json) + "\n");
 }
 
-/// <summary>Everything that signs in to an account.</summary>
-/// <param name="Email">The address.</param>
-/// <param name="Password">The password.</param>
-/// <param name="AuthenticatorKey">What the authenticator app was given, without spaces.</param>
-/// <param name="RecoveryCode">An unused one.</param>
+/// <summary>An account's credentials.</summary>
+/// <param name="AuthenticatorKey">The authenticator key, without spaces.</param>
+/// <param name="RecoveryCode">An unused recovery code.</param>
 /// <param name="Passkey">The credential's id in Base64Url.</param>
 /// <param name="Provider">The identity provider and the user's id there.</param>
-/// <param name="Cookie">The cookie of the browser, cut into lines.</param>
+/// <param name="Cookie">The browser's cookie, split into lines.</param>
 public sealed record AccountShown(
     string Email,
     string Password,
@@ -42,20 +40,17 @@ public sealed record AccountShown(
     ImmutableArray<string> Cookie);
 
 /// <summary>The result page of an exam.</summary>
-/// <param name="Session">Which exam.</param>
 /// <param name="Score">The score, such as <c>4.5 of 12</c>.</param>
-/// <param name="Certainty">For each level its number, how many answers had it, and the share that was right.</param>
+/// <param name="Certainty">Each confidence level, with its answer count and proportion correct.</param>
 public sealed record ExamShown(Guid Session, string Score, ImmutableArray<string> Certainty);
 
 /// <summary>A half-finished quiz.</summary>
-/// <param name="Session">Which run.</param>
 /// <param name="Number">The number of the question at which it stopped, from 1.</param>
 /// <param name="Choices">The options or steps, in the order in which the page showed them.</param>
 public sealed record RunShown(Guid Session, int Number, ImmutableArray<string> Choices);
 
 /// <summary>The page of a study plan.</summary>
-/// <param name="Slug">Which plan.</param>
 /// <param name="Dates">When its days are due.</param>
-/// <param name="Ticks">What the user ticked.</param>
+/// <param name="Ticks">The items that the user checked off.</param>
 /// <param name="CalendarKey">The secret part of the calendar's address.</param>
 public sealed record PlanShown(string Slug, StudyDates Dates, ImmutableArray<string> Ticks, string CalendarKey);

@@ -11,7 +11,7 @@ namespace Interview.Data.Tests.Formats;
 /// <summary>Every row of a database as text, the same for SQLite and PostgreSQL: the table, then its values.</summary>
 internal static class StoredRows
 {
-    /// <summary>A longer value is given by its beginning, its length, and its hash.</summary>
+    /// <summary>Longer values are abbreviated to a prefix, length, and hash.</summary>
     private const int LongestShown = 90;
 
     public static async Task<IReadOnlyList<string>> Read(InterviewDb db, CancellationToken cancel)
@@ -50,7 +50,7 @@ internal static class StoredRows
                 .Select(value => KeyValuePair.Create($"{column.Name}.{value.Key}", value.Value));
     }
 
-    /// <summary>SQLite keeps times, identifiers and truth values as numbers or text.</summary>
+    /// <summary>Reads a typed value. SQLite stores timestamps, IDs, and Booleans as numbers or text.</summary>
     private static object Value(InterviewDb db, Type type, DbDataReader reader, int place) =>
         (Nullable.GetUnderlyingType(type) ?? type) switch
         {

@@ -12,7 +12,7 @@ using NpgsqlTypes;
 
 namespace Interview.Data.Tests.Formats;
 
-/// <summary>Opens the database of a data format as today's app does when it starts.</summary>
+/// <summary>Upgrades a data format's database, as the app does at startup.</summary>
 internal static class Upgrade
 {
     public static async Task<Database> OnSqlite(DataFormat format)

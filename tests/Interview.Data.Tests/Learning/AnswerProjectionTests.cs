@@ -14,7 +14,7 @@ using Learner = Interview.Data.Tests.Sessions.Learner;
 
 namespace Interview.Data.Tests.Learning;
 
-/// <summary>The writers don't know this projection, so it learns of changes as another node's would.</summary>
+/// <summary>Writers don't notify this projection, so it must detect changes as it would on another node.</summary>
 public abstract class AnswerProjectionTests(Database database)
 {
     private int _applied;

@@ -21,7 +21,7 @@ public abstract class QuestionRatingTests(Database database)
         Assert.True(await database.Ratings.Rebuild(Learner.Cancel) >= 2);
         Assert.Equal(0, await database.Ratings.Rebuild(Learner.Cancel));
 
-        // Another server reads what this one has found out.
+        // Another node reads the ratings that this one computed.
         await using var another = await database.Start();
         var rating = await another.GetRequiredService<QuestionRatings>().Read(Learner.Cancel);
         Assert.True(rating(hard).Value > rating(unmet).Value);

@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Mocks;
 
-/// <summary>What becomes of an interview: a shared report, a second round, and people who sign in or leave.</summary>
+/// <summary>Tests what follows an interview: sharing the report, a second round, sign-in, and deletion.</summary>
 public abstract class AfterwardsTests(Database database)
 {
     private MockSessions Sessions => database.Mocks;
@@ -125,7 +125,7 @@ public abstract class AfterwardsTests(Database database)
 
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
 
-    /// <summary>An interview that is over, with notes of both.</summary>
+    /// <summary>Creates a finished interview with notes from both participants.</summary>
     private async Task<Round> Held()
     {
         var round = await Round.WithPartner(database);

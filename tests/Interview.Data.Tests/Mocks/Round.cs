@@ -5,7 +5,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Tests.Mocks;
 
-/// <summary>A mock interview and its people, in words that tests read well with.</summary>
+/// <summary>A test driver for a mock interview and its participants.</summary>
 internal sealed class Round
 {
     private readonly Database _database;
@@ -19,7 +19,7 @@ internal sealed class Round
 
     public Guid Candidate { get; }
 
-    /// <summary>Who practices alone is both.</summary>
+    /// <summary>The interviewer, who is also the candidate in a solo round.</summary>
     public Guid Interviewer { get; }
 
     public static async Task<Round> Alone(Database database)
@@ -48,7 +48,7 @@ internal sealed class Round
 
     public Guid Person(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 
-    /// <summary>Notes something, and says whether it could happen.</summary>
+    /// <summary>Adds an event and returns whether it was accepted.</summary>
     public Task<MockOutcome> Note(MockRole by, MockEventKind kind, string text = "") =>
         _database.Mocks.Add(Person(by), Id, _ => [new NewMockEvent(by, kind, text)], Learner.Cancel);
 
@@ -65,7 +65,7 @@ internal sealed class Round
         await _database.Mocks.Find(
             Person(role), Id, Learner.Cancel) ?? throw new InvalidOperationException("no interview");
 
-    /// <summary>Writes a paper over whatever is there, or based on what was read.</summary>
+    /// <summary>Saves a document, either unconditionally or based on a given version.</summary>
     public Task<MockCommandResult<PaperText>> Write(MockRole by, MockPaper paper, string text, int? basedOn = null) =>
         _database.MockDocuments.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
 

@@ -31,7 +31,9 @@ public abstract class RuleTests(Database database)
         Assert.Equal([before, running, paused, ended], able);
     }
 
-    /// <summary>The one person acts for the app that interviews, too; a swap and marks need two.</summary>
+    /// <summary>
+    /// A solo user also acts for the automated interviewer. Swapping roles and grading need two people.
+    /// </summary>
     [Theory]
     [InlineData(MockEventKind.Started, "", "interviewer", "nobody", "nobody", "nobody")]
     [InlineData(MockEventKind.Paused, "", "nobody", "interviewer", "nobody", "nobody")]

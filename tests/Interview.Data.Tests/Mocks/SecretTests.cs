@@ -6,7 +6,7 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Tests.Mocks;
 
-/// <summary>What the interviewer notes about a candidate.</summary>
+/// <summary>Tests the visibility of the interviewer's notes about a candidate.</summary>
 public abstract class SecretTests(Database database)
 {
     private const string Mark = "0.0 missed";
@@ -57,7 +57,7 @@ public abstract class SecretTests(Database database)
         Assert.DoesNotContain(Thought, told, StringComparison.Ordinal);
     }
 
-    /// <summary>An interview that goes on, with a mark and a thought of the interviewer.</summary>
+    /// <summary>Creates a running interview with a grade and a private note.</summary>
     private async Task<Round> Interviewed()
     {
         var round = await Round.WithPartner(database);

@@ -33,7 +33,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
     [Fact]
     public async Task No_statement_reads_a_whole_table()
     {
-        // EF Core asks rarely whether anybody listens, so this comes first.
+        // Subscribe first, because EF Core only occasionally checks for listeners.
         using var listening = DiagnosticListener.AllListeners.Subscribe(new EntityFramework(this));
         await _database.InitializeAsync();
         await DoEverything(_database);
@@ -190,7 +190,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
             string.Equals(name, table, StringComparison.Ordinal)
             || statement.Contains($"\"{table}\" AS \"{name}\"", StringComparison.Ordinal));
 
-    /// <summary>Subscribes to what EF Core says, and to nobody else.</summary>
+    /// <summary>Subscribes only to EF Core's diagnostic events.</summary>
     private sealed class EntityFramework(IObserver<KeyValuePair<string, object?>> listener)
         : IObserver<DiagnosticListener>
     {

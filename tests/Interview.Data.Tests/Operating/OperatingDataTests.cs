@@ -42,7 +42,7 @@ public abstract class OperatingDataTests(Database database)
         Assert.Equal(1, (await states.Read(Learner.Cancel)).LateWebhooks);
     }
 
-    /// <summary>One delivery is tried again, and one was given up.</summary>
+    /// <summary>Creates one delivery that's being retried and one that was abandoned.</summary>
     private async Task FailToDeliver()
     {
         var team = await Team.Create(database);

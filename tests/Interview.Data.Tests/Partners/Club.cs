@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Partners;
 
-/// <summary>A site on which people find partners, in words that tests read well with. Times are hours of UTC.</summary>
+/// <summary>A test driver for partner matching. Times are hours in UTC.</summary>
 internal sealed class Club : IAsyncDisposable
 {
     /// <summary>Tomorrow at 6 PM.</summary>
@@ -32,7 +32,7 @@ internal sealed class Club : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Opens at 9 AM, so long after earlier tests that their people have stopped looking.</summary>
+    /// <summary>Starts at 9 AM on a day late enough that earlier tests' users are no longer searching.</summary>
     public static async Task<Club> Open(
         Database database, PartnerScope scope = PartnerScope.Everyone, bool emails = true)
     {
@@ -64,7 +64,7 @@ internal sealed class Club : IAsyncDisposable
     public async Task<Guid> Account(string domain = "example.org") =>
         (await Of<UserActs>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
 
-    /// <summary>Someone with a profile; a senior engineer, unless it says otherwise.</summary>
+    /// <summary>Creates a user with a partner profile.</summary>
     public async Task<Guid> Member(string name, InterviewLevel level = InterviewLevel.Senior, Guid? account = null)
     {
         var user = account ?? await Account();
@@ -72,7 +72,7 @@ internal sealed class Club : IAsyncDisposable
         return user;
     }
 
-    /// <summary>Marks two hours from each of some times on, and looks for a partner.</summary>
+    /// <summary>Marks two hours as free from each start time, and searches for a partner.</summary>
     public async Task<Guid> Looks(Guid user, params int[] starts)
     {
         var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
@@ -84,7 +84,7 @@ internal sealed class Club : IAsyncDisposable
 
     public async Task<Guid> Seeker(string name, params int[] starts) => await Looks(await Member(name), starts);
 
-    /// <summary>Does what the app does in the background, and gives the emails.</summary>
+    /// <summary>Runs the background jobs and returns the notifications.</summary>
     public async Task<IReadOnlyList<MatchNotification>> Tick()
     {
         await Of<MatchUpkeep>().Advance(Cancel);
@@ -107,7 +107,7 @@ internal sealed class Club : IAsyncDisposable
 
     public Task<MatchOutcome> Yes(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
 
-    /// <summary>Has the first ask the second for a time, who agrees.</summary>
+    /// <summary>Books a match that the first user proposes and the second accepts.</summary>
     public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
     {
         await Looks(other, start, start + 24);
@@ -118,14 +118,14 @@ internal sealed class Club : IAsyncDisposable
         return match;
     }
 
-    /// <summary>Two with a match for tomorrow evening, in which Ana interviews first.</summary>
+    /// <summary>Creates two users with a match tomorrow evening. Ana interviews first.</summary>
     public async Task<(Guid Ana, Guid Ben, Guid Match)> Pair()
     {
         var (ana, ben) = (await Member("Ana"), await Member("Ben"));
         return (ana, ben, await Book(ana, ben));
     }
 
-    /// <summary>Both enter, and the interviewer starts the clock of the round that's on.</summary>
+    /// <summary>Joins both users to the room and starts the current round.</summary>
     public async Task<Guid> Start(Guid interviewer, Guid candidate, Guid match)
     {
         await Rooms.Enter(candidate, match, Cancel);

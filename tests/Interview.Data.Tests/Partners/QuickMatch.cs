@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Partners;
 
-/// <summary>Has two people meet by the line, which takes no time. The services must allow everyone.</summary>
+/// <summary>Matches two users instantly through the queue. Partner matching must be open to everyone.</summary>
 internal sealed class QuickMatch(IServiceProvider services)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -14,7 +14,7 @@ internal sealed class QuickMatch(IServiceProvider services)
     public async Task<Guid> Account() =>
         (await Of<UserActs>().Add($"{Guid.NewGuid():n}@example.org", by: null, Cancel))!.Value;
 
-    /// <summary>One round, from its start to its end. The interviewer still owes the feedback.</summary>
+    /// <summary>Plays a full round, without submitting the interviewer's feedback.</summary>
     public async Task<Guid> Hold(Guid interviewer, Guid candidate)
     {
         var profile = new PartnerProfile("Sam", InterviewLevel.Senior) { IsAdult = true };

@@ -71,7 +71,7 @@ public abstract class ProblemReportTests(Database database)
         return Reports.Send(item, ProblemKind.Wrong, text, Learner.Cancel);
     }
 
-    /// <summary>Leaves nothing open that another test has sent.</summary>
+    /// <summary>Closes any reports left open by other tests.</summary>
     private async Task Close()
     {
         foreach (var report in await Reports.ListOpen(1, 1000, Learner.Cancel))

@@ -57,7 +57,7 @@ public abstract class HistoryTests(Database database)
         List<Guid> started = [learner.Session];
         for (var i = 0; i < 4; i++)
         {
-            // Two at the same time: their order must still be one and the same on every page.
+            // Sessions with equal timestamps must have a stable order across pages.
             database.Clock.Advance(TimeSpan.FromSeconds(i % 2));
             started.Add(await database.Sessions.Start(
                 learner.User, Learner.FourQuestions(database), QuizMode.Practice, false, Learner.Cancel));

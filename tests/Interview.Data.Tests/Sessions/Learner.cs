@@ -6,7 +6,7 @@ using Interview.Questions;
 
 namespace Interview.Data.Tests.Sessions;
 
-/// <summary>A learner with a session of four questions, in words that tests read well with.</summary>
+/// <summary>A test driver for a learner with a four-question session.</summary>
 public sealed class Learner
 {
     private Learner(Database database, Guid user, Guid session)
@@ -37,7 +37,7 @@ public sealed class Learner
             database, user, await database.Sessions.Start(user, FourQuestions(database), mode, asksCertainty, Cancel));
     }
 
-    /// <summary>Questions of its own for each learner, so that a test may edit them.</summary>
+    /// <summary>Creates a quiz with new questions, which the test can safely edit.</summary>
     public static Quiz FourQuestions(Database database)
     {
         var folder = Guid.NewGuid().ToString("n");

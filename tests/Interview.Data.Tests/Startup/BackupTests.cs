@@ -101,7 +101,7 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
         Assert.False(Path.Exists(target.DescribeLocation()));
     }
 
-    /// <summary>A database that is not there yet, in a folder of its own.</summary>
+    /// <summary>Returns options for a database that doesn't exist yet, in a new folder.</summary>
     private static async Task<DatabaseOptions> NewFile(SqliteDatabase beside)
     {
         var folder = Path.GetDirectoryName((await beside.Options()).DescribeLocation())!;

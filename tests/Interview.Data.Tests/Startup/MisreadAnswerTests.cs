@@ -74,7 +74,7 @@ public abstract class MisreadAnswerTests(Database database)
         Assert.Equal([1, 0], (await database.Log.ListForUser(user, Cancel)).Select(answer => answer.Score));
     }
 
-    /// <summary>Makes the answers to a question those of an earlier version, and starts today's.</summary>
+    /// <summary>Marks a question's answers as saved by an earlier version, and then runs the upgrade.</summary>
     internal static async Task Upgrade(Database database, Question question)
     {
         await Age(database, question);

@@ -68,7 +68,7 @@ public sealed class MoveTests(SqliteDatabase database, OwnServer server) : IClas
             () => DatabaseMove.Run(source, target, Learner.Cancel))).Message,
         StringComparison.Ordinal);
 
-    /// <summary>The database as it is where the app does not run.</summary>
+    /// <summary>Returns the database as it would be with the app stopped.</summary>
     private async Task<DatabaseOptions> Stopped()
     {
         var copy = Path.Combine(Path.GetDirectoryName(database.File)!, $"{Guid.NewGuid():n}.db");

@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Interview.Data.Tests.Startup;
 
-/// <summary>A command that ran before must do as a new one does.</summary>
+/// <summary>A cached command must behave like a new one.</summary>
 public sealed class PlannedConnectionTests : IDisposable
 {
     private readonly StatementCachingConnection _connection = new("Data Source=:memory:");
@@ -89,7 +89,7 @@ public sealed class PlannedConnectionTests : IDisposable
 
     private DbCommand Command(string text, params ReadOnlySpan<int> values)
     {
-        // As EF Core does, which knows no kind of database here.
+        // Create the command through the base class, as EF Core does.
         var command = ((DbConnection)_connection).CreateCommand();
         command.CommandText = text;
         foreach (var value in values)

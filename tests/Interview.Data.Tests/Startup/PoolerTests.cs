@@ -35,7 +35,7 @@ public sealed class PoolerTests(OwnServer server)
         Assert.Contains("session mode", said, StringComparison.Ordinal);
     }
 
-    /// <summary>Serves one connection as a pooler in transaction mode does: with everything but notices.</summary>
+    /// <summary>Proxies one connection like a transaction-mode pooler, which drops notifications.</summary>
     private async Task PassOn(TcpListener pooler)
     {
         using var app = await pooler.AcceptTcpClientAsync(Learner.Cancel);

@@ -11,7 +11,7 @@ using Npgsql;
 
 namespace Interview.Data.Tests.Startup;
 
-/// <summary>An upgrade has a backup before it and a line after it, and the last release goes on serving.</summary>
+/// <summary>An upgrade takes a backup first, logs its result, and lets the previous release keep serving.</summary>
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>

@@ -52,7 +52,7 @@ public sealed class UnavailableTests(OwnServer server) : IDisposable
             await db.Database.ExecuteSqlAsync($"VACUUM INTO {copy}", Cancel);
         }
 
-        // The header, 100 bytes, stays; the list of tables behind it becomes noise.
+        // Keep the 100-byte header, and corrupt the schema table after it.
         await using (var file = File.OpenWrite(copy))
         {
             file.Position = 100;

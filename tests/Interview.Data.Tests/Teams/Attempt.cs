@@ -5,7 +5,7 @@ using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>A candidate who has started, in words that tests read well with.</summary>
+/// <summary>A test driver for a candidate's attempt.</summary>
 internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, Seat Seat)
 {
     public static async Task<Attempt> Start(Database database, string key)

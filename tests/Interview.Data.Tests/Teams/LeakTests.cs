@@ -8,10 +8,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>Goes through every method by which members reach what an organization has.</summary>
+/// <summary>Checks authorization on every method that accesses an organization's data.</summary>
 public abstract class LeakTests(Database database)
 {
-    /// <summary>The lowest role for which each method does something; a viewer removes nobody but themselves.</summary>
+    /// <summary>The minimum role for each method. A viewer can remove only themselves.</summary>
     private const string Lowest =
         """
         ApiKeys.Create: Owner
@@ -224,7 +224,7 @@ public abstract class LeakTests(Database database)
     {
         var things = await TeamThings.Of(await Team.Create(database));
 
-        // No answer here takes a mark: MarkingTests has a reviewer give one.
+        // No answer here can be graded. MarkingTests covers grading by a reviewer.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
             .Where(item => item.Second.Name != "BlindGrading.SaveGrade"))
         {

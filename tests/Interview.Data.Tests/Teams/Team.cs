@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>An organization with a member in each role, in words that tests read well with.</summary>
+/// <summary>A test driver for an organization with a member in each role.</summary>
 internal sealed class Team
 {
     private readonly Dictionary<TeamRole, Guid> _members;
@@ -49,7 +49,7 @@ internal sealed class Team
     /// <summary>Another organization with the same members.</summary>
     public Task<Team> Again() => Create(Database, _members);
 
-    /// <summary>Somebody with an account.</summary>
+    /// <summary>Creates an account and returns its ID.</summary>
     public static async Task<Guid> Account(Database database)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
@@ -57,7 +57,7 @@ internal sealed class Team
         return user;
     }
 
-    /// <summary>Signs in with a provider that verified an address; gives how many organizations that joins.</summary>
+    /// <summary>Signs in with a provider-verified email, and returns the number of organizations joined.</summary>
     public static async Task<int> SignsIn(
         Database database, Guid user, string? email, string provider = "Company")
     {
@@ -81,18 +81,18 @@ internal sealed class Team
             await database.Organizations.Join(member, key!, Learner.Cancel);
         }
 
-        // The viewer is one of an earlier version, who sees all assessments.
+        // Use a legacy viewer, who sees all assessments.
         await using var db = database.Context();
         await db.Members.Where(row => row.OrganizationId == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, (string?)null), Learner.Cancel);
 
-        // Like the teams of earlier versions, it approves questions, but not sets.
+        // Like a legacy team, this one requires approval for questions but not for sets.
         await db.Organizations.Where(row => row.Id == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SkipsQuestionApproval, false), Learner.Cancel);
         return new Team(database, id, members);
     }
 
-    /// <summary>Writes a question that a second person publishes, or the new text of one.</summary>
+    /// <summary>Creates or updates a question, and publishes it as a second member.</summary>
     public async Task<Question> Writes(string keys, string body, string? known = null)
     {
         var id = known ?? Database.Own.NewIds().First();
@@ -106,7 +106,7 @@ internal sealed class Team
         Assert.Equal(TeamOutcome.Succeeded, await Database.TeamItems.ApplyStep(
             Reviewer, Id, id, question.ContentHash, ItemStep.Published, "", Learner.Cancel));
 
-        // Ids follow the clock.
+        // IDs are time-ordered.
         Database.Clock.Advance(TimeSpan.FromMilliseconds(1));
         return question;
     }
@@ -130,7 +130,7 @@ internal sealed class Team
     public static SetDraft Draft(params SetPart[] parts) =>
         new("Senior", new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []));
 
-    /// <summary>Lets all members get emails.</summary>
+    /// <summary>Confirms every member's email address.</summary>
     public async Task ConfirmsAddresses()
     {
         var members = _members.Values.ToList();
@@ -140,20 +140,20 @@ internal sealed class Team
             Learner.Cancel);
     }
 
-    /// <summary>Invites somebody.</summary>
+    /// <summary>Invites a candidate.</summary>
     public async Task<CandidateLink> Invites(Guid assessment, int extraMinutes = 0)
     {
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
         return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
     }
 
-    /// <summary>Counts emails as an invitation does; false where they are too many.</summary>
+    /// <summary>Counts emails against the team's limit. Returns false if they exceed it.</summary>
     public Task<bool> Emails(int count, IServiceProvider? server = null) =>
         (server ?? Database.Services).GetRequiredService<TeamAuthorizer>()
             .Write(
                 Curator, Id, TeamRight.Curate, work => InvitationEmails.TryReserveQuota(work, count), Learner.Cancel);
 
-    /// <summary>Half an hour, within the next week.</summary>
+    /// <summary>Returns terms for a 30-minute assessment that's open for a week.</summary>
     public static AssessmentTerms Terms(Database database) => new()
     {
         Title = "Senior engineer",

@@ -20,7 +20,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>One of everything that an organization can have, for calls of any method.</summary>
+/// <summary>One of each entity that an organization can own, used as arguments for any service method.</summary>
 internal sealed class TeamThings
 {
     private readonly Dictionary<string, Guid> _ids;
@@ -70,7 +70,7 @@ internal sealed class TeamThings
 
         var link = await Link(team, assessment);
 
-        // Own questions are ordered by the clock.
+        // A team's questions are ordered by timestamp.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
         var ids = new Dictionary<string, Guid>(StringComparer.Ordinal)
         {
@@ -94,7 +94,7 @@ internal sealed class TeamThings
         return new TeamThings(team, ids, invited.Candidate, item, asked, review.ContentHash);
     }
 
-    /// <summary>Whether a method is told about something that only its organization has.</summary>
+    /// <summary>Determines whether a method takes the ID of an entity that the organization owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "subject");
 
@@ -136,7 +136,7 @@ internal sealed class TeamThings
         return item;
     }
 
-    /// <summary>A link to results, which the viewer has made as a curator.</summary>
+    /// <summary>Creates a results link as the viewer, while they're temporarily a curator.</summary>
     private static async Task<Guid> Link(Team team, Guid assessment)
     {
         var (teams, reports) = (team.Database.Organizations, team.Database.Services.GetRequiredService<ReportLinks>());

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Interview.Data.Tests.Writing;
 
-/// <summary>What only the one writer of SQLite does.</summary>
+/// <summary>Tests group commit in SQLite's single writer.</summary>
 public sealed class GroupTests(SqliteDatabase database) : IClassFixture<SqliteDatabase>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

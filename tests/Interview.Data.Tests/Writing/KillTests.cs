@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Writing;
 
-/// <summary>Kills a program that answers as fast as it can, once or as often as CRASH_ROUNDS says.</summary>
+/// <summary>Kills a process that's saving answers at full speed, CRASH_ROUNDS times (once by default).</summary>
 public abstract class KillTests
 {
     private const int EnoughAnswers = 2000;
@@ -42,7 +42,7 @@ public abstract class KillTests
     /// <summary>A database that nobody has opened yet.</summary>
     private protected abstract Database Create();
 
-    /// <summary>The lines that the program printed in full before it was killed in the middle of its work.</summary>
+    /// <summary>Kills the process under load, and returns the complete lines that it printed.</summary>
     private static async Task<List<string>> AnswerUntilKilled(DatabaseOptions database, CancellationToken cancel)
     {
         var program = Path.Combine(AppContext.BaseDirectory, "Interview.Data.Crash.dll");

@@ -60,7 +60,7 @@ public abstract class TransactionTests(Database database)
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => work);
         gate.SetResult();
 
-        // The user is there as soon as work that must come after it has seen it.
+        // Poll until a later transaction sees the user.
         var found = false;
         for (var looks = 0; looks < 1000 && !found; looks++)
         {

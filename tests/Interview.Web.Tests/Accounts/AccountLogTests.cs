@@ -66,7 +66,7 @@ public sealed class AccountLogTests(AccountLogTests.LoggedApp app) : IClassFixtu
         Assert.DoesNotContain("refused /questions", app.Log, StringComparison.Ordinal);
     }
 
-    /// <summary>The app, with all that it logs.</summary>
+    /// <summary>The app with its log captured.</summary>
     public sealed class LoggedApp : App
     {
         private readonly KeptLog _log = new();

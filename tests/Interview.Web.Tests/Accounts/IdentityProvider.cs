@@ -10,7 +10,7 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>A site on loopback at which people sign in for ours, by OpenID Connect and by OAuth.</summary>
+/// <summary>A fake OpenID Connect and OAuth provider on loopback.</summary>
 public sealed class IdentityProvider : IAsyncDisposable
 {
     public const string Client = "interview";
@@ -60,16 +60,16 @@ public sealed class IdentityProvider : IAsyncDisposable
         _site.Start();
     }
 
-    /// <summary>Who is signed in there now.</summary>
+    /// <summary>The ID of the user who's signed in at the provider.</summary>
     public int Person { get; set; } = 1;
 
-    /// <summary>Their address, or null where the site tells none.</summary>
+    /// <summary>The user's email address, or null to omit it.</summary>
     public string? Email { get; set; }
 
-    /// <summary>Whether the address is theirs.</summary>
+    /// <summary>Whether the email address is verified.</summary>
     public bool IsVerified { get; set; } = true;
 
-    /// <summary>The claim that says so.</summary>
+    /// <summary>The name of the email verification claim.</summary>
     public string Mark { get; set; } = "email_verified";
 
     /// <summary>How many groups the ID token lists.</summary>

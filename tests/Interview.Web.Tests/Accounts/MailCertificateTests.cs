@@ -5,7 +5,7 @@ using Interview.Web.Accounts.Emails;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>The mail server's certificate is from a company's own authority, which lists no revoked ones.</summary>
+/// <summary>The mail server's certificate comes from a private CA with no revocation list.</summary>
 public sealed class MailCertificateTests
 {
     [Theory]

@@ -8,7 +8,7 @@ using MimeKit;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>A mail server on loopback that keeps every mail that it takes.</summary>
+/// <summary>An SMTP server on loopback that records the emails that it accepts.</summary>
 public sealed class MailServer : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -22,10 +22,10 @@ public sealed class MailServer : IDisposable
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
 
-    /// <summary>What it answers instead of "ok", by how a command starts.</summary>
+    /// <summary>The error responses to send, by command prefix.</summary>
     public ConcurrentDictionary<string, string> Refusals { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Has an app send its mails here.</summary>
+    /// <summary>Configures an app to use this server.</summary>
     public IWebHostBuilder Serve(IWebHostBuilder app) => app
         .UseSetting("Site:Address", "https://localhost")
         .UseSetting("Mail:Host", "127.0.0.1")
@@ -33,7 +33,7 @@ public sealed class MailServer : IDisposable
         .UseSetting("Mail:Encryption", "None")
         .UseSetting("Mail:From", "Interview <interview@example.org>");
 
-    /// <summary>Waits for the next mail.</summary>
+    /// <summary>Waits for the next email.</summary>
     public async Task<MimeMessage> Next()
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

@@ -10,10 +10,10 @@ public sealed partial class MailingApp : App
 {
     private readonly MailServer _server = new();
 
-    /// <summary>Waits for the next mail.</summary>
+    /// <summary>Waits for the next email.</summary>
     public Task<MimeMessage> Mail() => _server.Next();
 
-    /// <summary>Waits for the next mail, and gives the link in it.</summary>
+    /// <summary>Waits for the next email and returns its link.</summary>
     public async Task<Uri> Link() => new(Address().Match((await Mail()).TextBody!).Value);
 
     public override async ValueTask DisposeAsync()

@@ -3,15 +3,15 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>What the owner of an account does with a browser.</summary>
+/// <summary>Extension methods for using the account pages.</summary>
 internal static class Owner
 {
     public const string Password = "correct horse battery";
 
-    /// <summary>An address that nobody else has.</summary>
+    /// <summary>Returns a unique email address.</summary>
     public static string NewAddress() => $"{Guid.NewGuid():n}@example.org";
 
-    /// <summary>Makes an account where no mails can be sent, and gives its address.</summary>
+    /// <summary>Creates an account on a site that can't send email, and returns its email address.</summary>
     public static async Task<string> Register(this HttpClient browser)
     {
         var email = NewAddress();
@@ -30,7 +30,7 @@ internal static class Owner
             ("email", email),
             ("password", password));
 
-    /// <summary>Where an answer leads, without the host.</summary>
+    /// <summary>Returns a response's redirect target, without the host.</summary>
     public static string? Target(this HttpResponseMessage answer)
     {
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
@@ -38,7 +38,7 @@ internal static class Owner
         return target.IsAbsoluteUri ? target.PathAndQuery : target.OriginalString;
     }
 
-    /// <summary>The text of the page's main part, white space aside.</summary>
+    /// <summary>Returns the text of the page's main element, with whitespace normalized.</summary>
     public static async Task<string> Text(this HttpResponseMessage answer)
     {
         var text = (await answer.Page()).QuerySelector("main")!.TextContent;

@@ -18,7 +18,7 @@ internal sealed class PasskeyDevice : IDisposable
     private readonly byte[] _id = RandomNumberGenerator.GetBytes(16);
     private string _user = "";
 
-    /// <summary>Presses the button of a page that makes a passkey, or uses it.</summary>
+    /// <summary>Submits a page's form to create or use a passkey.</summary>
     public async Task<HttpResponseMessage> Fills(HttpClient browser, string page, string kind)
     {
         var form = (await browser.Page(page)).QuerySelector($"form[data-passkey={kind}]")!;
@@ -51,7 +51,7 @@ internal sealed class PasskeyDevice : IDisposable
         crossOrigin = false,
     });
 
-    /// <summary>For whom the passkey is, what was proved, and how often it was used: never.</summary>
+    /// <summary>Returns the authenticator data: the relying party ID's hash, the flags, and a counter of 0.</summary>
     private static byte[] About(byte flags) => [.. SHA256.HashData("localhost"u8), flags, 0, 0, 0, 0];
 
     private object Create(JsonElement options)

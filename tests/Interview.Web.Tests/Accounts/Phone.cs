@@ -5,10 +5,10 @@ using OtpNet;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>An authenticator app: it shows codes by the clock of the site's server.</summary>
+/// <summary>A fake authenticator app that uses the server's clock.</summary>
 internal sealed class Phone(App app, string key)
 {
-    /// <summary>What it shows now.</summary>
+    /// <summary>The current code.</summary>
     public string Code => new Totp(Base32Encoding.ToBytes(key.Replace(" ", "", StringComparison.Ordinal)))
         .ComputeTotp(app.Services.GetRequiredService<TimeProvider>().GetUtcNow().UtcDateTime);
 

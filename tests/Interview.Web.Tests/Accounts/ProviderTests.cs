@@ -189,7 +189,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
 
     private static int NewPerson() => Interlocked.Increment(ref _people);
 
-    /// <summary>Makes an account by way of the company's provider, which tells an address.</summary>
+    /// <summary>Creates an account through the company's provider, which supplies the email address.</summary>
     private async Task SignUp(HttpClient browser, string email, bool isVerified = true)
     {
         (app.Provider.Email, app.Provider.IsVerified) = (email, isVerified);
@@ -203,7 +203,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     {
         public IdentityProvider Provider { get; } = new();
 
-        /// <summary>Goes to a provider and back as a browser does, up to the page that takes the answer.</summary>
+        /// <summary>Follows the redirects to a provider and back, up to the page that handles the result.</summary>
         public async Task<HttpResponseMessage> GoBy(HttpClient browser, string provider, int person)
         {
             Provider.Person = person;

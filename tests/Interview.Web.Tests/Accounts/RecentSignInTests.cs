@@ -28,7 +28,7 @@ public sealed class RecentSignInTests(RecentSignInTests.LateApp app) : IClassFix
         Assert.Single((await browser.Page("/account")).QuerySelectorAll(".account-list li"));
     }
 
-    /// <summary>The app with a clock that a test puts forward.</summary>
+    /// <summary>The app with a clock that tests can advance.</summary>
     public class LateApp : App
     {
         public TimeSpan Late { get; set; }

@@ -2,7 +2,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>A passkey asks who its owner is, so it's both factors.</summary>
+/// <summary>A passkey verifies its user, so it counts as both factors.</summary>
 public sealed class RequiredPasskeyTests(RequiringApp app) : IClassFixture<RequiringApp>, IDisposable
 {
     private readonly HttpClient _browser = app.CreateClient();

@@ -118,7 +118,7 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
     private static Task<HttpResponseMessage> Get(HttpClient browser, string address) =>
         browser.GetAsync(new Uri(address, UriKind.Relative), Cancel);
 
-    /// <summary>The app for people with an account.</summary>
+    /// <summary>The app with sign-in required.</summary>
     public sealed class PrivateApp : App
     {
         protected override void ConfigureWebHost(IWebHostBuilder builder)

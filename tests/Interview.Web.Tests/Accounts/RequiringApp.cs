@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>The app where a password alone opens no account, with a clock that a test puts forward.</summary>
+/// <summary>The app with a second factor required, and a clock that tests can advance.</summary>
 public sealed class RequiringApp : RecentSignInTests.LateApp
 {
     public const string Setup = "/account/second-factor";
@@ -28,7 +28,7 @@ public sealed class RequiringApp : RecentSignInTests.LateApp
         return (email, phone, [.. page.QuerySelectorAll(".recovery-codes code").Select(code => code.TextContent)]);
     }
 
-    /// <summary>Puts the clock forward to where authenticator apps show a new code: for the next 30 seconds.</summary>
+    /// <summary>Advances the clock to the start of a 30-second TOTP period.</summary>
     internal void BeginCode()
     {
         var now = Services.GetRequiredService<TimeProvider>().GetUtcNow();

@@ -95,7 +95,7 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
         Assert.Equal(HttpStatusCode.Redirect, saved.StatusCode);
     }
 
-    /// <summary>What the app does each hour, at a certain time.</summary>
+    /// <summary>Runs the hourly reminder job at the given time.</summary>
     private async Task SendDue(DateTimeOffset now)
     {
         var time = new FixedTime(now);
@@ -105,7 +105,7 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
             .SendDue(glances, TestContext.Current.CancellationToken);
     }
 
-    /// <summary>Mails are sent in their order: what came before this one would arrive first.</summary>
+    /// <summary>Sends a marker email and asserts that it arrives next. Emails are sent in order.</summary>
     private async Task NothingElseWasSent()
     {
         var last = Owner.NewAddress();

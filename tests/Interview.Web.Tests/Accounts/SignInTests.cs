@@ -213,7 +213,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
         Assert.Equal("/account/sign-in?returnUrl=%2Faccount", answer.Target());
     }
 
-    /// <summary>The cookie as somebody could have copied it.</summary>
+    /// <summary>Returns a copy of the visitor's cookie.</summary>
     private async Task<string> VisitorCookie()
     {
         using var answer = await _browser.Submit("/quiz/distributed-systems-30", "form.way", ("mode", "practice"));

@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Accounts;
 
-/// <summary>An operator requires a second factor where people have accounts, and restarts the app.</summary>
+/// <summary>An operator enables required two-factor authentication on a site with existing accounts.</summary>
 public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, IAsyncDisposable
 {
     private static readonly Uri Site = new("https://localhost");
@@ -67,7 +67,7 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
         var user = new ClaimsPrincipal(new ClaimsIdentity(
             [new(ClaimTypes.NameIdentifier, $"{member.Id}"), new(ClaimTypes.Sid, $"{signIn.Id}")], "account"));
 
-        // What each message of a live page asks first: see SignInCircuitHandler.
+        // SignInCircuitHandler runs this check before each circuit message.
         Assert.True(await before.Services.GetRequiredService<CookieValidator>().IsValid(user));
         Assert.False(await _after.Services.GetRequiredService<CookieValidator>().IsValid(user));
     }

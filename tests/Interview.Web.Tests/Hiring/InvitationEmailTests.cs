@@ -155,7 +155,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         return (owner, team, await owner.Assesses(team, await owner.Publishes(team)));
     }
 
-    /// <summary>The app with a mail server, where the test says when mails are sent.</summary>
+    /// <summary>The app with a mail server. Tests trigger sending manually.</summary>
     public sealed class HandSendingApp : SmallApp
     {
         public MailServer Smtp { get; } = new();
@@ -163,7 +163,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         public Task<bool> SendDue() =>
             Services.GetRequiredService<EmailOutbox>().SendDue(TestContext.Current.CancellationToken);
 
-        /// <summary>Sends as if all pauses were over.</summary>
+        /// <summary>Sends emails as if all retry delays had elapsed.</summary>
         public async Task SendLater()
         {
             await Query("UPDATE emails SET due_at = (SELECT min(created_at) FROM users)");

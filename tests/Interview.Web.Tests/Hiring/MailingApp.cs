@@ -17,7 +17,7 @@ public sealed class MailingApp : AppWithClock
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>All emails that are due, also the news of teams.</summary>
+    /// <summary>Returns all emails that are due, including team notifications.</summary>
     internal async Task<List<Email>> Emails()
     {
         await Services.GetRequiredService<TeamEmails>().SendDue(Cancel);
@@ -37,7 +37,7 @@ public sealed class MailingApp : AppWithClock
         _smtp.Dispose();
     }
 
-    /// <summary>Makes an account by the link in an email; emails of earlier tests are dropped.</summary>
+    /// <summary>Creates an account using the emailed link. Discards emails from earlier tests.</summary>
     internal async Task<(Member Member, string Address)> Register()
     {
         var (browser, address) = (CreateClient(), Owner.NewAddress());

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>Somebody with an account who works in teams with a browser.</summary>
+/// <summary>A test driver for a signed-in team member.</summary>
 internal sealed class Member
 {
     private readonly App _app;
@@ -33,7 +33,7 @@ internal sealed class Member
         return await Of(app, browser, await browser.Register());
     }
 
-    /// <summary>Who is signed in with an address in a browser.</summary>
+    /// <summary>Returns the member with the given email address, who's already signed in to the browser.</summary>
     public static async Task<Member> Of(App app, HttpClient browser, string email)
     {
         await using var scope = app.Services.CreateAsyncScope();
@@ -41,14 +41,14 @@ internal sealed class Member
         return new Member(app, browser, account!.Id);
     }
 
-    /// <summary>Creates a team, and gives the address of its first page.</summary>
+    /// <summary>Creates a team and returns its URL.</summary>
     public async Task<string> CreatesTeam()
     {
         using var created = await Browser.Submit("/teams?all=yes", "main form", ("name", "Payments"));
         return created.Target()!;
     }
 
-    /// <summary>Lets somebody with a new account join a team of this member.</summary>
+    /// <summary>Adds a new user to this member's team.</summary>
     public async Task<Member> Invites(string team, TeamRole role)
     {
         using var invited = await Sends($"{team}/members", "invite", ("role", $"{role}"));
@@ -61,7 +61,7 @@ internal sealed class Member
         return colleague;
     }
 
-    /// <summary>Creates a set with a fixed question and publishes it, and gives the address of the set.</summary>
+    /// <summary>Publishes a set with one fixed question, and returns its URL.</summary>
     public async Task<string> Publishes(string team, string question = "replication/overlap")
     {
         using var created = await Sends(team, "new-set", ("title", "Senior"));
@@ -74,7 +74,7 @@ internal sealed class Member
         return address;
     }
 
-    /// <summary>Creates an assessment from the first version of a set, and gives the address to invite at.</summary>
+    /// <summary>Creates an assessment from a set's first version, and returns the URL of its invite page.</summary>
     public async Task<string> Assesses(string team, string set)
     {
         using var created = await Sends(
@@ -92,7 +92,7 @@ internal sealed class Member
     public async Task<IDocument> OpenList(string inviteUrl, string query = "") =>
         await Browser.Page(GetListUrl(inviteUrl) + query);
 
-    /// <summary>Sends the form with a name on a page.</summary>
+    /// <summary>Submits the named form on a page.</summary>
     public async Task<HttpResponseMessage> Sends(
         string address, string form, params (string Name, string Value)[] fields)
     {

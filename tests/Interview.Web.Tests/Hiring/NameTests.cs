@@ -4,7 +4,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>What the pages say to someone who would use the site's emails for their own text.</summary>
+/// <summary>Tests the errors shown to users who try to send spam through the site's emails.</summary>
 [Collection(nameof(SharedSmallApps))]
 public sealed class NameTests(SmallApp app)
 {

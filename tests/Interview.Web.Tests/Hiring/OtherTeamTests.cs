@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>Whatever belongs to a team is not there for everybody else, on every address that names a team.</summary>
+/// <summary>Every team URL hides the team's data from nonmembers.</summary>
 [Collection(nameof(SharedSmallApps))]
 public sealed partial class OtherTeamTests(SmallApp app)
 {
@@ -55,7 +55,7 @@ public sealed partial class OtherTeamTests(SmallApp app)
         await owner.Browser.Page(team);
     }
 
-    /// <summary>The routes below a team; a page takes forms, too.</summary>
+    /// <summary>Lists the team routes and their methods. Pages also accept POST.</summary>
     private IEnumerable<(string Route, string Method)> Routes() =>
         from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
         let route = $"/{endpoint.RoutePattern.RawText!.TrimStart('/')}"

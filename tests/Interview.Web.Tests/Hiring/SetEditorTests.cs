@@ -182,7 +182,9 @@ public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 
     private static string Total(IRenderedComponent<SetEditor> editor) => editor.Find(".set-total").TextContent;
 
-    /// <summary>Found and used in one turn of the renderer: a save renders the editor at any time.</summary>
+    /// <summary>
+    /// Finds and clicks a button in one dispatch, because a save can rerender the editor at any time.
+    /// </summary>
     private static Task Press(IRenderedComponent<SetEditor> editor, string text) =>
         editor.InvokeAsync(
             () => editor.FindAll("button").Single(button => button.TextContent.Trim() == text).Click());

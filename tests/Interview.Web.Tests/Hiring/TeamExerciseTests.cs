@@ -89,7 +89,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
 
-    /// <summary>Saves code as the script of a page does, and gives the id of its session.</summary>
+    /// <summary>Saves code as the page's script would, and returns the session ID.</summary>
     private static async Task<Guid> Type(HttpClient browser, string page, string code)
     {
         var draft = (await browser.Page(page)).QuerySelector("saved-draft")!.GetAttribute("href")!;

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Hosting;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>The app where webhooks reach receivers on this machine.</summary>
+/// <summary>The app with webhooks to local receivers allowed.</summary>
 public sealed class WebhookApp : SmallApp
 {
     protected override void ConfigureWebHost(IWebHostBuilder builder)

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>A system of a team, on loopback, that is told of events.</summary>
+/// <summary>A webhook receiver on loopback.</summary>
 internal sealed class WebhookReceiver : IAsyncDisposable
 {
     private readonly WebApplication _site;

@@ -23,7 +23,7 @@ public class App : WebApplicationFactory<Program>
 {
     private static readonly string Whole = Path.Combine(AppContext.BaseDirectory, "content");
 
-    // Read once for all apps: how an app reads its own is tested where it starts as a process.
+    // Loaded once for all apps. Tests that start a process cover the app's own loading.
     internal static readonly Lazy<QuestionBank> WholeBank = new(() => QuestionBank.Load(Whole));
 
     private static readonly Lazy<object[]> SharedServices =
@@ -45,10 +45,10 @@ public class App : WebApplicationFactory<Program>
 
     protected virtual string Content => Whole;
 
-    /// <summary>How to reach the database of this app.</summary>
+    /// <summary>The connection string for this app's database.</summary>
     public string Connection => $"Data Source={Path.Combine(_folder.FullName, "interview.db")}";
 
-    /// <summary>Runs a statement beside the app and gives the first value of its result.</summary>
+    /// <summary>Runs SQL directly on the database and returns the first value.</summary>
     [SuppressMessage("Security", "CA2100", Justification = "The statements are the tests' own.")]
     public async Task<object?> Query(string sql, params (string Name, object Value)[] values)
     {
@@ -102,10 +102,10 @@ public class App : WebApplicationFactory<Program>
         .ConfigureLogging(logging => logging.ClearProviders())
         .ConfigureTestServices(services =>
         {
-            // The search's index and the runs of scenarios are then made by the tests that use them.
+            // Tests build the search index and scenario runs on demand.
             services.Remove(services.Single(service => service.ImplementationType == typeof(WarmupService)));
 
-            // Nothing reads or writes behind a test's back: those that need a look at the site take one.
+            // Avoid background database access. Tests refresh the monitor explicitly.
             services.Remove(
                 services.Single(service => service.ImplementationFactory?.Method.ReturnType == typeof(SiteMonitor)));
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hosting;
 
-/// <summary>The app with a clock that begins at noon, far from the end of a day, and that tests put forward.</summary>
+/// <summary>The app with a clock that tests can advance. It starts at noon to avoid day boundaries.</summary>
 public class AppWithClock : App
 {
     private readonly Later _clock = new();
@@ -20,7 +20,7 @@ public class AppWithClock : App
 
     public void Pass(TimeSpan time) => _clock.Ahead += time;
 
-    /// <summary>Has it answer on a port, for a browser, and gives its address.</summary>
+    /// <summary>Starts listening on a port for a real browser, and returns the URL.</summary>
     public Uri Listen()
     {
         if (_address is null)

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hosting;
 
-/// <summary>The app with a clock, where everyone finds partners. The test says when they're matched.</summary>
+/// <summary>The app with an adjustable clock and partner matching open to everyone. Tests trigger matching.</summary>
 public sealed class AppWithPartners : AppWithClock
 {
     public const string Password = "a long enough Password 1";
@@ -35,7 +35,7 @@ public sealed class AppWithPartners : AppWithClock
         Assert.True((await accounts.CreateAsync(account, Password)).Succeeded);
     }
 
-    /// <summary>Does what the app does every half minute, and gives the emails.</summary>
+    /// <summary>Runs the matching job and returns the emails.</summary>
     public async Task<IReadOnlyList<Email>> Tick()
     {
         await Services.GetRequiredService<MatchmakingService>().Run(Cancel);
@@ -49,7 +49,7 @@ public sealed class AppWithPartners : AppWithClock
         return emails;
     }
 
-    /// <summary>Puts the clock forward to a time of UTC.</summary>
+    /// <summary>Advances the clock to a UTC time.</summary>
     public void PassTo(DateOnly day, int hour, int minutes = 0) =>
         Pass(new DateTimeOffset(day, new TimeOnly(hour, 0), TimeSpan.Zero).AddMinutes(minutes) - Now);
 

@@ -4,12 +4,12 @@ using AngleSharp.Html.Parser;
 
 namespace Interview.Web.Tests.Hosting;
 
-/// <summary>What a browser without scripts does.</summary>
+/// <summary>Extension methods that simulate a browser without JavaScript.</summary>
 internal static class Browsing
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Asks for an address and reads the page, whose status must be the expected one.</summary>
+    /// <summary>Requests a URL, asserts the status, and parses the page.</summary>
     public static async Task<IHtmlDocument> Page(
         this HttpClient browser, string address, HttpStatusCode status = HttpStatusCode.OK)
     {
@@ -18,11 +18,11 @@ internal static class Browsing
         return await answer.Page();
     }
 
-    /// <summary>Reads the page of an answer.</summary>
+    /// <summary>Parses a response as HTML.</summary>
     public static async Task<IHtmlDocument> Page(this HttpResponseMessage answer) =>
         await new HtmlParser().ParseDocumentAsync(await answer.Content.ReadAsStringAsync(Cancel), Cancel);
 
-    /// <summary>The stylesheets, pictures and scripts that the head and the end of a page name.</summary>
+    /// <summary>Returns the stylesheet, image, and script URLs in a page's head and at its end.</summary>
     public static string[] Files(this IHtmlDocument page) =>
     [
         .. page.QuerySelectorAll("link[rel=stylesheet], link[rel=icon]").Select(link => link.GetAttribute("href")!),
@@ -43,7 +43,7 @@ internal static class Browsing
             named.GetAttribute("formaction") ?? filled.GetAttribute("action") ?? address, [.. hidden, .. fields]);
     }
 
-    /// <summary>Starts the quiz and gives the address of the session.</summary>
+    /// <summary>Starts a quiz and returns the session's URL.</summary>
     public static async Task<string> StartQuiz(
         this HttpClient browser, string quiz = "distributed-systems-30", string mode = "practice")
     {

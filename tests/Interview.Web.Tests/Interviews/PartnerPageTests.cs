@@ -174,7 +174,7 @@ public sealed class PartnerPageTests
         using var second = await other.Submit(match, "form[action$=agree]");
     }
 
-    /// <summary>Someone who can tomorrow, for two hours.</summary>
+    /// <summary>Creates a user who's available for two hours tomorrow.</summary>
     private static async Task<HttpClient> Seeker(AppWithPartners app, string name, string zone, int hour)
     {
         var (browser, email) = (app.CreateClient(), $"{name}@example.org");

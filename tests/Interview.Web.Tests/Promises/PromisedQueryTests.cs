@@ -18,13 +18,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Promises;
 
-/// <summary>A link holds what its reader is to see: what follows the question mark is part of it.</summary>
+/// <summary>Query parameters from earlier releases must keep working, because saved links depend on them.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class PromisedQueryTests(App app)
 {
     private const string Run = "run=1.lost-update.1.1.clients_2~~steps_2~~style_read-then-write~~view_one-schedule.";
 
-    /// <summary>Addresses of pages that read the rest by themselves; the last part of each has to tell.</summary>
+    /// <summary>URLs of pages that parse their own query. The last parameter of each must have an effect.</summary>
     private static readonly string[] Read =
     [
         "/questions?kept=bookmarks", "/questions?status=due", "/search?kept=notes", "/search?status=due",
@@ -92,7 +92,7 @@ public sealed class PromisedQueryTests(App app)
         }
     }
 
-    /// <summary>Whether the last part of a query is understood, and the page would differ without it.</summary>
+    /// <summary>Determines whether a query's last parameter is recognized and changes the page.</summary>
     private static bool Tells(string query, Func<string, string?> shown)
     {
         var cut = query.LastIndexOf('&');

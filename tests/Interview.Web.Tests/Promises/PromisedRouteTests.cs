@@ -43,7 +43,7 @@ public sealed partial class PromisedRouteTests(App app)
             && shapes.Contains(Shape($"{path} POST"));
     }
 
-    /// <summary>Every route with its methods, or the word page: a page is read, and takes the forms on it.</summary>
+    /// <summary>Lists every route with its methods, or with "page" for a page, which accepts GET and POST.</summary>
     private IEnumerable<string> Routes() =>
         from endpoint in app.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
         let path = $"/{endpoint.RoutePattern.RawText!.TrimStart('/')}"
@@ -58,7 +58,9 @@ public sealed partial class PromisedRouteTests(App app)
     private static bool IsOfTheFramework(string path) =>
         path.StartsWith("/_", StringComparison.Ordinal) || path.Contains("**", StringComparison.Ordinal);
 
-    /// <summary>Whether a signed-in reader gets an answer, where the address leaves nothing to fill in.</summary>
+    /// <summary>
+    /// Determines whether a route responds to a signed-in user. Only routes without parameters are requested.
+    /// </summary>
     private static async Task<bool> Opens(HttpClient browser, string route)
     {
         if (route.Contains('{', StringComparison.Ordinal) || route.EndsWith(" POST", StringComparison.Ordinal))
@@ -71,7 +73,7 @@ public sealed partial class PromisedRouteTests(App app)
         return answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Redirect;
     }
 
-    /// <summary>A route without the names in it: they may change.</summary>
+    /// <summary>Removes a route's parameter names, which are allowed to change.</summary>
     private static string Shape(string route) => Name().Replace(route, "{");
 
     [GeneratedRegex(@"\{\w+", RegexOptions.None, 1000)]

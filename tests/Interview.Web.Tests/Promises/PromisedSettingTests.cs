@@ -22,8 +22,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Promises;
 
 /// <summary>
-/// The list gives each setting with its default and another value; a new setting is one more line. Nothing here starts
-/// a server or reaches one: the app reads its settings, and says what it read.
+/// Checks each listed setting's default and one other value. Add a line for each new setting. These tests only read
+/// configuration, and never start or contact a server.
 /// </summary>
 public sealed class PromisedSettingTests
 {
@@ -48,10 +48,12 @@ public sealed class PromisedSettingTests
         return (key, values[0], values[1]);
     }
 
-    /// <summary>What the app reads where one setting has a value or none, and all others are set.</summary>
+    /// <summary>
+    /// Returns a setting's effective value when it's set or omitted, with all other settings present.
+    /// </summary>
     private static string Read(string key, string? value)
     {
-        // Mails go to a folder only where there is no server.
+        // Emails go to a folder only if no server is configured.
         var others = Lines.Select(Parts).Where(item => item.Usual == "nothing"
             && item.Key != key && (item.Key, key) != ("Mail:Host", "Mail:Folder"));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { EnvironmentName = "Production" });
@@ -93,7 +95,7 @@ public sealed class PromisedSettingTests
         return string.Join('\n', readings.Select(Said));
     }
 
-    /// <summary>Where mails go that are not sent.</summary>
+    /// <summary>Returns the destination of emails that aren't sent.</summary>
     private static string? Note(WebApplicationBuilder builder)
     {
         builder.Services.AddLogging().AddAccounts(builder.Configuration, builder.Environment);

@@ -50,7 +50,7 @@ public sealed class NothingHereTests : BunitContext
             page => page.Add(it => it.Title, "No such page").AddCascadingValue<HttpContext>(context));
     }
 
-    /// <summary>An answer of which nothing has been sent.</summary>
+    /// <summary>A response that hasn't started.</summary>
     private sealed class Answer : HttpResponseFeature
     {
         private readonly List<(Func<object, Task> Do, object State)> _last = [];

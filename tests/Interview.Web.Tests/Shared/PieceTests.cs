@@ -7,7 +7,7 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Shared;
 
-/// <summary>The select, the switch, the number field, and the fold: by themselves, and where MudBlazor is.</summary>
+/// <summary>Tests the select, switch, number field, and disclosure controls, with and without MudBlazor.</summary>
 public sealed class PieceTests : BunitContext
 {
     private static readonly SelectOption[] Topics =

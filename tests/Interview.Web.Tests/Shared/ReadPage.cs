@@ -4,7 +4,7 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Shared;
 
-/// <summary>A page that is read, without a circuit: it has all that it can show.</summary>
+/// <summary>The base class for tests of statically rendered components.</summary>
 public abstract class ReadPage : BunitContext
 {
     protected ReadPage()

@@ -2,7 +2,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Shared;
 
-/// <summary>Parts of pages are rendered once for all: what one visitor has done never shows up for another.</summary>
+/// <summary>Page fragments are shared among visitors, and must never show one visitor's data to another.</summary>
 public sealed class SharedFragmentTests(App app) : IClassFixture<App>
 {
     private const string Question = "replication/quorum-overlap";

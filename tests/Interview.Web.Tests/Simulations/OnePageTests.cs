@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Simulations;
 
-/// <summary>All that the addresses of the former explorer name is on the page with the stage.</summary>
+/// <summary>Links to the former explorer open the same state on the scenario page.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class OnePageTests(App app)
 {

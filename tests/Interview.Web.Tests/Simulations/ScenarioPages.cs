@@ -23,7 +23,7 @@ internal static class ScenarioPages
     public static JsonElement[] Moments(this IHtmlDocument page) =>
         [.. page.Scene().GetProperty("moments").EnumerateArray()];
 
-    /// <summary>Whether the promise on the stage is kept; null where that's still open.</summary>
+    /// <summary>Returns whether the stage's invariant holds, or null if that's undecided.</summary>
     public static bool? IsKept(this IHtmlDocument page) => page.Moments()
         .Select(moment => moment.TryGetProperty("isKept", out var kept) ? kept.GetBoolean() : (bool?)null)
         .FirstOrDefault(kept => kept is not null);
@@ -31,7 +31,7 @@ internal static class ScenarioPages
     public static string? Start(this IHtmlDocument page) =>
         page.QuerySelector("scenario-stage")?.GetAttribute("data-start");
 
-    /// <summary>Follows the first link with each of some words, one after the other.</summary>
+    /// <summary>Follows a sequence of links, each the first that contains the given text.</summary>
     public static async Task<IHtmlDocument> Follow(this HttpClient browser, IHtmlDocument page, params string[] links)
     {
         foreach (var words in links)
@@ -44,7 +44,7 @@ internal static class ScenarioPages
         return page;
     }
 
-    /// <summary>Sends a form with its hidden fields and some more, as a query.</summary>
+    /// <summary>Submits a GET form with its hidden fields and additional query parameters.</summary>
     public static Task<IHtmlDocument> Ask(this HttpClient browser, IHtmlDocument page, string selector, string query)
     {
         var form = page.QuerySelector(selector)!;

@@ -2,10 +2,10 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Web.Tests.Simulations;
 
-/// <summary>A run with one of everything, made by hand.</summary>
+/// <summary>A fixed trace with one event of each kind.</summary>
 internal static class SmallTrace
 {
-    /// <summary>The message that is still under way.</summary>
+    /// <summary>The message that's still in flight.</summary>
     public const int UnderWay = 6;
 
     /// <summary>P asks Q, who tells R; but R is down. Q answers, and P does not wait for it.</summary>

@@ -84,7 +84,7 @@ public sealed class SpaceTimeDiagramTests : BunitContext
 
         var diagram = Static(hasStamps: true);
 
-        // Lamport's rule by hand: Q hears P, R hears nobody as the word to it is lost, and the loss is no event of R.
+        // Q receives from P. The message to R is lost, and the loss isn't an event on R.
         Assert.Equal(
             ["[1,0,0]", "[1,1,0]", "[1,2,0]", "[0,0,1]", "[0,0,1]", "[0,0,2]", "[1,3,0]", "[2,0,0]"],
             diagram.FindAll(".stamp").Select(stamp => stamp.TextContent));
@@ -142,7 +142,7 @@ public sealed class SpaceTimeDiagramTests : BunitContext
 
         var scale = SpaceTimeScale.CreateOptions(trace.Build(), labelWidth: 1);
 
-        // Twelve letters of some 7 pixels need more than the 64 that seven lanes of short words have each.
+        // Twelve letters of about 7 pixels exceed the 64 pixels that each of seven lanes normally gets.
         Assert.InRange(scale.LaneDistance, 84, 160);
     }
 

@@ -62,7 +62,7 @@ public sealed class BadContentTests(BadContentTests.SpoiltApp app) : IClassFixtu
         }
     }
 
-    /// <summary>The small bank beside files that are not in order.</summary>
+    /// <summary>The app with the small bank plus some invalid files.</summary>
     public sealed class SpoiltApp : SmallApp
     {
         public SpoiltApp()
@@ -91,7 +91,7 @@ public sealed class BadContentTests(BadContentTests.SpoiltApp app) : IClassFixtu
         }
     }
 
-    /// <summary>The app of an author who has not begun.</summary>
+    /// <summary>The app with no content.</summary>
     private sealed class EmptyApp : App
     {
         private readonly DirectoryInfo _nothing = Directory.CreateTempSubdirectory("interview-empty-");

@@ -95,7 +95,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
         Assert.NotNull(home.QuerySelector("main a[href='/teams']"));
     }
 
-    /// <summary>Counted from today, which ends at 4 in the morning.</summary>
+    /// <summary>Returns a date relative to the current study day, which ends at 4 AM.</summary>
     private static string Date(int days) =>
         DateOnly.FromDateTime(DateTime.UtcNow.AddHours(-4)).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
 

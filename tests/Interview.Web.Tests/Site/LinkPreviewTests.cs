@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Site;
 
-/// <summary>What a chat shows of a link to a page.</summary>
+/// <summary>Tests the link previews that chat apps show.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class LinkPreviewTests(App app)
 {

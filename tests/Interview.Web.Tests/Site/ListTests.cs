@@ -204,7 +204,7 @@ public sealed class ListTests(App app)
     private static string[] Cells(IHtmlDocument page) =>
         [.. page.QuerySelectorAll(".data-list").Last(IsMain).QuerySelectorAll("td:first-child > a").Select(Text)];
 
-    /// <summary>A page's other lists have names of their own for their order.</summary>
+    /// <summary>Identifies the main list. Other lists prefix their sort parameter.</summary>
     private static bool IsMain(IElement list) => list.QuerySelector("th a[href*='-sort=']") is null;
 
     private static string Next(IHtmlDocument page) => page.QuerySelector("a[rel=next]")!.GetAttribute("href")!;

@@ -88,7 +88,7 @@ public sealed partial class MarkupTests(App app)
     {
         var page = await _browser.Page(address, (HttpStatusCode)status);
 
-        // What a picture is made of is within it.
+        // Skip nested SVG elements, which are part of the outer image.
         var pictures = page.QuerySelectorAll("svg").Where(picture => picture.ParentElement!.Closest("svg") is null);
         Assert.All(pictures, picture => Assert.True(
             picture.Closest("[aria-hidden=true]") is not null

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Site;
 
-/// <summary>New visitors share whole pages, and nothing that's one visitor's own.</summary>
+/// <summary>New visitors share cached pages, which must contain no per-visitor data.</summary>
 public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

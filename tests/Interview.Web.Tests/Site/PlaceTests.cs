@@ -23,7 +23,7 @@ public sealed class PlaceTests(App app)
                 .First(shown => Words(shown.Item.TextContent) == Words(right)).Index);
         }
 
-        // With a fair order, more than 60 % in one of four places is less likely than one in 10,000 for 25 questions.
+        // With a fair shuffle of 25 questions, the odds that one of four positions exceeds 60% are under 1 in 10,000.
         Assert.InRange(places.Count, 25, int.MaxValue);
         Assert.All(places.CountBy(place => place), place => Assert.InRange(place.Value, 1, places.Count * 0.6));
     }

@@ -112,7 +112,7 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
     }
 
-    /// <summary>A page as a browser with these languages gets it, without what differs with each request.</summary>
+    /// <summary>Fetches a page with the given language preferences, and removes per-request values.</summary>
     private async Task<string> Text(string address, string languages)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, address);

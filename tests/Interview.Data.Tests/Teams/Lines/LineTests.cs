@@ -180,7 +180,7 @@ public abstract class LineTests(Database database)
         Math.Round(scale.MinDifference, 2),
         Math.Round(scale.Reliability!.Value, 3));
 
-    /// <summary>Two reviewers mark each written answer; where one gives a point more, it counts half.</summary>
+    /// <summary>Plays the round. Two reviewers grade each written answer, and a disputed point counts half.</summary>
     private async Task<(ScriptedRound Round, Question Doubted)> Play()
     {
         var (team, questions) = (await Team.Create(database), new List<Question>());

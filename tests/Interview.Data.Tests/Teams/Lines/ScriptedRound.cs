@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Lines;
 
-/// <summary>An assessment whose candidates answer as a test says, in words that tests read well with.</summary>
+/// <summary>A test driver for an assessment with scripted candidates.</summary>
 internal sealed class ScriptedRound
 {
     private ScriptedRound(Team team, Guid assessment)
@@ -24,10 +24,10 @@ internal sealed class ScriptedRound
 
     public Guid Id { get; }
 
-    /// <summary>Those who have taken it, in that order.</summary>
+    /// <summary>The candidates' attempts, in order.</summary>
     public List<Attempt> Attempts { get; } = [];
 
-    /// <summary>Ids follow the clock.</summary>
+    /// <summary>Advances the clock, because IDs are time-ordered, and returns the cancellation token.</summary>
     public CancellationToken Later
     {
         get
@@ -46,7 +46,7 @@ internal sealed class ScriptedRound
         "How?\n\n## Model answer\n\nBy votes.\n\n## Rubric\n\n"
         + string.Concat(Enumerable.Range(1, points).Select(point => $"- Names point {point}.\n")));
 
-    /// <summary>Asks each part in a section of its own, for so many points a question.</summary>
+    /// <summary>Creates an assessment with one section per part, and the given points per question.</summary>
     public static async Task<ScriptedRound> Of(Team team, params IEnumerable<(SetPart Part, double Points)> parts)
     {
         var sets = team.Database.Sets;
@@ -60,7 +60,9 @@ internal sealed class ScriptedRound
     public T Service<T>()
         where T : notnull => Team.Database.Services.GetRequiredService<T>();
 
-    /// <summary>Has someone give answers: a digit picks an option, and anything else is written.</summary>
+    /// <summary>
+    /// Submits a new candidate's answers. A digit picks an option, and anything else is a written answer.
+    /// </summary>
     public async Task<Attempt> Hears(IEnumerable<string> answers, int secondsEach = 60, bool isColleague = false)
     {
         var link = await Team.Invites(Id);

@@ -169,7 +169,7 @@ public abstract class CandidateMessageTests(Database database)
         return (team, answer!.Assessment, answer.Links!);
     }
 
-    /// <summary>What two servers send to the candidates of a team.</summary>
+    /// <summary>Returns the reminders that two nodes send to a team's candidates.</summary>
     private async Task<List<Email>> Reminders(Team team)
     {
         var reminders = database.Services.GetRequiredService<CandidateReminders>();

@@ -4,10 +4,10 @@ using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Teams.Messages;
 
-/// <summary>A mail server that takes everything.</summary>
+/// <summary>A fake mail server that accepts every email.</summary>
 internal static class Mailbox
 {
-    /// <summary>Sends all emails that are due, and gives them.</summary>
+    /// <summary>Sends and returns all emails that are due.</summary>
     public static async Task<List<Email>> Delivers(this Database database, EmailState state = EmailState.Sent)
     {
         var emails = new List<Email>();

@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Messages;
 
-/// <summary>What members hear of, and how often.</summary>
+/// <summary>Tests which notifications members get, and how often.</summary>
 public abstract class NewsTests(Database database)
 {
     private static CancellationToken Cancel => Learner.Cancel;
@@ -137,7 +137,7 @@ public abstract class NewsTests(Database database)
         await (await Attempt.Start(database, answer!.Links![0].Key)).Submits();
     }
 
-    /// <summary>Who gets an email about one kind of news from two servers, and how often it has happened.</summary>
+    /// <summary>Returns the recipients and event counts of one kind of notification, as sent by two nodes.</summary>
     private async Task<List<string>> Told(Team team, News kind)
     {
         var digests = database.Services.GetRequiredService<NotificationDigests>();

@@ -11,14 +11,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Records;
 
-/// <summary>An assessment of one question, in words that tests read well with.</summary>
+/// <summary>A test driver for a one-question assessment.</summary>
 internal sealed record Round(Team Team, Guid Assessment, Question Question)
 {
     public const string Choice = "kind: single-choice";
 
     private Database Database => Team.Database;
 
-    /// <summary>Ids follow the clock.</summary>
+    /// <summary>Advances the clock, because IDs are time-ordered, and returns the cancellation token.</summary>
     public CancellationToken Later
     {
         get

@@ -212,7 +212,7 @@ public abstract class CandidateInterviewTests(Database database)
     private async Task<IReadOnlyList<CandidateInterview>> Of(Team team, Guid member, Attempt attempt) =>
         (await Interviews.ListForCandidate(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 
-    /// <summary>Somebody who has submitted their answers.</summary>
+    /// <summary>Creates a candidate who has submitted their answers.</summary>
     private async Task<(Team Team, Attempt Attempt)> Applied()
     {
         var team = await Team.Create(database);
@@ -223,7 +223,7 @@ public abstract class CandidateInterviewTests(Database database)
         return (team, attempt);
     }
 
-    /// <summary>A reviewer opens a room, a guest joins, and the interview ends with a point that is met.</summary>
+    /// <summary>Holds an interview between a reviewer and a guest, with one rubric point met.</summary>
     private async Task<(Guid Session, Guid Guest)> Held(Team team, Guid candidate)
     {
         var session = (await Interviews.Create(

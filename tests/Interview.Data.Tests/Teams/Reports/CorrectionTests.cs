@@ -215,7 +215,9 @@ public abstract class CorrectionTests(Database database)
             Candidates.Add(attempt.Candidate);
         }
 
-        /// <summary>Decides about the candidates in their order; <see cref="Decision.Open"/> skips one.</summary>
+        /// <summary>
+        /// Records a decision for each candidate in order. <see cref="Decision.Open"/> skips a candidate.
+        /// </summary>
         public async Task Decides(params Decision[] decisions)
         {
             foreach (var (candidate, decision) in Candidates.Zip(decisions).Where(item => item.Second != Decision.Open))
@@ -253,7 +255,7 @@ public abstract class CorrectionTests(Database database)
         public async Task<TeamAct> LastAct() =>
             (await Database.Audit.ListPage(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
 
-        /// <summary>Ids follow the clock.</summary>
+        /// <summary>Advances the clock, because IDs are time-ordered, and returns the cancellation token.</summary>
         private CancellationToken Later()
         {
             Database.Clock.Advance(TimeSpan.FromSeconds(1));

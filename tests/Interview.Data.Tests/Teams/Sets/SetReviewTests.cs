@@ -72,7 +72,7 @@ public abstract class SetReviewTests(Database database)
     private Task<TeamOutcome> Take(
         Team team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
     {
-        // What happens is listed in the order of the clock.
+        // Events are ordered by timestamp.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
         return database.SetReviews.ApplyStep(member, team.Id, set, contentHash, step, comment, Learner.Cancel);
     }

@@ -6,12 +6,12 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring.Api;
 
-/// <summary>A program that works with a team's key.</summary>
+/// <summary>An API client that authenticates with a team's key.</summary>
 internal sealed class ApiClient(HttpClient client)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Has an owner create a key, and uses it.</summary>
+    /// <summary>Creates an API key as the owner, and returns a client that uses it.</summary>
     public static async Task<ApiClient> Create(App app, Member owner, string team, params string[] scopes)
     {
         using var created = await owner.Sends(
@@ -22,7 +22,7 @@ internal sealed class ApiClient(HttpClient client)
         return new ApiClient(client);
     }
 
-    /// <summary>Sends a request, and gives the JSON that comes back with the expected status.</summary>
+    /// <summary>Sends a request, asserts its status, and returns the JSON response.</summary>
     public async Task<JsonElement> Sends(
         HttpMethod method, string path, HttpStatusCode status, object? body = null, string? requestKey = null)
     {

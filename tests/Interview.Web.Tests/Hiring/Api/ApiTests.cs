@@ -249,7 +249,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
     private static string Text(JsonElement json, string list, int place, string field) =>
         json.GetProperty(list)[place].GetProperty(field).GetString()!;
 
-    /// <summary>An assessment of a new team, and a program with a key of that team.</summary>
+    /// <summary>Creates a team with an assessment and an API client.</summary>
     private async Task<(ApiClient Client, string Assessment)> Assessment(string scope)
     {
         var owner = await Member.Register(app);

@@ -161,7 +161,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
             team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel)).Value!;
     }
 
-    /// <summary>The app on a port of loopback, where Node.js reaches it.</summary>
+    /// <summary>The app on a loopback port, so that Node.js can reach it.</summary>
     public sealed class ListeningApp : TeamApp
     {
         public ListeningApp()
@@ -170,7 +170,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
             StartServer(); // only then do clients get its address
         }
 
-        /// <summary>No one signs in without HTTPS, and no test here needs that.</summary>
+        /// <summary>Creates an account without signing in, which would need HTTPS.</summary>
         internal override async Task<(HttpClient Browser, Guid User)> Register() =>
             (CreateClient(), (await NewAccount()).Id);
     }

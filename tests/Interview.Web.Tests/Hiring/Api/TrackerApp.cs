@@ -35,7 +35,7 @@ public sealed class TrackerApp : TeamApp
             .UseSetting("Webhooks:AshbyAddress", Systems.Address)
             .ConfigureTestServices(services =>
             {
-                // The tests do these rounds themselves.
+                // The tests run these background jobs explicitly.
                 services.Remove(services.Single(service => service.ImplementationType == typeof(WebhookSender)));
                 services.Remove(services.Single(service => service.ImplementationType?.Name == "TimedEventService"));
             });

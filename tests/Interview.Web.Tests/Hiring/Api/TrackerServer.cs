@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Hiring.Api;
 
-/// <summary>Plays what Greenhouse and Ashby implement, as their documentation describes it.</summary>
+/// <summary>A fake Greenhouse and Ashby server, based on their documentation.</summary>
 internal sealed class TrackerServer : IAsyncDisposable
 {
     /// <summary>The only key with which Ashby takes an update.</summary>
@@ -53,7 +53,7 @@ internal sealed class TrackerServer : IAsyncDisposable
     /// <summary>How many connections were opened to it.</summary>
     public int Connections => Volatile.Read(ref _connections);
 
-    /// <summary>The calls since the last time.</summary>
+    /// <summary>Returns and clears the recorded calls.</summary>
     public List<Call> Calls()
     {
         var calls = new List<Call>();

@@ -331,7 +331,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         }
     }
 
-    /// <summary>Does what the app does every few seconds, and gives the calls that arrive.</summary>
+    /// <summary>Runs the background jobs and returns the calls that the fake server received.</summary>
     private async Task<List<TrackerServer.Call>> Told()
     {
         var (queue, client) =

@@ -207,7 +207,7 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
     private async Task<string> Link(AssessmentTerms? terms = null) =>
         $"/assess/{(await (await Team(terms)).Invite()).Key}";
 
-    /// <summary>What the page says to which a refused form leads.</summary>
+    /// <summary>Follows a rejected form's redirect and returns the alert's text.</summary>
     private async Task<string> Alert(HttpResponseMessage refused) =>
         (await _browser.Page(refused.Target()!)).QuerySelector("[role=alert]")!.TextContent;
 

@@ -31,7 +31,7 @@ internal sealed class HiringTeam
     /// <summary>The email address of the owner.</summary>
     public string Email => EmailOf(_owner);
 
-    /// <summary>Where the pages of the team begin.</summary>
+    /// <summary>The base URL of the team's pages.</summary>
     public string Address => $"/teams/{_id}";
 
     /// <summary>The id of the question set.</summary>
@@ -40,7 +40,7 @@ internal sealed class HiringTeam
     /// <summary>The id of the assessment.</summary>
     public Guid Assessment { get; }
 
-    /// <summary>An hour, within the next week.</summary>
+    /// <summary>Terms for a one-hour assessment that's open for a week.</summary>
     public static AssessmentTerms Terms => new()
     {
         Title = "Senior backend engineer",
@@ -68,7 +68,7 @@ internal sealed class HiringTeam
         return new HiringTeam(services, owner, id, set, assessment.Value);
     }
 
-    /// <summary>Invites somebody.</summary>
+    /// <summary>Invites a candidate.</summary>
     public async Task<CandidateLink> Invite()
     {
         var links = (await _services.GetRequiredService<Candidates>().Invite(
@@ -86,16 +86,16 @@ internal sealed class HiringTeam
     public async Task<IReadOnlyList<Candidate>> ListCandidates() =>
         (await _services.GetRequiredService<Candidates>().ListForAssessment(_owner, _id, Assessment, Cancel))!;
 
-    /// <summary>Makes a link for so many people, and gives the secret part of it.</summary>
+    /// <summary>Creates a public link with a candidate limit, and returns its key.</summary>
     public async Task<string> OpenToAll(
         int most) => (await _services.GetRequiredService<Assessments>().CreatePublicLink(
         _owner, _id, Assessment, most, Cancel)).Value!;
 
-    /// <summary>What the team learns about a candidate who has finished.</summary>
+    /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
         (await _services.GetRequiredService<AssessmentReports>().GetReport(_owner, _id, candidate, Cancel))!;
 
-    /// <summary>Those of the candidates who have an answer that matches a model answer.</summary>
+    /// <summary>Returns the candidates with an answer that matches a model answer.</summary>
     public async Task<IReadOnlySet<Guid>> ListFlagged(params Guid[] candidates) =>
         (await _services.GetRequiredService<ModelAnswerMatches>()
             .ListFlagged(_owner, _id, Assessment, candidates, Cancel))!;

@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Reports;
 
-/// <summary>The pages on which a team marks, sets its line, and replaces a question.</summary>
+/// <summary>Tests the pages for grading, setting the passing score, and replacing a question.</summary>
 [Collection(nameof(SharedSmallApps))]
 public sealed class DecidingPageTests(TeamApp app)
 {

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Reports;
 
-/// <summary>Questions that the simulator marks, or whose numbers vary, in the report of a candidate.</summary>
+/// <summary>Tests simulator-graded and variable questions in a candidate's report.</summary>
 [Collection(nameof(SharedSmallApps))]
 public sealed class DrillReportTests(TeamApp app)
 {

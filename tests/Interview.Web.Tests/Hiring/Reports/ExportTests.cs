@@ -8,7 +8,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring.Reports;
 
-/// <summary>Opens the files again in which a candidate has the name <c>=1+1</c>.</summary>
+/// <summary>Reads back exports that include a candidate named <c>=1+1</c>.</summary>
 [Collection(nameof(SharedSmallApps))]
 public sealed class ExportTests(TeamApp app)
 {

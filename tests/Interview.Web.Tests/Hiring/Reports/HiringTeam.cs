@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Reports;
 
-/// <summary>A team with its owner's browser, in words that tests read well with.</summary>
+/// <summary>A test driver for a team and its owner's browser.</summary>
 internal sealed class HiringTeam
 {
     private readonly TeamApp _app;
@@ -41,9 +41,9 @@ internal sealed class HiringTeam
     /// <summary>The browser of a new member.</summary>
     public async Task<HttpClient> Gets(TeamRole role) => (await Joins(role)).Browser;
 
-    /// <summary>Has a question of its own, and gives its id.</summary>
-    /// <param name="file">The text of a file of the bank.</param>
-    /// <param name="known">The id of the question whose new text it is; null for a new one.</param>
+    /// <summary>Saves a team question and returns its ID.</summary>
+    /// <param name="file">The contents of a question file.</param>
+    /// <param name="known">The ID of the question to update, or null to create one.</param>
     public async Task<string> Writes(string file, string? known = null)
     {
         var texts = _app.Services.GetRequiredService<OwnQuestions>();
@@ -54,7 +54,7 @@ internal sealed class HiringTeam
         return id;
     }
 
-    /// <summary>Sets up an assessment that asks some questions for a point each, and gives its address.</summary>
+    /// <summary>Creates an assessment with one point per question, and returns its URL.</summary>
     public async Task<string> Assesses(params string[] questions)
     {
         var sets = _app.Services.GetRequiredService<QuestionSets>();
@@ -77,7 +77,7 @@ internal sealed class HiringTeam
         return $"/teams/{Id}/assessments/{assessment.Value}";
     }
 
-    /// <summary>Invites somebody, and gives the key of their link.</summary>
+    /// <summary>Invites a candidate and returns their link's key.</summary>
     public async Task<string> Invites(string assessment, string name, string email = "")
     {
         var links = (await _app.Services.GetRequiredService<Candidates>().Invite(
@@ -85,18 +85,18 @@ internal sealed class HiringTeam
         return links!.Single().Key;
     }
 
-    /// <summary>Has a candidate answer all questions, and gives the address of the report.</summary>
+    /// <summary>Submits a new candidate's answers and returns the report's URL.</summary>
     public async Task<string> Hears(string assessment, string name, params string[] answers)
     {
         var candidate = await Answers(await Invites(assessment, name), answers);
         return $"{assessment}/candidates/{candidate}/report";
     }
 
-    /// <summary>Has the candidate with a link answer all questions, and gives their id.</summary>
+    /// <summary>Submits an invited candidate's answers and returns the candidate's ID.</summary>
     public async Task<Guid> Answers(string key, params string[] answers) =>
         await Answers(await _app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel), key, answers);
 
-    /// <summary>The same, in a given browser.</summary>
+    /// <summary>Submits an invited candidate's answers from the given browser.</summary>
     public async Task<Guid> Answers(Guid browser, string key, params string[] answers)
     {
         var seats = _app.Services.GetRequiredService<AssessmentSeats>();
@@ -114,7 +114,7 @@ internal sealed class HiringTeam
         return candidate;
     }
 
-    /// <summary>Makes a link to the results, and gives its address.</summary>
+    /// <summary>Creates a shared link to the results, and returns its URL.</summary>
     public async Task<string> Shares(string assessment)
     {
         var key = (await _app.Services.GetRequiredService<ReportLinks>().Share(

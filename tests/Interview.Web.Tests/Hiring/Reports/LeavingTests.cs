@@ -141,7 +141,7 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
         await _leaver.Page(run, status);
     }
 
-    /// <summary>Sends a form that makes a link or a key, and gives that.</summary>
+    /// <summary>Submits a form and returns the link or key that it creates.</summary>
     private static async Task<string> Makes(
         HttpClient browser, string address, string form, params (string Name, string Value)[] fields)
     {

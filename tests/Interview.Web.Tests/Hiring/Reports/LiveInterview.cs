@@ -6,7 +6,7 @@ namespace Interview.Web.Tests.Hiring.Reports;
 
 /// <summary>A room that a member has opened from a candidate's report.</summary>
 /// <param name="Room">The address of the room.</param>
-/// <param name="Link">The address that the candidate is invited to.</param>
+/// <param name="Link">The candidate's invitation URL.</param>
 /// <param name="Candidate">The candidate's browser.</param>
 internal sealed record LiveInterview(string Room, string Link, HttpClient Candidate)
 {

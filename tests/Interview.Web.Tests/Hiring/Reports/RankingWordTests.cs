@@ -58,7 +58,7 @@ public sealed class RankingWordTests
     public void A_passing_score_is_points_or_a_percentage(string text, bool isValid, double? expected) =>
         Assert.Equal((isValid, expected), (PassingScoreParser.TryParse(text, 20, out var points), points));
 
-    /// <summary>A candidate with so many of 30 points.</summary>
+    /// <summary>Creates a candidate with the given score out of 30.</summary>
     private static RankedCandidate Scored(double points) =>
         new(Guid.NewGuid(), 1, "Some Name", points, 30, null, null, null, 0, NeedsReview: false, Decision.Open);
 }

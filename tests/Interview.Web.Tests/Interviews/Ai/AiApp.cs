@@ -11,7 +11,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Interview.Web.Tests.Interviews.Ai;
 
-/// <summary>The AI interviewer as the app has it, with a model of the test.</summary>
+/// <summary>The AI interviewer's services, connected to a fake model.</summary>
 internal sealed class AiApp : IAsyncDisposable
 {
     public const string Key = "not-for-a-log";
@@ -46,7 +46,7 @@ internal sealed class AiApp : IAsyncDisposable
     public Task WarmUp(PlayedRound round) =>
         _services.GetRequiredService<AiWarmUpService>().WarmUp(round.Round, new DefaultHttpContext());
 
-    /// <summary>The model has its turn in a round; this gives what the interviewer says.</summary>
+    /// <summary>Runs the model's turn and returns the interviewer's message.</summary>
     public async Task<string> Turn(PlayedRound round)
     {
         Time.AdjustTime(PlayedRound.Start + round.Now);
@@ -57,7 +57,7 @@ internal sealed class AiApp : IAsyncDisposable
     public Task<ModelReview?> Review(PlayedRound round) => _services.GetRequiredService<AiReviewer>()
         .Review(round.Round, new DefaultHttpContext(), TestContext.Current.CancellationToken);
 
-    /// <summary>Leaves the visitor no request for a turn.</summary>
+    /// <summary>Exhausts the visitor's request quota for turns.</summary>
     public void UseUpRequests()
     {
         var (limits, visitor) = (_services.GetRequiredService<AiRateLimiter>(), new DefaultHttpContext());

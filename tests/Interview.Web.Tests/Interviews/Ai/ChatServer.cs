@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Interviews.Ai;
 
-/// <summary>A server on loopback that speaks chat completions. Its model says what the test wants.</summary>
+/// <summary>A fake chat completions server on loopback.</summary>
 internal sealed class ChatServer : IAsyncDisposable
 {
     private readonly WebApplication _site;
@@ -25,13 +25,13 @@ internal sealed class ChatServer : IAsyncDisposable
 
     public string Address => $"{_site.Urls.Single()}/v1";
 
-    /// <summary>What the model answers.</summary>
+    /// <summary>The model's reply.</summary>
     public string? Says { get; set; }
 
-    /// <summary>Why the answer ends.</summary>
+    /// <summary>The finish reason.</summary>
     public string End { get; set; } = "stop";
 
-    /// <summary>Why the model doesn't answer.</summary>
+    /// <summary>The model's refusal message, if any.</summary>
     public string? Refusal { get; set; }
 
     /// <summary>The status of the response; an error repeats the request, as some servers do.</summary>
@@ -53,10 +53,10 @@ internal sealed class ChatServer : IAsyncDisposable
     /// <summary>The latest request; empty before the first.</summary>
     public string Request => Requests.LastOrDefault().ToString();
 
-    /// <summary>What happens when a request has come.</summary>
+    /// <summary>A callback that runs for each request.</summary>
     public Action? OnRequest { get; set; }
 
-    /// <summary>The header with the key in the latest request.</summary>
+    /// <summary>The latest request's Authorization header.</summary>
     public string Authorization { get; private set; } = "";
 
     public ValueTask DisposeAsync() => _site.DisposeAsync();

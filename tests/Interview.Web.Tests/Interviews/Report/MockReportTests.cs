@@ -187,7 +187,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     private static Task<HttpResponseMessage> Mark(HttpClient browser, string report, string stage, string mark) =>
         browser.Submit(report, $"#{stage} .point form", ("mark", mark));
 
-    /// <summary>Sets up an interview, alone or with the role that one takes oneself.</summary>
+    /// <summary>Starts an interview, either solo or in the given role.</summary>
     private async Task<Guid> Start(string role, HttpClient? browser = null)
     {
         using var answer = await (browser ?? _candidate).Submit(
@@ -195,7 +195,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         return Guid.Parse(answer.Target()!.Split('/')[^1]);
     }
 
-    /// <summary>An interview alone in which an earlier release has stored a mark.</summary>
+    /// <summary>Creates a solo interview with a grade stored by an earlier release.</summary>
     private async Task<Guid> Marked()
     {
         var id = await Start("");

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Report;
 
-/// <summary>The report of a round alone on the URL shortener, with the forms that correct it.</summary>
+/// <summary>Tests the report and review forms of a solo round on the URL shortener.</summary>
 public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
 {
     private const string Lookup = "#mark-2-0";
@@ -208,7 +208,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         Assert.Equal($"{room}/report?stale=true", answer.Target());
     }
 
-    /// <summary>Stores a round as the browser's own, stage by stage on the app's clock, and ends it.</summary>
+    /// <summary>Replays a round as the browser's user, stage by stage on the app's clock, and ends it.</summary>
     private async Task<string> Hold(PlayedRound round, HttpClient browser)
     {
         var sessions = App.Services.GetRequiredService<MockSessions>();

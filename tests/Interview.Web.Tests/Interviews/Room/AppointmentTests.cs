@@ -2,7 +2,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>A round that two people plan.</summary>
+/// <summary>Tests scheduling a round with a partner.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class AppointmentTests(App app)
 {

@@ -4,7 +4,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>What people type in a room, and what no button of it would send.</summary>
+/// <summary>Tests user input in a room, and requests that the UI would never send.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class InputTests(App app)
 {

@@ -2,14 +2,14 @@ using System.Net;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>The stream by which the open page of a room hears of changes.</summary>
+/// <summary>A subscription to a room's change stream.</summary>
 internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Follows a room, and has heard how it is now.</summary>
+    /// <summary>Subscribes to a room and reads the initial event.</summary>
     public static async Task<OpenRoom> Follow(HttpClient browser, string room)
     {
         var answer = await browser.GetAsync(
@@ -20,7 +20,7 @@ internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) :
         return open;
     }
 
-    /// <summary>Waits for news: true for a change, false where the stream ends.</summary>
+    /// <summary>Waits for the next event. Returns true for a change, or false if the stream ends.</summary>
     public async Task<bool> GoesOn()
     {
         while (await lines.ReadLineAsync(Cancel).AsTask().WaitAsync(Patience, Cancel) is { } line)

@@ -4,22 +4,22 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>What people do in a mock interview about a rate limiter, with a browser without scripts.</summary>
+/// <summary>Extension methods that drive the rate limiter mock interview without JavaScript.</summary>
 internal static class Rehearsal
 {
-    /// <summary>The name of its file.</summary>
+    /// <summary>The mock's file name.</summary>
     public const string Slug = "rate-limiter";
 
     private const string Door = $"/mock/{Slug}";
 
-    /// <summary>Starts an interview, alone unless the fields say otherwise, and gives its address.</summary>
+    /// <summary>Starts an interview, solo by default, and returns its URL.</summary>
     public static async Task<string> StartMock(this HttpClient browser, params (string Name, string Value)[] fields)
     {
         using var answer = await browser.Submit(Door, "main form[action='/mock/start']", fields);
         return answer.Target()!;
     }
 
-    /// <summary>Sends a form of ours to any address.</summary>
+    /// <summary>Posts a form with a valid antiforgery token to any URL.</summary>
     public static async Task<HttpResponseMessage> Send(
         this HttpClient browser, string address, params (string Name, string Value)[] fields)
     {
@@ -28,7 +28,7 @@ internal static class Rehearsal
             address, [(token.GetAttribute("name")!, token.GetAttribute("value")!), .. fields]);
     }
 
-    /// <summary>Presses a button of the room, and gives the room as it is then.</summary>
+    /// <summary>Submits a room action and returns the updated page.</summary>
     public static async Task<IHtmlDocument> Act(
         this HttpClient browser, string room, string act, params (string Name, string Value)[] fields)
     {
@@ -37,11 +37,11 @@ internal static class Rehearsal
         return await browser.Page(room);
     }
 
-    /// <summary>The address that a partner is invited to.</summary>
+    /// <summary>Returns the partner's invitation URL.</summary>
     public static async Task<string> Invitation(this HttpClient browser, string room) =>
         new Uri((await browser.Page(room)).QuerySelector("#invite")!.GetAttribute("value")!).AbsolutePath;
 
-    /// <summary>What was said last.</summary>
+    /// <summary>Returns the last message in the conversation.</summary>
     public static string LastLine(this IHtmlDocument room) =>
         room.QuerySelector("#lines > li:last-child")!.TextContent.Trim();
 }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>A round alone: the app interviews.</summary>
+/// <summary>Tests a solo round with the app as the interviewer.</summary>
 public sealed class RoomTests(App app) : IClassFixture<App>
 {
     private const string DeepDive = "3";

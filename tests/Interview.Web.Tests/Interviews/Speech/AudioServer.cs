@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Interviews.Speech;
 
-/// <summary>A server on loopback that speaks OpenAI's audio API. It answers with what it was sent.</summary>
+/// <summary>A fake OpenAI audio server on loopback that echoes its input.</summary>
 internal sealed class AudioServer : IAsyncDisposable
 {
     private readonly WebApplication _site;
@@ -26,7 +26,7 @@ internal sealed class AudioServer : IAsyncDisposable
 
     public string Address => $"{_site.Urls.Single()}/v1";
 
-    /// <summary>What it answers instead; null while it works.</summary>
+    /// <summary>The response to send instead of the normal one, if any.</summary>
     public IResult? Fault { get; set; }
 
     public IFormCollection? LastForm { get; private set; }

@@ -85,7 +85,7 @@ public sealed class DrillCardTests(DrillApp app) : IClassFixture<DrillApp>
             .Select(standing => standing.TextContent.Trim()),
     ];
 
-    /// <summary>What a browser sends: the field of a run is hidden, and there is one.</summary>
+    /// <summary>Submits an answer as a browser would, with a run in a single hidden field.</summary>
     private static async Task<IHtmlDocument> Answer(HttpClient browser, string drill, params string[] answers)
     {
         var address = $"/questions/replication/{drill}";

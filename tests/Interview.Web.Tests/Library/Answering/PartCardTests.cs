@@ -83,7 +83,9 @@ public sealed class PartCardTests(PartApp app) : IClassFixture<PartApp>
 
     private static string? Value(AngleSharp.Dom.IElement input) => input.GetAttribute("value");
 
-    /// <summary>Chooses in each list the option with the words that the text beside it asks for.</summary>
+    /// <summary>
+    /// Selects an option in each dropdown, using a function that maps its label to the option's text.
+    /// </summary>
     private async Task<IHtmlDocument> Choose(string question, Func<string, string> words)
     {
         var card = await app.CreateClient().Page($"/questions/{question}");

@@ -6,7 +6,7 @@ using Interview.Web.Library.Answering.Parts;
 
 namespace Interview.Web.Tests.Library.Answering;
 
-/// <summary>Inputs of which one answer has several.</summary>
+/// <summary>Tests the inputs of multipart answers.</summary>
 public sealed class PartInputTests : BunitContext
 {
     private static readonly Question Order = Read(PartSamples.Order, PartSamples.Steps);

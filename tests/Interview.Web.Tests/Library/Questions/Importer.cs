@@ -6,12 +6,12 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Questions;
 
-/// <summary>Somebody with a file of questions.</summary>
+/// <summary>Extension methods for importing questions.</summary>
 internal static class Importer
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>Sends a file; the answer leads to the preview, or says why there is none.</summary>
+    /// <summary>Uploads a file. The response redirects to the preview or shows an error.</summary>
     public static async Task<HttpResponseMessage> Upload(
         this HttpClient browser, string name, byte[] file, string url = "/questions/import")
     {
@@ -26,7 +26,7 @@ internal static class Importer
         return await browser.PostAsync(new Uri(url, UriKind.Relative), content, Cancel);
     }
 
-    /// <summary>Sends a text that holds questions, and gives the address of its preview.</summary>
+    /// <summary>Uploads questions as text and returns the preview's URL.</summary>
     public static async Task<string> Previews(this HttpClient browser, string text)
     {
         using var answer = await browser.Upload("quiz.txt", Encoding.UTF8.GetBytes(text));
@@ -34,7 +34,7 @@ internal static class Importer
         return answer.Target()!;
     }
 
-    /// <summary>Adds the questions of a text, and gives their addresses.</summary>
+    /// <summary>Imports questions from text and returns their URLs.</summary>
     public static async Task<string[]> Imports(this HttpClient browser, string text)
     {
         using var saved = await browser.Submit(await browser.Previews(text), "main form");
@@ -42,7 +42,7 @@ internal static class Importer
         return (await browser.Page("/questions?kept=mine")).OwnQuestions();
     }
 
-    /// <summary>The addresses of the own questions that a page lists.</summary>
+    /// <summary>Returns the URLs of the user's own questions on a page.</summary>
     public static string[] OwnQuestions(this IHtmlDocument page) =>
         [.. page.QuerySelectorAll("main a[href^='/questions/own/']").Select(link => link.GetAttribute("href")!)];
 }

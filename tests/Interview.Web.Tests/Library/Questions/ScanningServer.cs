@@ -5,7 +5,7 @@ using System.Text;
 
 namespace Interview.Web.Tests.Library.Questions;
 
-/// <summary>Takes files as clamd does, by INSTREAM, and finds a virus wherever a file names one.</summary>
+/// <summary>A fake clamd that supports INSTREAM, and flags any file that contains <see cref="Virus"/>.</summary>
 public sealed class ScanningServer : IDisposable
 {
     public const string Virus = "virus-of-the-test";

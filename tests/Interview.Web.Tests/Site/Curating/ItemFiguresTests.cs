@@ -26,7 +26,7 @@ public sealed class ItemFiguresTests
     [Fact]
     public void Without_an_answer_there_is_no_figure() => Assert.Equal("–", Figures(0, right: null, 0).AverageText);
 
-    /// <summary>A claim: half of those who guess are right.</summary>
+    /// <summary>Creates statistics for a true/false question, where guessing succeeds half the time.</summary>
     private static QuizItemAnalysis Figures(int people, double? right, double discrimination) => new(
         Samples.Read(Samples.TrueFalse),
         new ItemStatistics(people, right, null, null, new Discrimination(discrimination, null)));

@@ -14,7 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Site.Operating;
 
-/// <summary>They run alone: OpenTelemetry hears the meters of every app in a process.</summary>
+/// <summary>These tests run alone, because OpenTelemetry collects the meters of every app in the process.</summary>
 [Collection(nameof(MetricsTests))]
 [CollectionDefinition(nameof(MetricsTests), DisableParallelization = true)]
 public sealed partial class MetricsTests

@@ -17,7 +17,7 @@ internal sealed class OperatedApp : App
 
     public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Does what the app does every ten seconds.</summary>
+    /// <summary>Refreshes the site monitor, which normally runs every ten seconds.</summary>
     public Task Look() => Services.GetRequiredService<SiteMonitor>().Refresh(TestContext.Current.CancellationToken);
 
     /// <summary>A browser in which the operator has signed up, but not confirmed the address.</summary>
@@ -47,7 +47,7 @@ internal sealed class OperatedApp : App
             builder.UseSetting(key, value);
         }
 
-        // The tests' app has dropped all providers of the log.
+        // The test host removes all logging providers, so add this one back.
         builder.ConfigureTestServices(services =>
             services.AddSingleton<ILoggerProvider>(provider => provider.GetRequiredService<RecentErrors>()));
     }

@@ -79,7 +79,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
         await _app.Look();
         await _app.Query("ALTER TABLE accounts RENAME TO gone");
 
-        // The first request runs into the failure, and the second one knows of it.
+        // The first request hits the failure, and the second finds the outage already recorded.
         foreach (var page in new[] { await browser.Page(Page), await browser.Page(Page) })
         {
             Assert.Equal("The database is down", Texts(page, ".troubles strong")[0]);

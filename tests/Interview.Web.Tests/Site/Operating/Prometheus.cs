@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Interview.Web.Tests.Site.Operating;
 
-/// <summary>A real Prometheus on loopback, with the files of <c>src/deploy</c>, fetching from one app.</summary>
+/// <summary>A real Prometheus on loopback that scrapes one app, using the files in <c>src/deploy</c>.</summary>
 internal sealed class Prometheus : IAsyncDisposable
 {
     private const string Listening = "msg=\"Listening on\" address=";
@@ -18,7 +18,7 @@ internal sealed class Prometheus : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>The path of one of its programs; skips the test where that isn't installed.</summary>
+    /// <summary>Returns the path of a Prometheus program, or skips the test if it isn't installed.</summary>
     public static string Program(string name)
     {
         var program = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
@@ -28,7 +28,7 @@ internal sealed class Prometheus : IAsyncDisposable
         return program;
     }
 
-    /// <summary>Starts it on a port of its choice.</summary>
+    /// <summary>Starts Prometheus on a free port.</summary>
     public async Task Start(Uri app, string token)
     {
         var settings = await File.ReadAllTextAsync(Path.Combine(Files, "prometheus.yaml"), Cancel);

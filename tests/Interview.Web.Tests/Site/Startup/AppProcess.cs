@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Interview.Web.Tests.Site.Startup;
 
-/// <summary>The app as a process of its own, started from a folder that is not its own.</summary>
+/// <summary>Starts the app as a separate process from an unrelated working directory.</summary>
 internal static class AppProcess
 {
     /// <summary>The published app where there is one, since it starts sooner.</summary>
@@ -30,7 +30,7 @@ internal static class AppProcess
         return start;
     }
 
-    /// <summary>Waits until the app says where it is.</summary>
+    /// <summary>Waits for the app to print its URL.</summary>
     public static async Task<Uri> Address(Process app)
     {
         const string Sign = "Interview is at ";

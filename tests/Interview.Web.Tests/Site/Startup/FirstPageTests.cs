@@ -19,7 +19,7 @@ public sealed class FirstPageTests
         Assert.Equal(bank.FindQuiz(MainQuiz.Slug)!.Questions.Length, bank.ParsedCount);
     }
 
-    /// <summary>With another spelling of the path, it doesn't share the other apps' parsed bank.</summary>
+    /// <summary>Spells the content path differently, so that it doesn't share the other apps' parsed bank.</summary>
     private sealed class AppWithOwnBank : App
     {
         protected override string Content => Path.Combine(base.Content, ".");

@@ -18,7 +18,7 @@ public sealed class OldTimeZoneTests : IDisposable
         _bank.Dispose();
     }
 
-    /// <summary>Browsers still send Asia/Calcutta; many systems have Asia/Kolkata alone.</summary>
+    /// <summary>Browsers still send Asia/Calcutta, but many systems have only Asia/Kolkata.</summary>
     [Fact]
     public async Task A_time_zone_is_known_by_its_old_name_where_the_system_has_only_the_new_one()
     {

@@ -4,16 +4,15 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Web.Tests.Site.Startup;
 
-/// <summary>The app as operators get it. tests/run publishes it once for all tests, and names the folder.</summary>
+/// <summary>Locates the published app, which tests/run publishes once for all tests.</summary>
 internal static class PublishedApp
 {
-    /// <summary>The folder that tests/run has named; null for tests that run by themselves.</summary>
+    /// <summary>The folder that tests/run published to, or null outside tests/run.</summary>
     public static string? Ready { get; } =
         Environment.GetEnvironmentVariable("PUBLISHED_APP") is { Length: > 0 } folder ? folder : null;
 
     /// <summary>The folder of the published app.</summary>
-    /// <param name="own">Where to publish it for a test that runs by itself.</param>
-    /// <param name="thisFile">Leads to the project.</param>
+    /// <param name="own">The folder to publish to when running outside tests/run.</param>
     public static async Task<string> Folder(string own, [CallerFilePath] string thisFile = "")
     {
         if (Ready is not null)
@@ -21,7 +20,7 @@ internal static class PublishedApp
             return Ready;
         }
 
-        // What is built already, and not compiled ahead of time: that takes a minute and changes no file that is sent.
+        // Reuse the existing build, and skip precompilation, which takes a minute and changes no served file.
         var configuration =
             typeof(PublishedApp).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
         string[] arguments =

@@ -34,7 +34,7 @@ public sealed class PublishedAppTests : IDisposable
         }
     }
 
-    /// <summary>Every line is JSON, from the first one on.</summary>
+    /// <summary>Reads the app's URL from its output, every line of which must be JSON.</summary>
     private static async Task<Uri> AddressInJson(Process app)
     {
         const string Sign = "Interview is at ";

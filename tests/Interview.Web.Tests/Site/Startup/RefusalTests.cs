@@ -13,7 +13,7 @@ public sealed class RefusalTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("interview-start-").FullName;
 
-    // Reading one question is quick, and little of this is about them.
+    // A one-question bank loads quickly, and few of these tests depend on content.
     private readonly ContentFolder _bank =
         new ContentFolder().Write("questions/replication/overlap.md", Samples.SingleChoice);
 

@@ -28,7 +28,7 @@ public sealed class SettingNameTests
     [Fact]
     public void Every_setting_that_is_known_is_promised()
     {
-        // The name of a provider is the operator's own.
+        // Operators choose their providers' names.
         var promised = Promised.Entries("../Promises/settings.txt")
             .Select(line => line.Split(" = ")[0].Split(':'))
             .Select(parts => $"{parts[0]}:{parts[^1]}");

@@ -20,7 +20,7 @@ public sealed class ProgressReportTests : IDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Days of 23, 23.5, 24.5 and 25 hours, and a place that is a day ahead of its neighbours.</summary>
+    /// <summary>Covers days of 23, 23.5, 24.5, and 25 hours, and a zone that's a day ahead of its neighbors.</summary>
     [Theory]
     [InlineData("Europe/Berlin", "2026-03-29")]
     [InlineData("Europe/Berlin", "2026-10-25")]

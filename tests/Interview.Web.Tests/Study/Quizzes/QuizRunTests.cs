@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 
-/// <summary>A run takes what a page sends, however fast it comes; question 2 has several right options.</summary>
+/// <summary>A run handles page events at any speed. Question 2 has several correct options.</summary>
 public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -199,7 +199,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         };
     }
 
-    /// <summary>Waits until something is repaired, however long that is.</summary>
+    /// <summary>A clock whose timers fire when the repair callback completes, regardless of their due time.</summary>
     private sealed class RepairClock(Func<Task> repair) : TimeProvider
     {
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)

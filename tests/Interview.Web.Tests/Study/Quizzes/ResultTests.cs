@@ -44,8 +44,8 @@ public sealed class ResultTests : ReadPage
         Assert.Contains("2 of 3", review.Find("dd .aside").TextContent, StringComparison.Ordinal);
     }
 
-    // Marks (right, wrong): sure 1 (1, 0), sure 2 (2, -2), sure 3 (3, -6). Half of two answers are right, which is
-    // worth 0.5 at best with one level for all; a tenth of the difference is the bonus.
+    // Scores (right, wrong) by confidence: low (1, 0), middle (2, -2), high (3, -6). With one of two answers right, any
+    // single level averages at most 0.5. The bonus is a tenth of the difference.
     [Theory]
     [InlineData(Certainty.High, Certainty.Low, "with the bonus, 60%.")] // 1.5 on average
     [InlineData(Certainty.Low, Certainty.High, "after the penalty, 20%.")] // -2.5

@@ -107,19 +107,19 @@ public sealed class SecrecyTests(App app)
             PredictQuestion predict => [.. predict.Drill.Answer.Steps.Select(step => $"{step.Text} {step.Formula}")],
             ScheduleQuestion { Drill: var drill } => [LinkInto(drill)],
             ClaimQuestion { Drill.Refutation: var drill } => [LinkInto(drill)],
-            // What is right is a choice among boxes that look alike.
+            // The answer is a subset of identical-looking checkboxes.
             FixQuestion => [],
-            // The right words stand among others, or nowhere.
+            // The correct words appear among distractors, or not at all.
             ClozeQuestion => [],
             _ => throw new InvalidOperationException($"What does a {question.Kind} keep to itself?"),
         };
         return own.Append(question.Explanation.Plain).Append(question.CommonAnswer?.Plain).OfType<string>();
     }
 
-    /// <summary>How every link to a run of a drill begins.</summary>
+    /// <summary>Returns the prefix of every link to a drill's runs.</summary>
     private static string LinkInto(BreakDrill drill) => $"1.{drill.Scenario.Id}.{drill.Scenario.Version}.";
 
-    /// <summary>The words of a drill: the same ones, in the same order, whichever is right.</summary>
+    /// <summary>Returns a drill's choices, whose text and order don't depend on the answer.</summary>
     private static string[] Offered(Question question) => question switch
     {
         HistoryQuestion history => [.. history.Drill.Words.Select(word => word.Name)],
@@ -128,7 +128,7 @@ public sealed class SecrecyTests(App app)
         _ => [],
     };
 
-    /// <summary>Every option is the same but for its place and its words.</summary>
+    /// <summary>Asserts that the options differ only in position and text.</summary>
     private static void OptionsLookAlike(IHtmlDocument page, params string[] offered)
     {
         var options = page.QuerySelectorAll(".choice").Index().Select(shown =>

@@ -5,7 +5,7 @@ using Interview.Questions.Tests;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 
-/// <summary>Sessions as the database would give them.</summary>
+/// <summary>Builds sessions without a database.</summary>
 internal static class Sessions
 {
     private static readonly DateTimeOffset Start = new(2026, 3, 1, 9, 0, 0, TimeSpan.Zero);
@@ -34,7 +34,7 @@ internal static class Sessions
         score is { } given ? new GivenAnswer(1, ResponseOf(given), given, certainty, Start.AddMinutes(1)) : null,
         IsSettled: score is not null);
 
-    /// <summary>A run of the history, so many days after the first.</summary>
+    /// <summary>Creates a history entry for the given day offset.</summary>
     public static HistoryEntry Run(int day, double? score, int questions = 10) => new(
         Guid.Empty,
         "first",

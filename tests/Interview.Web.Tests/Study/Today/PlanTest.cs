@@ -24,7 +24,7 @@ public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
 
     protected Task<IHtmlDocument> Home() => Browser.Page("/");
 
-    /// <summary>Sends a form, and gives the address that it leads to.</summary>
+    /// <summary>Submits a form and returns the redirect URL.</summary>
     protected async Task<string> Send(string page, string form, params (string Name, string Value)[] fields)
     {
         using var answer = await Browser.Submit(page, form, fields);
@@ -50,14 +50,14 @@ public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
 
     protected Task<string> Next(string page) => Send(page, "form[action='/today/next']");
 
-    /// <summary>The items of today's list, each after its state.</summary>
+    /// <summary>Returns today's items, each prefixed with its state.</summary>
     protected async Task<string[]> List() =>
     [
         .. (await Home()).QuerySelectorAll(".day li")
             .Select(item => $"{item.GetAttribute("data-state")}: {Text(item.Children[1])}"),
     ];
 
-    /// <summary>Says an open question on its page, with some of its points.</summary>
+    /// <summary>Completes a spoken question, checking off the given rubric points.</summary>
     protected async Task<IHtmlDocument> Say(string page, params string[] points)
     {
         using var answer = await Browser.Submit(

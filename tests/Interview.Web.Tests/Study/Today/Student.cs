@@ -17,7 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Today;
 
-/// <summary>Answers the questions of sessions for a learner, by the services: a plan asks hundreds.</summary>
+/// <summary>Answers a learner's questions directly through the services, because a plan asks hundreds.</summary>
 internal sealed class Student(IServiceProvider services, Guid user)
 {
     private readonly QuizSessions _sessions = services.GetRequiredService<QuizSessions>();
@@ -30,11 +30,11 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>The learner whose plan was started last.</summary>
+    /// <summary>Returns the learner with the most recently started plan.</summary>
     public static async Task<Student> Of(App app) => new(
         app.Services, Guid.Parse((string)(await app.Query("SELECT user_id FROM study_plans ORDER BY rowid DESC"))!));
 
-    /// <summary>A response that is right, or one that is worth less than four fifths.</summary>
+    /// <summary>Returns a correct response, or one that scores under 80%.</summary>
     public static string Response(Question question, bool isRight) => question switch
     {
         ChoiceQuestion choice => string.Join(',', choice.Options.Index()
@@ -84,7 +84,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         await _sessions.Finish(user, session.Id, Cancel);
     }
 
-    /// <summary>Has code hold for the exercise of a page.</summary>
+    /// <summary>Records a passing solution for a page's exercise.</summary>
     public Task Solve(string address) => services.GetRequiredService<CodeAttempts>().Record(
         user,
         services.GetRequiredService<QuestionBank>().FindExercise(address.Split('/')[^1])!,
