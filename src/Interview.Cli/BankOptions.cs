@@ -33,7 +33,7 @@ internal sealed class BankOptions(Defaults defaults)
 
     /// <summary>Creates a command that loads the question bank, or reports that its folder is missing.</summary>
     /// <param name="run">Runs the command on the bank and returns the exit code.</param>
-    public Command Command(string name, string description, Func<QuestionBank, ParseResult, int> run)
+    public Command CreateCommand(string name, string description, Func<QuestionBank, ParseResult, int> run)
     {
         var command = new Command(name, description) { _content, _extra, _json };
         command.SetAction(arguments =>
@@ -45,7 +45,7 @@ internal sealed class BankOptions(Defaults defaults)
 
             try
             {
-                return run(QuestionBank.Load(Folders(arguments), manual: null), arguments);
+                return run(QuestionBank.Load(GetFolders(arguments), manual: null), arguments);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
@@ -57,7 +57,7 @@ internal sealed class BankOptions(Defaults defaults)
     }
 
     /// <summary>Returns the content folder, followed by the <c>--extra</c> folder if there is one.</summary>
-    public string[] Folders(ParseResult arguments) =>
+    public string[] GetFolders(ParseResult arguments) =>
         [arguments.GetRequiredValue(_content), .. arguments.GetValue(_extra) is { } extra ? new[] { extra } : []];
 
     /// <summary>Determines whether <c>--json</c> was specified.</summary>

@@ -15,7 +15,7 @@ internal static class CheckCommand
             Description = "Measure how well someone can guess from the options' wording alone.",
         };
         const string Purpose = "Proves every answer that the simulator can compute.";
-        var command = options.Command("check", Purpose, (bank, arguments) =>
+        var command = options.CreateCommand("check", Purpose, (bank, arguments) =>
         {
             if (!arguments.GetValue(guess))
             {

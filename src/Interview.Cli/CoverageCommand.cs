@@ -10,7 +10,8 @@ internal static class CoverageCommand
     public static Command Create(Defaults defaults)
     {
         var options = new BankOptions(defaults);
-        return options.Command("coverage", "Counts what the bank covers and lists what it lacks.", (bank, arguments) =>
+        return options.CreateCommand("coverage", "Counts what the bank covers and lists what it lacks.", (
+            bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
             var modules = Coverage.Of(bank);

@@ -7,21 +7,21 @@ namespace Interview.Cli;
 internal sealed class DatabaseCommands(Defaults defaults)
 {
     /// <summary><c>backup</c>: copies the database while the site runs.</summary>
-    public Command Backup() => Create(
+    public Command CreateBackup() => Create(
         "backup",
         "Backs up the database, even while the site is running.",
         new Argument<string>("FILE") { Description = "The new file." },
         async (database, file) => $"Backup saved to {await DatabaseBackup.Write(database, file)}.");
 
     /// <summary><c>restore</c>: replaces the database with a backup.</summary>
-    public Command Restore() => Create(
+    public Command CreateRestore() => Create(
         "restore",
         "Replaces the database with a backup. Stop the site first.",
         new Argument<string>("FILE") { Description = "The backup." },
         async (database, file) => $"Backup restored. {await DatabaseBackup.Restore(database, file)}");
 
     /// <summary><c>move</c>: copies a SQLite database into PostgreSQL.</summary>
-    public Command Move() => Create(
+    public Command CreateMove() => Create(
         "move",
         "Copies a SQLite database into an empty PostgreSQL database. Stop the site first.",
         new Argument<string>("TARGET") { Description = "The PostgreSQL connection string." },

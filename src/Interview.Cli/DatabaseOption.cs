@@ -30,11 +30,11 @@ internal sealed class DatabaseOption(Defaults defaults)
     /// <summary>Returns the database specified on the command line, or else the site's database.</summary>
     /// <exception cref="DatabaseUnavailableException">The settings don't specify a valid database.</exception>
     public DatabaseOptions Resolve(ParseResult arguments) => defaults.Database is { } find
-        ? find([.. arguments.UnmatchedTokens, .. AsSettings(arguments)])
+        ? find([.. arguments.UnmatchedTokens, .. ToSettings(arguments)])
         : new DatabaseOptions(arguments.GetValue(_provider), arguments.GetRequiredValue(_connection));
 
     /// <summary>Converts the options to site settings. A database without a provider is a SQLite file.</summary>
-    private IEnumerable<string> AsSettings(ParseResult arguments)
+    private IEnumerable<string> ToSettings(ParseResult arguments)
     {
         var connection = arguments.GetValue(_connection);
         if (connection is not null)

@@ -19,10 +19,10 @@ internal static class ExportCommand
         };
         var topic = new Option<string?>("--topic") { Description = "Only this topic or module.", HelpName = "SLUG" };
         var quiz = new Option<string?>("--quiz") { Description = "Only questions in this quiz.", HelpName = "SLUG" };
-        var command = options.Command("export", "Writes questions for another program.", (bank, arguments) =>
+        var command = options.CreateCommand("export", "Writes questions for another program.", (bank, arguments) =>
         {
             var path = arguments.GetRequiredValue(file);
-            var questions = Questions(bank, arguments.GetValue(topic), arguments.GetValue(quiz));
+            var questions = SelectQuestions(bank, arguments.GetValue(topic), arguments.GetValue(quiz));
             if (questions.Count == 0)
             {
                 arguments.InvocationConfiguration.Error.WriteLine("No questions match these options.");
@@ -36,7 +36,7 @@ internal static class ExportCommand
 
             using var content = new MemoryStream();
             var export = Exporting.Write(
-                name, questions, content, address => Picture(options.Folders(arguments), address));
+                name, questions, content, address => ReadPicture(options.GetFolders(arguments), address));
             File.WriteAllBytes(path, content.ToArray());
             Report(arguments.InvocationConfiguration.Output, export, options.WantsJson(arguments));
             return export.Losses.IsEmpty ? ExitCode.Done : ExitCode.DoneWithLosses;
@@ -48,14 +48,14 @@ internal static class ExportCommand
         return command;
     }
 
-    private static List<Question> Questions(QuestionBank bank, string? topic, string? quiz)
+    private static List<Question> SelectQuestions(QuestionBank bank, string? topic, string? quiz)
     {
         IEnumerable<Question> questions = quiz is null ? bank.Questions : bank.FindQuiz(quiz)?.Questions ?? [];
         return [.. questions.Where(question =>
             topic is null || $"{question.Topic}/".StartsWith($"{topic}/", StringComparison.Ordinal))];
     }
 
-    private static byte[]? Picture(string[] folders, string address) =>
+    private static byte[]? ReadPicture(string[] folders, string address) =>
         folders.Select(folder => PictureFile.PathOf(folder, address)).LastOrDefault(File.Exists) is { } path
             ? File.ReadAllBytes(path)
             : null;

@@ -16,10 +16,11 @@ internal static class GuesserTable
         }
 
         var columns = results.GroupBy(result => result.Kind, StringComparer.Ordinal).ToArray();
-        Row(output, "points over chance", columns.Select(kind => $"{kind.Key ?? "all"} ({kind.First().Questions})"));
+        WriteRow(
+            output, "points over chance", columns.Select(kind => $"{kind.Key ?? "all"} ({kind.First().Questions})"));
         foreach (var guesser in results.GroupBy(result => result.Guesser, StringComparer.Ordinal))
         {
-            Row(output, guesser.Key, guesser.Select(result =>
+            WriteRow(output, guesser.Key, guesser.Select(result =>
                 (result.Gain * 100).ToString("+0.0;-0.0;0.0", CultureInfo.InvariantCulture)));
         }
     }
@@ -28,7 +29,7 @@ internal static class GuesserTable
     public static void WriteCues(TextWriter output, IEnumerable<CueResult> cues)
     {
         output.WriteLine();
-        Row(output, "where options differ", ["questions", "cue is on the key", "expected by chance"]);
+        WriteRow(output, "where options differ", ["questions", "cue is on the key", "expected by chance"]);
         foreach (var cue in cues)
         {
             string[] verdict = cue switch
@@ -37,10 +38,11 @@ internal static class GuesserTable
                 { RulesOutOthers: true } => ["RULES OTHERS OUT"],
                 _ => [],
             };
-            Row(output, cue.Cue, [$"{cue.Questions}", $"{cue.Keys}", $"{Math.Round(cue.ExpectedKeys)}", .. verdict]);
+            WriteRow(
+                output, cue.Cue, [$"{cue.Questions}", $"{cue.Keys}", $"{Math.Round(cue.ExpectedKeys)}", .. verdict]);
         }
     }
 
-    private static void Row(TextWriter output, string name, IEnumerable<string> cells) =>
+    private static void WriteRow(TextWriter output, string name, IEnumerable<string> cells) =>
         output.WriteLine($"{name,-22}{string.Concat(cells.Select(cell => $"{cell,22}"))}");
 }

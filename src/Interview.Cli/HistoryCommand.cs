@@ -18,7 +18,7 @@ internal sealed class HistoryCommand
     private const int MaxLines = 12;
     private const int MaxColumns = 120;
 
-    private static readonly UTF8Encoding Strict =
+    private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly Argument<string> _file = new("FILE")
@@ -95,7 +95,7 @@ internal sealed class HistoryCommand
     {
         try
         {
-            var text = File.ReadAllText(path, Strict);
+            var text = File.ReadAllText(path, StrictUtf8);
             if (!text.Contains('\0'))
             {
                 return text;
@@ -134,7 +134,7 @@ internal sealed class HistoryCommand
             output.WriteLine(title);
         }
 
-        foreach (var line in Lines(history, operations).Take(MaxLines))
+        foreach (var line in FormatLines(history, operations).Take(MaxLines))
         {
             output.WriteLine(line.Length > MaxColumns ? $"  {line[..60]} … {line[^50..]}" : $"  {line}");
         }
@@ -152,10 +152,10 @@ internal sealed class HistoryCommand
             Operations = history.Operations.Length,
             result.States,
             Why = result.Core is { } core ? history.Explain(core) : null,
-            Contradiction = Lines(history, result.Core?.Operations ?? []),
-            Context = Lines(history, result.Core?.Context ?? []),
+            Contradiction = FormatLines(history, result.Core?.Operations ?? []),
+            Context = FormatLines(history, result.Core?.Context ?? []),
         });
 
-    private static IEnumerable<string> Lines(HistoryFile history, ImmutableArray<int> operations) =>
+    private static IEnumerable<string> FormatLines(HistoryFile history, ImmutableArray<int> operations) =>
         operations.Select(item => history.LineOf(history.Operations[item]));
 }

@@ -49,7 +49,7 @@ internal sealed class ImportCommand
         }
         catch (OutOfMemoryException)
         {
-            arguments.InvocationConfiguration.Error.WriteLine(Capped.NotEnoughMemory);
+            arguments.InvocationConfiguration.Error.WriteLine(LimitedReader.NotEnoughMemory);
             return ExitCode.Failed;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException)
@@ -119,9 +119,9 @@ internal sealed class ImportCommand
     {
         var output = arguments.InvocationConfiguration.Output;
         var isDryRun = arguments.GetValue(_dryRun);
-        var files = import.Files.Select(file => ModuleFolder.PathOf(folder.Module, file)).ToList();
+        var files = import.Files.Select(file => ModuleFolder.GetPath(folder.Module, file)).ToList();
         var lintBytes = import.Files.Sum(file => LintBytesPerQuestion + (10L * file.Text.Length));
-        var canLint = lintBytes < Capped.AvailableMemory;
+        var canLint = lintBytes < LimitedReader.AvailableMemory;
         var gaps = isDryRun || !canLint ? [] : folder.Lint(import.Files).ToList();
         var gapCount = canLint ? $"{gaps.Count}" : "not checked, because lint needs more memory";
         if (arguments.GetValue(_json))

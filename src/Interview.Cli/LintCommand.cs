@@ -12,11 +12,11 @@ internal static class LintCommand
     {
         var options = new BankOptions(defaults);
         var strict = new Option<bool>("--strict") { Description = "Treat wording suggestions as errors." };
-        var command = options.Command("lint",
+        var command = options.CreateCommand("lint",
             "Lists every error in the bank, including failed checks.", (bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
-            var advice = Wording.Advice(options.Folders(arguments)[^1]);
+            var advice = Wording.Advice(options.GetFolders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))

@@ -16,11 +16,11 @@ internal sealed class ModuleFolder(string path)
     private string Content => Path.GetFullPath(Path.Combine(_path, "..", ".."));
 
     /// <summary>Returns a question file's path, relative to the content folder.</summary>
-    public static string PathOf(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
+    public static string GetPath(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
 
     /// <summary>Reads the text of the existing questions, keyed by file name.</summary>
     public Dictionary<string, string> ReadQuestions() =>
-        (Directory.Exists(_path) ? ContentFolders.VisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly) : [])
+        (Directory.Exists(_path) ? ContentFolders.ListVisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly) : [])
             .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText, StringComparer.Ordinal);
 
     /// <summary>Verifies that the files can be written.</summary>
@@ -35,10 +35,10 @@ internal sealed class ModuleFolder(string path)
                 $"\"{_path}\" isn't a module folder. Specify one such as content/questions/replication.");
         }
 
-        if (!mayReplace && files.FirstOrDefault(file => File.Exists(Target(NameOf(file)))) is { } there)
+        if (!mayReplace && files.FirstOrDefault(file => File.Exists(GetTarget(GetName(file)))) is { } there)
         {
             throw new IOException(
-                $"{PathOf(Module, there)} already exists. Replace it with --replace. Nothing was written.");
+                $"{GetPath(Module, there)} already exists. Replace it with --replace. Nothing was written.");
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class ModuleFolder(string path)
         {
             foreach (var file in import.Files)
             {
-                File.WriteAllText(Path.Combine(scratch.FullName, NameOf(file)), file.Text);
+                File.WriteAllText(Path.Combine(scratch.FullName, GetName(file)), file.Text);
             }
 
             foreach (var (name, bytes) in import.Pictures)
@@ -61,7 +61,7 @@ internal sealed class ModuleFolder(string path)
                 File.WriteAllBytes(Path.Combine(scratch.FullName, name), bytes.Span);
             }
 
-            Move([.. import.Files.Select(NameOf), .. import.Pictures.Keys], scratch.FullName);
+            Move([.. import.Files.Select(GetName), .. import.Pictures.Keys], scratch.FullName);
         }
         finally
         {
@@ -72,13 +72,13 @@ internal sealed class ModuleFolder(string path)
     /// <summary>Returns the lint errors in the given files.</summary>
     public IEnumerable<Fault> Lint(ImmutableArray<ImportedFile> files)
     {
-        var paths = files.Select(file => PathOf(Module, file)).ToHashSet(StringComparer.Ordinal);
+        var paths = files.Select(file => GetPath(Module, file)).ToHashSet(StringComparer.Ordinal);
         return QuestionBank.Load(Content).Faults.Where(fault => paths.Contains(fault.File));
     }
 
-    private static string NameOf(ImportedFile file) => $"{file.Name}.md";
+    private static string GetName(ImportedFile file) => $"{file.Name}.md";
 
-    private string Target(string name) => Path.Combine(_path, name);
+    private string GetTarget(string name) => Path.Combine(_path, name);
 
     // Rolls back the completed moves if one fails.
     private void Move(ImmutableArray<string> names, string scratch)
@@ -88,7 +88,7 @@ internal sealed class ModuleFolder(string path)
         {
             foreach (var name in names)
             {
-                var (target, old) = (Target(name), Path.Combine(scratch, $"{name}.old"));
+                var (target, old) = (GetTarget(name), Path.Combine(scratch, $"{name}.old"));
                 if (File.Exists(target))
                 {
                     File.Move(target, old);

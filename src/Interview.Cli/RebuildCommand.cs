@@ -14,7 +14,7 @@ internal sealed class RebuildCommand(Defaults defaults)
     public static Command Create(Defaults defaults)
     {
         var rebuild = new RebuildCommand(defaults);
-        var command = new BankOptions(defaults).Command(
+        var command = new BankOptions(defaults).CreateCommand(
             "rebuild",
             "Recalculates question ratings from all answers.",
             (bank, arguments) => rebuild.Run(bank, arguments).GetAwaiter().GetResult());

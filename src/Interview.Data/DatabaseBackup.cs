@@ -17,7 +17,7 @@ public static class DatabaseBackup
     public static async Task<string> Write(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
-        var provider = BackupProvider.Of(database);
+        var provider = BackupProvider.Create(database);
         var target = Path.GetFullPath(file);
         if (Path.Exists(target))
         {
@@ -55,7 +55,7 @@ public static class DatabaseBackup
     public static async Task<RestoreResult> Restore(
         DatabaseOptions database, string file, CancellationToken cancel = default)
     {
-        var provider = BackupProvider.Of(database);
+        var provider = BackupProvider.Create(database);
         var replay = await RevocationReplay.Read(provider);
         return await replay.Apply(await Replace(provider, file, cancel), TimeProvider.System);
     }
@@ -73,7 +73,7 @@ public static class DatabaseBackup
             throw new DatabaseUnavailableException($"'{file.Path}' is in use: stop the app that's running first.");
         }
 
-        await Replace(BackupProvider.Of(database), file.Path, cancel);
+        await Replace(BackupProvider.Create(database), file.Path, cancel);
         File.Delete(file.Path);
     }
 

@@ -25,9 +25,9 @@ public static class Exporting
         string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)
     {
         var target = ExchangeFormats.Find(format);
-        var fitting = new Fitting(target.Capabilities);
-        var items = questions.Select(BankItem.Of)
-            .Select(item => target.Capabilities.IsForThisBank ? item : OptionShuffle.Of(item))
+        var fitting = new FormatFitter(target.Capabilities);
+        var items = questions.Select(BankItem.FromQuestion)
+            .Select(item => target.Capabilities.IsForThisBank ? item : OptionShuffle.Shuffle(item))
             .Select(item => item with { Pictures = Pictures(item, picture) })
             .Select(fitting.Fit)
             .OfType<Item>()

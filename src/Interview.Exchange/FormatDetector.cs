@@ -45,8 +45,8 @@ internal static partial class FormatDetector
     }
 
     /// <summary>Whether a text has Anki's settings, or has its markup and no header.</summary>
-    public static bool IsAnkiText(string text) => AnkiSettings.Of(text) is var settings
-        && (settings.AreGiven || (settings.Separator is not null && AnkiMarkup().IsMatch(text) && !IsTable(text)));
+    public static bool IsAnkiText(string text) => AnkiSettings.Parse(text) is var settings
+        && (settings.AreGiven || (settings.Separator is not null && AnkiMarkupRegex().IsMatch(text) && !IsTable(text)));
 
     /// <summary>Whether one of a text's first lines names the columns of a question table.</summary>
     public static bool IsTable(string text) => CsvDialect.Beginning(text).Any(line => "\t,;|".Any(separator =>
@@ -55,13 +55,13 @@ internal static partial class FormatDetector
 
     private static string DetectText(string text) => text switch
     {
-        _ when Xml().IsMatch(text) => "moodle",
+        _ when XmlRegex().IsMatch(text) => "moodle",
         _ when text.TrimStart().StartsWith("---", StringComparison.Ordinal) => "markdown",
-        _ when AnkiSettings.Of(text).AreGiven || CsvDialect.Of(text) is not null || IsTable(text) => "csv",
-        _ when MarkdownOnly().Count(text) > Gift().Count(text) && !HasTabs(text) => "markdown",
-        _ when Aiken().Count(text) > Gift().Count(text) => "aiken",
-        _ when HasTabs(text) && Gift().Count(text) * 2 <= text.AsSpan().Count('\n') => "csv",
-        _ when Gift().IsMatch(text) => "gift",
+        _ when AnkiSettings.Parse(text).AreGiven || CsvDialect.Detect(text) is not null || IsTable(text) => "csv",
+        _ when MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !HasTabs(text) => "markdown",
+        _ when AikenRegex().Count(text) > GiftRegex().Count(text) => "aiken",
+        _ when HasTabs(text) && GiftRegex().Count(text) * 2 <= text.AsSpan().Count('\n') => "csv",
+        _ when GiftRegex().IsMatch(text) => "gift",
         _ => MarkdownList.Detect(text) is null ? "csv" : "markdown",
     };
 
@@ -79,17 +79,17 @@ internal static partial class FormatDetector
         .ReplaceLineEndings("\n");
 
     [GeneratedRegex(@"\A\s*<(\?xml|quiz|questestinterop|assessmentItem|qti-)", Options)]
-    private static partial Regex Xml();
+    private static partial Regex XmlRegex();
 
     [GeneratedRegex(@"^(#{2,6} |```|<details|[ \t]*[-*] \[[ xX]\])", Options)]
-    private static partial Regex MarkdownOnly();
+    private static partial Regex MarkdownOnlyRegex();
 
     [GeneratedRegex(@"\{\s*([=~#]|(T|F|TRUE|FALSE)\s*[#}])|^::.*::|[.?]\s*\{\}", Options)]
-    private static partial Regex Gift();
+    private static partial Regex GiftRegex();
 
     [GeneratedRegex(@"^[ \t]*[B-Zb-z][.)].*\n\s*(?i:answer)\s*[:：]", Options)]
-    private static partial Regex Aiken();
+    private static partial Regex AikenRegex();
 
     [GeneratedRegex(@"\{\{c[0-9]+::|<br ?/?>|</(b|i|div|span)>|<img |&nbsp;", Options)]
-    private static partial Regex AnkiMarkup();
+    private static partial Regex AnkiMarkupRegex();
 }

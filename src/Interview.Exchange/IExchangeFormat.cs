@@ -25,5 +25,5 @@ internal interface IExchangeFormat
 
     /// <summary>Reads questions and reports any skipped content.</summary>
     /// <exception cref="UnreadableException">The file is not of this format.</exception>
-    void Read(Stream input, Intake intake);
+    void Read(Stream input, ImportCollector collector);
 }

@@ -19,31 +19,31 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
 
     public Import Read(Stream input, string fileName)
     {
-        var intake = new Intake(progress, module, Add) { SheetOptions = SheetOptions };
+        var collector = new ImportCollector(progress, module, Add) { SheetOptions = SheetOptions };
         try
         {
-            var bytes = Capped.Bytes(input);
+            var bytes = LimitedReader.Bytes(input);
             if (bytes.Length == 0)
             {
                 throw new UnreadableException("The file is empty.");
             }
 
             var format = ExchangeFormats.Find(Format ?? FormatDetector.Detect(fileName, bytes));
-            format.Read(Capped.AsStream(bytes), intake);
+            format.Read(LimitedReader.AsStream(bytes), collector);
             var problem = _files.Count == 0
-                ? intake.FirstSkipped ?? new Note(1,
+                ? collector.FirstSkipped ?? new Note(1,
                     $"No question in the format {format.Family} was found in this file.")
                 : null;
-            return new Import([.. _files], [.. intake.Notes], problem)
+            return new Import([.. _files], [.. collector.Notes], problem)
             {
-                Pictures = intake.Album.GetPictures(_files.SelectMany(file => PictureLinks.FindAll(file.Text))),
+                Pictures = collector.Album.GetPictures(_files.SelectMany(file => PictureLinks.FindAll(file.Text))),
                 Identified = _identified,
-                Layout = intake.Layout,
+                Layout = collector.Layout,
             };
         }
         catch (UnreadableException e)
         {
-            return new Import([], [], new Note(Math.Max(1, e.Line), e.Message)) { Layout = intake.Layout };
+            return new Import([], [], new Note(Math.Max(1, e.Line), e.Message)) { Layout = collector.Layout };
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
     {
         var name = _names.Next(item);
         var id = $"{module}/{name}";
-        var text = item.File is { } file ? MarkdownFormat.Renamed(file, id) : BankText.Of(item, id, defaults);
+        var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
         _files.Add(new ImportedFile(name, text) { Line = item.Line });
         if (FileNames.IsIdentified(item))
         {

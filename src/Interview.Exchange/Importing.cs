@@ -50,8 +50,8 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     /// <param name="there">The text of the existing questions, keyed by file name.</param>
     public Import Among(string module, IReadOnlyDictionary<string, string> there)
     {
-        var namesakes = new Namesakes(there, Files.Select(file => file.Name), Identified);
-        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{namesakes.NameOf(file)}"))] };
+        var namesakes = new ReimportMatcher(there, Files.Select(file => file.Name), Identified);
+        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{namesakes.GetName(file)}"))] };
     }
 
     /// <summary>Returns a copy with rejected images replaced by alt text, and a warning for each.</summary>
@@ -95,13 +95,13 @@ public sealed record ImportedFile(string Name, string Text)
     /// <param name="variant">The question as it was drawn.</param>
     public static ImportedFile OfVariant(Question variant) => new(
         variant.Id[(variant.Id.LastIndexOf('/') + 1)..],
-        BankText.Of(BankItem.Of(variant), variant.Id, new ImportDefaults()));
+        BankText.Write(BankItem.FromQuestion(variant), variant.Id, new ImportDefaults()));
 
     /// <summary>Returns the question with a new ID and a matching file name.</summary>
     /// <param name="id">The module and the name, such as <c>replication/quorum-overlap</c>.</param>
     public ImportedFile WithId(string id)
     {
-        var renamed = new ImportedFile(id[(id.LastIndexOf('/') + 1)..], MarkdownFormat.Renamed(Text, id));
+        var renamed = new ImportedFile(id[(id.LastIndexOf('/') + 1)..], MarkdownFormat.Rename(Text, id));
         return renamed == this ? this : renamed;
     }
 

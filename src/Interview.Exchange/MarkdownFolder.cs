@@ -31,7 +31,7 @@ public static class MarkdownFolder
         var texts = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.OrdinalIgnoreCase);
         try
         {
-            var entries = Capped.Entries(input)
+            var entries = LimitedReader.ReadEntries(input)
                 .Select(entry => (Path: entry.Name.Replace('\\', '/').TrimStart('/'), entry.Bytes))
                 .Where(entry => IsMarkdown(entry.Path))
                 .ToList();
@@ -75,7 +75,7 @@ public static class MarkdownFolder
     {
         try
         {
-            return Capped.Text(bytes, new Intake());
+            return LimitedReader.ReadText(bytes, new ImportCollector());
         }
         catch (UnreadableException e)
         {

@@ -14,11 +14,11 @@ public static class CodeJudge
     /// <param name="exercise">The exercise.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public static Judgment Judge(string code, Exercise exercise, CancellationToken cancel = default) =>
-        new Trial(code, exercise, Limits.Standard, cancel).Judge();
+        new JudgeRun(code, exercise, Limits.Standard, cancel).Judge();
 
     /// <summary>Judges a file that has a <c>check()</c> of its own.</summary>
     /// <param name="file">The Python source, which doesn't have to be valid.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public static Judgment JudgeFile(string file, CancellationToken cancel = default) =>
-        new Trial(file, exercise: null, Limits.Standard, cancel).Judge();
+        new JudgeRun(file, exercise: null, Limits.Standard, cancel).Judge();
 }

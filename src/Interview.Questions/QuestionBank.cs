@@ -53,7 +53,7 @@ public sealed class QuestionBank : IQuestionSource
         _faults = new(new BankChecks(content).ListFaults);
         _scripts = new(() => new MockScripts(content.Folders, content.Mocks.All, content.Registers));
         _mockQuestions = new(() =>
-            [.. content.Mocks.All.SelectMany(mock => StageQuestions.Of(mock, content.Registers.Lenient))]);
+            [.. content.Mocks.All.SelectMany(mock => StageQuestions.Generate(mock, content.Registers.Lenient))]);
     }
 
     /// <summary>The questions, by id in ordinal order.</summary>
@@ -206,11 +206,11 @@ public sealed class QuestionBank : IQuestionSource
     /// <param name="topic">A slug such as <c>replication/quorum</c>.</param>
     public Question? GuideAsQuestion(string topic) =>
         FindTopic(topic) is { } found && Guides.FirstOrDefault(guide => guide.Topic == topic) is { } guide
-            ? GuideQuestion.Of(guide, found, _content.Registers.Lenient)
+            ? GuideQuestion.Create(guide, found, _content.Registers.Lenient)
             : null;
 
     /// <summary>Returns the display names of a scenario's settings and values, from its story.</summary>
-    public SettingWords WordsOf(IScenario scenario) => _content.Registers.WordsOf(scenario);
+    public SettingWords WordsOf(IScenario scenario) => _content.Registers.GetWords(scenario);
 
     /// <summary>
     /// Parses a session's snapshot of a question, using the current topics and sources. A deleted topic or source is
@@ -226,7 +226,7 @@ public sealed class QuestionBank : IQuestionSource
             return current;
         }
 
-        var file = BankFile.OfText(QuestionIds.GetFilePath(id), source);
+        var file = BankFile.FromText(QuestionIds.GetFilePath(id), source);
         return QuestionReader.Read(id, file, _content.Registers.Lenient).Question
             ?? throw new UnreadableQuestionException(file.Faults.ToImmutableArray()[0]);
     }

@@ -22,15 +22,17 @@ internal static class Home
         LocalFolders.FirstOrDefault(folder => Directory.Exists(Path.Combine(folder, "questions")));
 
     /// <summary>Returns the default option values for the question bank commands.</summary>
-    public static Defaults CommandDefaults()
+    public static Defaults GetCommandDefaults()
     {
-        var here = FindLocalBank();
+        var localBank = FindLocalBank();
         return new Defaults
         {
-            Content = here ?? Bank,
+            Content = localBank ?? Bank,
             Shipped = Bank,
-            Note = here is null ? "Using the questions that come with interview. Choose others with --content." : null,
-            Database = SiteSettings.Database,
+            Note = localBank is null
+                ? "Using the questions that come with interview. Choose others with --content."
+                : null,
+            Database = SiteSettings.ReadDatabase,
             LoadConfiguration = () => AppLauncher.CreateBuilder([], SiteSettings.AddDefaults).Configuration,
         };
     }

@@ -3,7 +3,7 @@ using Interview.Cli;
 using Interview.Tool;
 
 var program = CommandLine.Create(
-    "Practice distributed-systems interviews, and work on a question bank.", Home.CommandDefaults());
+    "Practice distributed-systems interviews, and work on a question bank.", Home.GetCommandDefaults());
 program.Subcommands.Insert(0, SiteCommand.Serve());
 foreach (var command in SiteCommand.CreateUserCommands())
 {

@@ -36,7 +36,7 @@ internal static class SiteSettings
     /// <summary>The database that the site uses.</summary>
     /// <param name="words">Settings from the command line; of two with the same name, the last one wins.</param>
     /// <exception cref="DatabaseUnavailableException">A setting can't be used; the message says which.</exception>
-    public static DatabaseOptions Database(IReadOnlyList<string> words)
+    public static DatabaseOptions ReadDatabase(IReadOnlyList<string> words)
     {
         // Every database setting has a section. Ignoring a mistyped flag would select the wrong database.
         var stray = FindUnknownArgument(words) ?? words.FirstOrDefault(word =>
@@ -78,10 +78,10 @@ internal static class SiteSettings
     /// <summary>Prints which question bank is served, if the user might expect a different one.</summary>
     public static void Print(ConfigurationManager settings, TextWriter output)
     {
-        if (settings.GetContentFolder() == Home.Bank && Home.FindLocalBank() is { } here)
+        if (settings.GetContentFolder() == Home.Bank && Home.FindLocalBank() is { } localBank)
         {
             output.WriteLine(
-                $"Using the questions that come with interview. Use this folder's with --content {here}.");
+                $"Using the questions that come with interview. Use this folder's with --content {localBank}.");
         }
     }
 }

@@ -8,8 +8,8 @@ internal sealed record Goal(string Text, bool? IsMet = null)
     /// <summary>Creates a goal with an upper bound.</summary>
     /// <param name="unit">The unit of the value and the bound.</param>
     /// <param name="of">The name of the statistic, such as <c>p99</c>.</param>
-    public static Goal AtMost(double value, double most, string unit, string of = "") =>
-        new($"{of} ≤ {most:#,0.##} {unit}".Trim(), value <= most);
+    public static Goal AtMost(double value, double max, string unit, string of = "") =>
+        new($"{of} ≤ {max:#,0.##} {unit}".Trim(), value <= max);
 
     /// <summary>Creates a goal of zero occurrences.</summary>
     /// <param name="count">The number of occurrences.</param>
@@ -18,6 +18,6 @@ internal sealed record Goal(string Text, bool? IsMet = null)
 
     /// <summary>Creates a goal with a lower bound.</summary>
     /// <param name="unit">The unit of the value and the bound.</param>
-    public static Goal AtLeast(double value, double least, string unit) =>
-        new($"≥ {least:#,0.##} {unit}", value >= least);
+    public static Goal AtLeast(double value, double min, string unit) =>
+        new($"≥ {min:#,0.##} {unit}", value >= min);
 }

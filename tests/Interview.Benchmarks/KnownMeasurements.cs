@@ -6,11 +6,11 @@ namespace Interview.Benchmarks;
 /// <summary>The available measurements, by command-line name.</summary>
 internal static class KnownMeasurements
 {
-    /// <summary>Stands for all of <see cref="OfLoad"/>.</summary>
+    /// <summary>Stands for all of <see cref="LoadTests"/>.</summary>
     public const string Load = "load";
 
     /// <summary>The load tests, which compare the app with the empty template.</summary>
-    public static ImmutableArray<(string Name, Measurement Measure)> OfLoad { get; } =
+    public static ImmutableArray<(string Name, Measurement Measure)> LoadTests { get; } =
     [
         ("pages", PageRate.Measure),
         ("history", HistoryCost.Measure),
@@ -32,7 +32,7 @@ internal static class KnownMeasurements
     /// <summary>All measurements.</summary>
     public static ImmutableArray<(string Name, Measurement Measure)> All { get; } =
     [
-        .. OfLoad,
+        .. LoadTests,
         ("scenarios", ScenarioSpeed.Measure),
         ("widgets", WidgetSpeed.Measure),
         ("sandbox", SandboxSpeed.Measure),

@@ -36,7 +36,7 @@ public sealed class HearModelTests : IAsyncDisposable
         var line = JsonElement.Parse(message).GetProperty("conversation").EnumerateArray()
             .Single(entry => entry.GetProperty("who").ValueEquals("candidate"))
             .GetProperty("line");
-        _server.Says = JsonSerializer.Serialize(new { points = new[] { new { id = "p2", line, quote = Quote } } });
+        _server.Reply = JsonSerializer.Serialize(new { points = new[] { new { id = "p2", line, quote = Quote } } });
     }
 
     public ValueTask DisposeAsync()

@@ -15,7 +15,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
         await HowSure("3 · very sure");
         await quiz.Primary.ClickAsync();
         await quiz.Settle();
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await HowSure("1 · not sure");
         await quiz.Check(1);
         await quiz.Press("End quiz");
@@ -33,7 +33,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
         var quiz = await QuizPage.Start(Page, QuizMode.Exam, withCertainty: true);
         var session = quiz.Session;
         await quiz.PickAndSave(2);
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await quiz.PickAndSave(0);
         await HowSure("2 · fairly sure");
 

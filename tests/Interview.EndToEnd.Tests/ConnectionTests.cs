@@ -7,7 +7,7 @@ namespace Interview.EndToEnd.Tests;
 /// <summary>Tests connection and request handling on the real server instead of a test server.</summary>
 public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
 {
-    private const int MaxCircuitsOfAnAddress = 1000;
+    private const int MaxCircuitsPerAddress = 1000;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -26,7 +26,7 @@ public sealed class ConnectionTests(AppProcess app) : IClassFixture<AppProcess>
     [Fact]
     public async Task An_address_holds_a_limited_number_of_circuits()
     {
-        var sockets = Enumerable.Range(0, MaxCircuitsOfAnAddress).Select(_ => new ClientWebSocket()).ToList();
+        var sockets = Enumerable.Range(0, MaxCircuitsPerAddress).Select(_ => new ClientWebSocket()).ToList();
         try
         {
             // Open them concurrently, because an idle socket is closed after a few seconds.

@@ -59,7 +59,7 @@ public sealed class CrashTests(Chromium chromium, AppProcess app) : CrashTest(ch
         for (var number = 1; number <= 3; number++)
         {
             await (isExam ? quiz.PickAndSave(number) : quiz.Check(number));
-            await quiz.GoOnTo(number + 1);
+            await quiz.AdvanceTo(number + 1);
         }
     }
 }

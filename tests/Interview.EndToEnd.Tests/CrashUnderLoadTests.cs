@@ -54,7 +54,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         var visitors = new List<Visitor>();
         while (visitors.Count < Learners)
         {
-            visitors.Add(await Arrive());
+            visitors.Add(await CreateVisitor());
         }
 
         await Task.WhenAll(visitors.Select(visitor => QuizPage.Start(visitor.Page)));
@@ -98,7 +98,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
                     enough.SetResult();
                 }
 
-                await page.GoOnTo(number + 1);
+                await page.AdvanceTo(number + 1);
             }
         }
     }

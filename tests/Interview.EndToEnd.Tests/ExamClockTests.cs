@@ -38,7 +38,7 @@ public sealed partial class ExamClockTests(Chromium chromium, AppProcess app) : 
     {
         var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
 
         App.Database.EndIn(quiz.Session, TimeSpan.FromSeconds(-1));
         var session = quiz.Session;

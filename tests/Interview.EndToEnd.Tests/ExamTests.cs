@@ -13,7 +13,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
     {
         var quiz = await QuizPage.Start(Page, QuizMode.Exam);
         await quiz.PickAndSave(0);
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await quiz.PickAndSave(1);
         await quiz.Press("Back");
         await quiz.IsAt(1);
@@ -46,7 +46,7 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
         for (var number = 1; number < QuizPage.Questions; number++)
         {
             await quiz.PickAndSave(number % 4);
-            await quiz.GoOnTo(number + 1);
+            await quiz.AdvanceTo(number + 1);
         }
 
         await quiz.PickAndSave(0);

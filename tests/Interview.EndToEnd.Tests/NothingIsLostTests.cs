@@ -53,7 +53,7 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
         await Expect(Page.GetByText("Connection lost.")).ToBeVisibleAsync();
         await quiz.Inputs.Nth(2).CheckAsync(new() { Force = true }); // reaches nobody
         await Expect(note).ToHaveTextAsync("Saving…");
-        line.Mend();
+        line.Restore();
         await Expect(Page.GetByText("Connection lost.")).ToBeHiddenAsync();
 
         await Expect(quiz.Inputs.Nth(0)).ToBeCheckedAsync();
@@ -68,7 +68,7 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
     {
         var quiz = await QuizPage.Start(Page);
         await quiz.Check(1);
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await quiz.Check(2);
         return quiz;
     }
@@ -79,7 +79,7 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
         await Expect(quiz.Inputs.Nth(2)).ToBeCheckedAsync();
         await Expect(quiz.Verdict).ToBeVisibleAsync();
         Assert.Equal(options, await quiz.OptionTexts());
-        await quiz.GoOnTo(3);
+        await quiz.AdvanceTo(3);
         await quiz.Check(0);
     }
 }

@@ -31,7 +31,7 @@ public sealed class OneSessionTests(Chromium chromium, AppProcess app) : Browser
     public async Task Somebody_else_is_told_that_there_is_no_such_session(string part)
     {
         await QuizPage.Start(Page);
-        var stranger = await Arrive();
+        var stranger = await CreateVisitor();
         stranger.ExpectNotFound();
 
         var response = await stranger.Page.GotoAsync(Page.Url + part);

@@ -30,14 +30,14 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
     public async Task A_question_page_takes_an_answer_in_parts(string kind)
     {
         await Page.GotoAsync($"/questions/replication/{kind}");
-        await Look($"{kind}, open");
+        await RunAxe($"{kind}, open");
         await Inputs.First.FocusAsync();
         await Fill(kind);
         await Page.Keyboard.PressAsync("Tab");
         await Page.Keyboard.PressAsync("Enter");
 
         await Expect(Verdict).ToHaveTextAsync("Correct");
-        await Look($"{kind}, answered");
+        await RunAxe($"{kind}, answered");
         Report();
     }
 
@@ -45,21 +45,21 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
     public async Task A_text_is_compared_and_marked_by_its_author()
     {
         await Page.GotoAsync("/questions/replication/open");
-        await Look("open");
+        await RunAxe("open");
         await Inputs.First.FocusAsync();
         await Page.Keyboard.TypeAsync("Two sets overlap.");
         await Page.Keyboard.PressAsync("Tab");
         await Page.Keyboard.PressAsync("Enter");
         var points = Page.Locator(".comparison input[type=checkbox]");
         await Expect(points).ToHaveCountAsync(3);
-        await Look("open, compared");
+        await RunAxe("open, compared");
         await Expect(points.First).ToBeCheckedAsync(); // its words speak for it
         await points.Last.FocusAsync();
         await Page.Keyboard.PressAsync("Space");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Grade my answer" }).PressAsync("Enter");
 
         await Expect(Verdict).ToHaveTextAsync("Missed: 2 of 3 points");
-        await Look("open, marked");
+        await RunAxe("open, marked");
         Report();
     }
 
@@ -77,14 +77,14 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
             await Fill(kind);
             await quiz.Primary.PressAsync("Enter");
             await Expect(quiz.Verdict).ToHaveTextAsync("Correct");
-            await Look($"{kind} in a quiz");
+            await RunAxe($"{kind} in a quiz");
             await quiz.Primary.PressAsync("Enter");
         }
 
         await Expect(Page.Locator(".score")).ToHaveTextAsync("3 of 3");
         await Page.Locator(".review-item summary").Nth(2).ClickAsync(); // all are correct, so the list is open
         await Expect(Page.Locator(".answers").Nth(2)).ToContainTextAsync("raises its Term and needs three of");
-        await Look("result");
+        await RunAxe("result");
         Report();
     }
 
@@ -153,7 +153,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
         }
     }
 
-    private async Task Look(string state) => _findings.AddRange(await Axe.Findings(Page, state));
+    private async Task RunAxe(string state) => _findings.AddRange(await Axe.Findings(Page, state));
 
     private void Report() => Assert.True(_findings.Count == 0, string.Join('\n', _findings));
 

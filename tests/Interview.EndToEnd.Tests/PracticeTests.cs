@@ -41,7 +41,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
 
             await Expect(Page.Locator(".feedback .explanation h3").First).ToHaveTextAsync("Why");
             await Expect(Page.Locator(".feedback .sources cite").First).ToBeVisibleAsync();
-            await (number < QuizPage.Questions ? quiz.GoOnTo(number + 1) : quiz.Primary.ClickAsync());
+            await (number < QuizPage.Questions ? quiz.AdvanceTo(number + 1) : quiz.Primary.ClickAsync());
         }
 
         await Expect(Page.Locator(".score")).ToHaveTextAsync("24 of 30");
@@ -61,7 +61,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
         for (var number = 1; number < 11; number++)
         {
             await quiz.Check(0);
-            await quiz.GoOnTo(number + 1);
+            await quiz.AdvanceTo(number + 1);
         }
 
         await quiz.Check(0);
@@ -97,7 +97,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
 
         await Expect(widget.Locator(".widget-actions a[href*='stall=60']")).ToBeVisibleAsync();
         await Expect(quiz.Primary).ToBeInViewportAsync();
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await Expect(widget).ToHaveCountAsync(0);
     }
 

@@ -14,20 +14,20 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
     public async Task A_practice_has_no_finding_from_the_first_question_to_the_history()
     {
         var quiz = await QuizPage.Start(Page, withCertainty: true);
-        await Look("practice, open");
+        await RunAxe("practice, open");
         await quiz.Primary.ClickAsync();
         await Expect(quiz.Status).ToContainTextAsync("Choose an answer first");
-        await Look("practice, without an answer");
+        await RunAxe("practice, without an answer");
         await AnswerUntilBothVerdicts(quiz);
         await Page.Locator(".actions .quiet").ClickAsync();
-        await Look("practice, asked to stop");
+        await RunAxe("practice, asked to stop");
         await quiz.Press("End and see results");
         await Expect(Page.Locator(".score")).ToBeVisibleAsync();
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(one => one.open = true)");
-        await Look("result");
+        await RunAxe("result");
         await Page.GotoAsync("/progress?show=topics");
         await Expect(Page.Locator(".known details[open]").First).ToBeVisibleAsync();
-        await Look("progress");
+        await RunAxe("progress");
         Report();
     }
 
@@ -38,10 +38,10 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
         await quiz.PickAndSave(1);
         await quiz.Press("Flag");
         await Expect(quiz.Bar.Locator("[data-state=flagged-answered]")).ToBeVisibleAsync();
-        await Look("exam, saved and flagged");
+        await RunAxe("exam, saved and flagged");
         await Page.Locator(".actions .quiet").ClickAsync();
         await Expect(Page.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
-        await Look("exam, asked to hand in");
+        await RunAxe("exam, asked to hand in");
         Report();
     }
 
@@ -55,14 +55,14 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
             var isRight = await quiz.Check(number % 4);
             if (seen.Add(isRight))
             {
-                await Look(isRight ? "practice, right" : "practice, wrong");
+                await RunAxe(isRight ? "practice, right" : "practice, wrong");
             }
 
-            await quiz.GoOnTo(number + 1);
+            await quiz.AdvanceTo(number + 1);
         }
     }
 
-    private async Task Look(string state) => _findings.AddRange(await Axe.Findings(Page, state));
+    private async Task RunAxe(string state) => _findings.AddRange(await Axe.Findings(Page, state));
 
     private void Report() => Assert.True(_findings.Count == 0, string.Join('\n', _findings));
 }

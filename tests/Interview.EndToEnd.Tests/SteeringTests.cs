@@ -7,7 +7,7 @@ namespace Interview.EndToEnd.Tests;
 /// <summary>A run is steered on the stage itself.</summary>
 public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
-    private ILocator Told => Page.Locator(".moment h2");
+    private ILocator Narration => Page.Locator(".moment h2");
 
     private ILocator Menu => Page.Locator(".touches .menu");
 
@@ -16,11 +16,11 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
     {
         await TakeControl("quorum");
         await Node("S2").ClickAsync();
-        await Expect(Told).ToHaveTextAsync("S2 crashes.");
+        await Expect(Narration).ToHaveTextAsync("S2 crashes.");
 
         await Message("to S3").ClickAsync();
         await Menu.GetByText("Drop it").ClickAsync();
-        await Expect(Told).ToHaveTextAsync("The write to S3 is lost.");
+        await Expect(Narration).ToHaveTextAsync("The write to S3 is lost.");
 
         await Message("to S1").HoverAsync();
         await Page.Mouse.DownAsync();
@@ -51,7 +51,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.Mouse.MoveAsync(middle, left.Y + left.Height + 20, new() { Steps = 3 });
         await Page.Mouse.UpAsync();
 
-        await Expect(Told).ToHaveTextAsync("The network splits into sides of 3 and 2.");
+        await Expect(Narration).ToHaveTextAsync("The network splits into sides of 3 and 2.");
         await Expect(Page.Locator(".touches [data-link]")).ToHaveTextAsync("Heal the link");
     }
 
@@ -73,12 +73,12 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
         await Expect(Message("S1")).ToBeFocusedAsync();
         await Page.Keyboard.PressAsync("Enter");
         await Page.Keyboard.PressAsync("Enter");
-        await Expect(Told).ToContainTextAsync("S1 takes $10");
+        await Expect(Narration).ToContainTextAsync("S1 takes $10");
 
         await Page.GetByRole(AriaRole.Link, new() { Name = "Back to your run of 2 steps" }).PressAsync("Enter");
-        await Expect(Told).ToHaveTextAsync("S1 crashes.");
+        await Expect(Narration).ToHaveTextAsync("S1 crashes.");
         await Page.GoBackAsync();
-        await Expect(Told).ToContainTextAsync("S1 takes $10");
+        await Expect(Narration).ToContainTextAsync("S1 takes $10");
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
             await Page.Keyboard.PressAsync("1");
             await Ready(step);
             await Expect(Page.Locator(".moves a").First).ToBeInViewportAsync(new() { Ratio = 1 });
-            await Expect(Told).ToBeInViewportAsync();
+            await Expect(Narration).ToBeInViewportAsync();
             places.Add((await Page.Locator(".choice-list").BoundingBoxAsync())!.Y);
         }
 

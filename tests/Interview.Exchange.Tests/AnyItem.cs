@@ -34,9 +34,9 @@ internal static class AnyItem
     /// <summary>Generates text in the bank's Markdown format.</summary>
     public static Gen<string> Text { get; } = Gen.Choose(1, 3)
         .SelectMany(count => Html.ListOf(count))
-        .Select(parts => Markdown.OfHtml(string.Join(' ', parts)));
+        .Select(parts => Markdown.FromHtml(string.Join(' ', parts)));
 
-    private static readonly Gen<string> Line = Words.Select(Markdown.OfPlain);
+    private static readonly Gen<string> Line = Words.Select(Markdown.FromPlain);
 
     private static readonly Gen<string> OptionalText = Gen.OneOf(Gen.Constant(""), Text);
 
@@ -57,7 +57,7 @@ internal static class AnyItem
             Kind = kind,
             Id = "module/name",
             Title = title,
-            Prompt = kind == ItemKind.Cloze ? $"Fill {Gaps.Of(Escaping.Words(gap), "other")} in." : prompt,
+            Prompt = kind == ItemKind.Cloze ? $"Fill {Gaps.Format(Escaping.EscapeWords(gap), "other")} in." : prompt,
             Explanation = explanation,
             Parts = parts,
             Tags = ["topic:replication/quorum", "level:3", "free"],
@@ -84,7 +84,8 @@ internal static class AnyItem
             from wrong in Number
             from feedback in Text
             select ImmutableArray.Create(
-                new ItemPart(BankItem.Number(right)), new ItemPart(BankItem.Number(wrong), IsRight: false, feedback)),
+                new ItemPart(BankItem.FormatNumber(right)),
+                new ItemPart(BankItem.FormatNumber(wrong), IsRight: false, feedback)),
         ItemKind.Order => Text.ListOf(3).Select(texts => texts.Select(text => new ItemPart(text)).ToImmutableArray()),
         ItemKind.Match => Line.ListOf(6).Select(texts => texts.Chunk(2)
             .Select((pair, place) => new ItemPart($"{Names[place]} {pair[0]}", Partner: $"{Names[place]} {pair[1]}"))

@@ -14,14 +14,14 @@ public sealed class ForeignHtmlTests
     [InlineData("log<sub>2</sub>8", "log₂8")]
     [InlineData("the 1<sup>st</sup> term", "the 1st term")]
     public void A_power_and_an_index_stay_what_they_are(string html, string text) =>
-        Assert.Equal(text, Markdown.OfHtml(html));
+        Assert.Equal(text, Markdown.FromHtml(html));
 
     [Theory]
     [InlineData("<pre>if ready:<br>    send()<br>stop()</pre>")]
     [InlineData("<code>if ready:<br>    send()<br>stop()</code>")]
     [InlineData("<pre><div>if ready:</div><div>    send()</div><div>stop()</div></pre>")]
     public void Code_keeps_its_lines(string html) =>
-        Assert.Equal("```\nif ready:\n    send()\nstop()\n```", Markdown.OfHtml(html));
+        Assert.Equal("```\nif ready:\n    send()\nstop()\n```", Markdown.FromHtml(html));
 
     [Theory]
     [InlineData("<p>prepare</p><p>commit</p>", "prepare; commit")]
@@ -31,12 +31,12 @@ public sealed class ForeignHtmlTests
     [InlineData("outer<table><tr><td>inner</td></tr></table>", "outer; inner")]
     public void The_parts_of_a_cell_stay_apart(string cell, string text) => Assert.Equal(
         $"| {text} |\n|---|\n| x |",
-        Markdown.OfHtml($"<table><tr><td>{cell}</td></tr><tr><td>x</td></tr></table>"));
+        Markdown.FromHtml($"<table><tr><td>{cell}</td></tr><tr><td>x</td></tr></table>"));
 
     [Fact]
     public void A_wide_cell_and_a_high_one_fill_all_their_columns_and_rows() => Assert.Equal(
         "| node | votes |  | term |\n|---|---|---|---|\n| n1 | yes | no | 4 |\n|  | no | yes | 5 |",
-        Markdown.OfHtml("""
+        Markdown.FromHtml("""
             <table><tr><th>node</th><th colspan="2">votes</th><th>term</th></tr>
             <tr><td rowspan="2">n1</td><td>yes</td><td>no</td><td>4</td></tr>
             <tr><td>no</td><td>yes</td><td>5</td></tr></table>
@@ -45,7 +45,8 @@ public sealed class ForeignHtmlTests
     [Fact]
     public void A_caption_is_a_line_before_its_table() => Assert.Equal(
         "Round trips\n\n| route |\n|---|\n| near |",
-        Markdown.OfHtml("<table><caption>Round trips</caption><tr><th>route</th></tr><tr><td>near</td></tr></table>"));
+        Markdown.FromHtml(
+            "<table><caption>Round trips</caption><tr><th>route</th></tr><tr><td>near</td></tr></table>"));
 
     [Theory]
     [InlineData("<b>Note:</b>call <code>sync()</code>", "**Note**:call `sync()`")]
@@ -55,13 +56,13 @@ public sealed class ForeignHtmlTests
     [InlineData("<b>a</b><b>b</b> <i>c</i>", "**ab** *c*")]
     [InlineData("<b>a</b> <a href=\"https://example.org/a b\">[1]</a>", "**a** [\\[1\\]](https://example.org/a%20b)")]
     public void A_mark_that_does_not_hold_takes_no_other_along(string html, string text) =>
-        Assert.Equal(text, Markdown.OfHtml(html));
+        Assert.Equal(text, Markdown.FromHtml(html));
 
     [Theory]
     [InlineData("<math><msup><mi>x</mi><mn>2</mn></msup></math>", "x²")]
     [InlineData("<math><mfrac><mi>a</mi><mrow><mi>b</mi><mo>+</mo><mi>c</mi></mrow></mfrac></math>", "a/(b+c)")]
     public void A_formula_keeps_its_powers_and_fractions(string html, string text) =>
-        Assert.Equal(text, Markdown.OfHtml(html));
+        Assert.Equal(text, Markdown.FromHtml(html));
 
     [Theory]
     [InlineData("see <a href=\"@@PLUGINFILE@@/a.pdf\">this</a>", "A link to an attached file was skipped.")]
@@ -73,7 +74,7 @@ public sealed class ForeignHtmlTests
     {
         var lost = new List<string>();
 
-        Markdown.OfHtml(html, lost.Add);
+        Markdown.FromHtml(html, lost.Add);
 
         Assert.Equal([note], lost);
     }
@@ -85,7 +86,7 @@ public sealed class ForeignHtmlTests
     [InlineData(@"<img src='a' data-equation-content='\lfloor n/2\rfloor'>", "⌊ n/2⌋")]
     [InlineData(@"<code>\(a\)</code> costs $5 or $6", @"`\(a\)` costs $5 or $6")]
     public void A_formula_in_TeX_becomes_text(string html, string text) =>
-        Assert.Equal(text, Markdown.OfHtml(html, Assert.Fail));
+        Assert.Equal(text, Markdown.FromHtml(html, Assert.Fail));
 
     [Theory]
     [InlineData("if ready:<br>&nbsp; &nbsp; <b>send</b>()", "if ready:\\\n____**send**()")]
@@ -93,7 +94,7 @@ public sealed class ForeignHtmlTests
     [InlineData("&nbsp;&nbsp;one&nbsp; two<br>\n   &nbsp;three", "one two\\\nthree")]
     public void Lines_stay_indented(string html, string text)
     {
-        var read = Markdown.OfHtml(html, Assert.Fail);
+        var read = Markdown.FromHtml(html, Assert.Fail);
 
         Assert.Equal(text, read.Replace('\u00A0', '_'));
         Assert.Equal(read, Markdown.Of(read));
@@ -101,17 +102,17 @@ public sealed class ForeignHtmlTests
 
     [Fact]
     public void Plain_text_stays_indented() =>
-        Assert.Equal("if ready:\\\n\u00A0\u00A0send()", Markdown.OfPlain("if ready:\n  send()"));
+        Assert.Equal("if ready:\\\n\u00A0\u00A0send()", Markdown.FromPlain("if ready:\n  send()"));
 
     [Fact]
     public void A_list_written_between_two_items_belongs_to_the_first() => Assert.Equal(
         "* one\n\n  * two\n* three",
-        Markdown.OfHtml("<ul><li>one</li><ul><li>two</li></ul><li>three</li></ul>"));
+        Markdown.FromHtml("<ul><li>one</li><ul><li>two</li></ul><li>three</li></ul>"));
 
     [Fact]
     public void What_a_comment_or_a_drawing_holds_is_never_open() => Assert.Equal(
         "What is a lease? \\[image]",
-        Markdown.OfHtml(
+        Markdown.FromHtml(
             $"What is a lease?<!-- {Many("<w:Style/>")} --> <svg>{Many("<path/>")}</svg>{Many("<!--<div>-->")}"));
 
     [Theory]
@@ -122,7 +123,7 @@ public sealed class ForeignHtmlTests
     {
         var lost = new List<string>();
 
-        Assert.Equal(text, Markdown.OfHtml(html, lost.Add));
+        Assert.Equal(text, Markdown.FromHtml(html, lost.Add));
         Assert.Equal(["A picture was skipped."], lost);
     }
 
@@ -131,13 +132,13 @@ public sealed class ForeignHtmlTests
     [InlineData("2^n^ slots, x~i~.", "2\\^n^ slots, x\\~i~.")]
     public void Letters_that_look_like_marks_stay_letters(string words, string text)
     {
-        Assert.Equal(text, Markdown.OfPlain(words));
+        Assert.Equal(text, Markdown.FromPlain(words));
         Assert.Equal(words, Markdown.ToPlain(text));
     }
 
     [Fact]
     public void Plain_text_keeps_its_lines() =>
-        Assert.Equal("wait()\\\nstop()\n\ndone", Markdown.OfPlain("wait()\nstop()\n\ndone"));
+        Assert.Equal("wait()\\\nstop()\n\ndone", Markdown.FromPlain("wait()\nstop()\n\ndone"));
 
     private static string Many(string part) => string.Concat(Enumerable.Repeat(part, 300));
 }

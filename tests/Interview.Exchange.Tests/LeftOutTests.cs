@@ -89,13 +89,13 @@ public sealed class LeftOutTests
         Importing.Read(
             "gift", new MemoryStream("One? {T}\n\nTwo? {F}"u8.ToArray()), "replication", new ImportDefaults(), counts);
 
-        Assert.Equal([1, 2], counts.Heard);
+        Assert.Equal([1, 2], counts.Reported);
     }
 
     private sealed class Counts : IProgress<int>
     {
-        public List<int> Heard { get; } = [];
+        public List<int> Reported { get; } = [];
 
-        public void Report(int value) => Heard.Add(value);
+        public void Report(int value) => Reported.Add(value);
     }
 }

@@ -75,7 +75,7 @@ public sealed class PictureTests
     [Fact]
     public void Words_stand_for_a_picture_that_a_format_cannot_hold()
     {
-        var fitting = new Fitting(ExchangeFormats.Find("gift").Capabilities);
+        var fitting = new FormatFitter(ExchangeFormats.Find("gift").Capabilities);
 
         Assert.Equal("Who leads? \\[image: Three nodes]", fitting.Fit(Shown())?.Prompt);
         Assert.Contains(fitting.Losses, loss => loss.What == "pictures (replaced by their alt text)");

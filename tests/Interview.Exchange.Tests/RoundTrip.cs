@@ -12,7 +12,7 @@ internal static class RoundTrip
         var target = ExchangeFormats.Find(format);
         target.Write(items, file);
         var read = new List<Item>();
-        var intake = new Intake(add: read.Add);
+        var intake = new ImportCollector(add: read.Add);
         target.Read(new MemoryStream(file.ToArray()), intake);
         Assert.Empty(intake.Notes);
         return read;
@@ -20,9 +20,9 @@ internal static class RoundTrip
 
     /// <summary>Reduces questions to the features that a format supports.</summary>
     public static IReadOnlyList<Item> Fitting(string format, IEnumerable<Item> items) =>
-        [.. items.Select(new Fitting(ExchangeFormats.Find(format).Capabilities).Fit).OfType<Item>()];
+        [.. items.Select(new FormatFitter(ExchangeFormats.Find(format).Capabilities).Fit).OfType<Item>()];
 
     /// <summary>Returns a question's Markdown file, which is what the tests compare.</summary>
     public static string Text(Item item) =>
-        item.File ?? BankText.Of(item, $"module/{new FileNames().Next(item)}", new ImportDefaults());
+        item.File ?? BankText.Write(item, $"module/{new FileNames().Next(item)}", new ImportDefaults());
 }

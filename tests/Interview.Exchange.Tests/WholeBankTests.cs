@@ -10,7 +10,7 @@ namespace Interview.Exchange.Tests;
 public sealed class WholeBankTests
 {
     private static readonly Lazy<IReadOnlyList<Item>> Items = new(() =>
-        [.. QuestionBank.Load(Path.Combine(Repository.Root, "content")).Questions.Select(BankItem.Of)]);
+        [.. QuestionBank.Load(Path.Combine(Repository.Root, "content")).Questions.Select(BankItem.FromQuestion)]);
 
     public static TheoryData<string> Formats => [.. ExchangeFormats.Names];
 

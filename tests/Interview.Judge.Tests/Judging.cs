@@ -29,7 +29,7 @@ internal static class Judging
 
     public static Judgment Judge(string code, Exercise? exercise, Limits limits)
     {
-        var judgment = new Trial(code, exercise, limits, TestContext.Current.CancellationToken).Judge();
+        var judgment = new JudgeRun(code, exercise, limits, TestContext.Current.CancellationToken).Judge();
         Assert.True(judgment.Fault is null, $"{judgment.Fault}\n\n{code}");
         return judgment;
     }

@@ -57,7 +57,7 @@ public sealed class MergingTests
     private static (HashSet<string> Outcomes, int States) Outcomes(string program, bool mergesSteps)
     {
         var limits = mergesSteps ? Limits.Standard : Unmerged;
-        var trial = new Trial(program, exercise: null, limits, TestContext.Current.CancellationToken);
+        var trial = new JudgeRun(program, exercise: null, limits, TestContext.Current.CancellationToken);
         var judgment = trial.Judge();
         Judging.Expect(Verdict.Holds, judgment);
         return ([.. trial.Possibilities], judgment.States);

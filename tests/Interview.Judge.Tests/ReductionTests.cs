@@ -78,7 +78,7 @@ public sealed class ReductionTests
 
     private static (Verdict Verdict, string Outcomes) Explore(string program, Limits limits)
     {
-        var trial = new Trial(program, exercise: null, limits, TestContext.Current.CancellationToken);
+        var trial = new JudgeRun(program, exercise: null, limits, TestContext.Current.CancellationToken);
         var judgment = trial.Judge();
         Assert.Null(judgment.Fault);
         var outcomes = judgment.Verdict is Verdict.Holds or Verdict.TooStrict ? trial.Possibilities : [];

@@ -88,7 +88,7 @@ public sealed class ConductTests
         var reply = _round.Say($"So 75 writes/s and {reads} reads/s");
 
         Assert.DoesNotContain("reads/s?", reply, StringComparison.Ordinal);
-        Assert.Contains(new MockPlace(1, 0), RuleFindings.Of(_round.Round).Points.Keys);
+        Assert.Contains(new MockPlace(1, 0), RuleFindings.Collect(_round.Round).Points.Keys);
     }
 
     [Theory]
@@ -101,17 +101,17 @@ public sealed class ConductTests
 
         _round.Say(estimate);
 
-        Assert.Equal(isMet, RuleFindings.Of(_round.Round).Points.ContainsKey(new MockPlace(1, 0)));
+        Assert.Equal(isMet, RuleFindings.Collect(_round.Round).Points.ContainsKey(new MockPlace(1, 0)));
     }
 
     [Fact]
     public void The_results_of_the_sheet_count_like_spoken_numbers()
     {
         _round.Skip(1);
-        _round.Write(MockPaper.Results, "writes = 6M / day = 69/s\nreads = 360M / day = 4.2K/s\nstorage = 900 TB");
+        _round.Write(MockDocument.Results, "writes = 6M / day = 69/s\nreads = 360M / day = 4.2K/s\nstorage = 900 TB");
 
-        Assert.Equal(["How did you get 900 TB?"], _round.Until(TimeSpan.FromMinutes(1)));
-        Assert.False(RuleFindings.Of(_round.Round).Points[new MockPlace(1, 0)].IsHelped);
+        Assert.Equal(["How did you get 900 TB?"], _round.AdvanceTo(TimeSpan.FromMinutes(1)));
+        Assert.False(RuleFindings.Collect(_round.Round).Points[new MockPlace(1, 0)].IsHelped);
     }
 
     [Fact]
@@ -131,20 +131,20 @@ public sealed class ConductTests
             "Five minutes left. What worries you most about this design?",
             "That's our time. Thanks, I enjoyed this.",
         ],
-        _round.Until(TimeSpan.FromHours(1)));
+        _round.AdvanceTo(TimeSpan.FromHours(1)));
 
     [Fact]
     public void The_times_follow_the_length_of_the_round() => Assert.Contains(
         "We're at seven minutes. Let's put some numbers on it.",
-        new PlayedRound(minutes: 60).Until(TimeSpan.FromMinutes(7)));
+        new PlayedRound(minutes: 60).AdvanceTo(TimeSpan.FromMinutes(7)));
 
     [Fact]
     public void The_interviewer_never_speaks_while_the_candidate_types_or_the_clock_stands()
     {
         _round.Add([new(MockRole.Interviewer, MockEventKind.Paused)]);
 
-        Assert.Empty(_round.Until(TimeSpan.FromMinutes(6)));
-        Assert.Empty(new PlayedRound { LongestIdle = TimeSpan.FromSeconds(2) }.Until(TimeSpan.FromMinutes(6)));
+        Assert.Empty(_round.AdvanceTo(TimeSpan.FromMinutes(6)));
+        Assert.Empty(new PlayedRound { MaxIdle = TimeSpan.FromSeconds(2) }.AdvanceTo(TimeSpan.FromMinutes(6)));
     }
 
     [Theory]
@@ -181,7 +181,7 @@ public sealed class ConductTests
                 round.Say("We use Kafka and Redis, because they scale.");
             }
 
-            Assert.Empty(RuleFindings.Of(round.Round).Points.Select(point => $"{point.Key}: {point.Value.Quote}"));
+            Assert.Empty(RuleFindings.Collect(round.Round).Points.Select(point => $"{point.Key}: {point.Value.Quote}"));
         });
     }
 }

@@ -50,7 +50,7 @@ public sealed class CurveballTests
     {
         var played = PlayToTheFixes();
 
-        played.Until(TimeSpan.FromMinutes(42));
+        played.AdvanceTo(TimeSpan.FromMinutes(42));
 
         Assert.Equal(CueKind.Worry, played.Round.Open!.Cue!.Move);
         Assert.Equal(ChoiceKind.Fix, CurveballChoice.Find(played.Round)!.Kind);

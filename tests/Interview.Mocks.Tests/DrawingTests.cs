@@ -60,7 +60,7 @@ public sealed class DrawingTests
         var round = new PlayedRound(level: level);
         round.Skip(2);
         round.Draw("Users → Servers, Servers → {0} <b>Redis, Servers → Database");
-        round.Hear(said);
+        round.RecordMessage(said);
 
         Assert.Equal(asked, BoardRules.Ask(round.Round) is { } remark ? Cue.Parse(remark.Text).Words : null);
     }
@@ -93,6 +93,6 @@ public sealed class DrawingTests
     {
         var round = new PlayedRound();
         round.Draw(drawing);
-        return BoardGraph.Of(round.Round.Board);
+        return BoardGraph.Build(round.Round.Board);
     }
 }

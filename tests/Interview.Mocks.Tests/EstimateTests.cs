@@ -27,7 +27,7 @@ public sealed class EstimateTests
         var written = StartSizing(mock);
 
         spoken.Say(text);
-        written.Write(MockPaper.Results, text);
+        written.Write(MockDocument.Results, text);
 
         Assert.True(IsCorrect(spoken, number));
         Assert.True(IsCorrect(written, number));
@@ -61,7 +61,7 @@ public sealed class EstimateTests
         var round = StartSizing("hotel-booking");
         round.Say("That's 100 bookings a second.");
 
-        Assert.Contains("I heard 100 bookings a second, but", round.GoOn(), StringComparison.Ordinal);
+        Assert.Contains("I heard 100 bookings a second, but", round.NextStage(), StringComparison.Ordinal);
         round.Say("about 5");
         Assert.True(IsCorrect(round, "bookings"));
     }
@@ -91,7 +91,7 @@ public sealed class EstimateTests
                 point => !point.Numbers.IsEmpty))
             {
                 var round = StartSizing(mock.Slug);
-                round.Hear(point.Model!);
+                round.RecordMessage(point.Model!);
 
                 Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
             }

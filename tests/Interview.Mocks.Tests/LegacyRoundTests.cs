@@ -71,7 +71,7 @@ public sealed class LegacyRoundTests : IDisposable
             };
             var round = Round.Of(bank, session, stored.Papers)!;
 
-            var verdict = RoundVerdict.Of(round, new ReviewLog(session.Events));
+            var verdict = RoundVerdict.Compute(round, new ReviewLog(session.Events));
 
             Assert.True(verdict.IsReviewed);
             Assert.Equal(stored.Verdict, verdict.Sentences.Concat(verdict.Reasons));
@@ -87,5 +87,5 @@ public sealed class LegacyRoundTests : IDisposable
         string[] Verdict,
         Dictionary<string, double> Marks,
         MockEvent[] Events,
-        Dictionary<MockPaper, PaperText> Papers);
+        Dictionary<MockDocument, DocumentText> Papers);
 }

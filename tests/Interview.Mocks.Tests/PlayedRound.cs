@@ -13,7 +13,7 @@ internal sealed class PlayedRound
     /// <summary>How often a page gives the interviewer a turn.</summary>
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(4);
 
-    private readonly Dictionary<MockPaper, PaperText> _papers = [];
+    private readonly Dictionary<MockDocument, DocumentText> _papers = [];
     private TimeSpan _activeAt;
 
     public PlayedRound(string mock = "url-shortener", InterviewLevel level = InterviewLevel.Senior, int minutes = 45)
@@ -29,12 +29,12 @@ internal sealed class PlayedRound
 
     public MockSession Session { get; private set; }
 
-    public IReadOnlyDictionary<MockPaper, PaperText> Papers => _papers;
+    public IReadOnlyDictionary<MockDocument, DocumentText> Papers => _papers;
 
     public TimeSpan Now { get; private set; }
 
     /// <summary>The maximum idle time before the candidate starts typing the next message.</summary>
-    public TimeSpan LongestIdle { get; init; } = TimeSpan.MaxValue;
+    public TimeSpan MaxIdle { get; init; } = TimeSpan.MaxValue;
 
     public Round Round => Round.Of(Bank, Session, _papers)!;
 
@@ -51,29 +51,29 @@ internal sealed class PlayedRound
     /// <summary>Plays the candidate's lines of a transcript, such as <c>1:36 C do we need login</c>.</summary>
     public static PlayedRound Of(IEnumerable<string> transcript, InterviewLevel level)
     {
-        var round = new PlayedRound(level: level) { LongestIdle = TimeSpan.FromSeconds(30) };
+        var round = new PlayedRound(level: level) { MaxIdle = TimeSpan.FromSeconds(30) };
         foreach (var line in transcript.Select(line => line.Split(' ', 3)).Where(line => line[1] == "C"))
         {
-            round.Until(TimeSpan.ParseExact(line[0], @"m\:ss", CultureInfo.InvariantCulture));
-            _ = line[2] == "(goes on)" ? round.GoOn()
+            round.AdvanceTo(TimeSpan.ParseExact(line[0], @"m\:ss", CultureInfo.InvariantCulture));
+            _ = line[2] == "(goes on)" ? round.NextStage()
                 : line[2].StartsWith("(draws ", StringComparison.Ordinal) ? round.Draw(line[2][7..^1])
                 : line[2].StartsWith("(chooses ", StringComparison.Ordinal) ? round.Choose(line[2][9..^1])
                 : round.Say(line[2]);
         }
 
-        round.Until(TimeSpan.FromMinutes(46));
+        round.AdvanceTo(TimeSpan.FromMinutes(46));
         return round;
     }
 
     /// <summary>Sends a candidate message and returns the reply.</summary>
     public string Say(string words)
     {
-        Hear(words);
+        RecordMessage(words);
         return Add(Turn());
     }
 
     /// <summary>Records a candidate message without generating a reply.</summary>
-    public void Hear(string words)
+    public void RecordMessage(string words)
     {
         Note(words);
         Add([new(MockRole.Candidate, MockEventKind.Said, words)]);
@@ -92,10 +92,10 @@ internal sealed class PlayedRound
 
     /// <summary>Returns the events for the interviewer's next turn.</summary>
     public NewMockEvent[] Turn() => ScriptedInterviewer.TakeTurn(
-        Round, Start + Now, Now - _activeAt < LongestIdle ? Now - _activeAt : LongestIdle);
+        Round, Start + Now, Now - _activeAt < MaxIdle ? Now - _activeAt : MaxIdle);
 
     /// <summary>Requests the next stage as the candidate.</summary>
-    public string GoOn()
+    public string NextStage()
     {
         Note("(goes on)");
         return Add(RoundAgenda.RequestStage(Round, Session.Stage + 1));
@@ -104,7 +104,8 @@ internal sealed class PlayedRound
     /// <summary>Begins a stage, ignoring any pending question.</summary>
     public string Skip(int stage) => Add(RoundAgenda.BeginStage(Round, stage));
 
-    public void Write(MockPaper paper, string text) => (_papers[paper], _activeAt) = (new PaperText(text, 1), Now);
+    public void Write(MockDocument paper, string text) =>
+        (_papers[paper], _activeAt) = (new DocumentText(text, 1), Now);
 
     /// <summary>Replaces the drawing by one such as <c>User → API: call, Cache</c>.</summary>
     public string Draw(string drawing)
@@ -112,7 +113,7 @@ internal sealed class PlayedRound
         var arrows = drawing.Split(", ").Select(arrow => arrow.Split([" → ", ": "], StringSplitOptions.None)).ToList();
         var boxes = arrows.SelectMany(arrow => arrow.Take(2)).Distinct(StringComparer.Ordinal);
         Note($"(draws {drawing})");
-        Write(MockPaper.Board, JsonSerializer.Serialize(new
+        Write(MockDocument.Board, JsonSerializer.Serialize(new
         {
             boxes = boxes.Select((text, place) => new { id = text, x = place * 200, y = 0, w = 140, h = 60, text }),
             arrows = arrows.Where(arrow => arrow.Length > 1)
@@ -122,7 +123,7 @@ internal sealed class PlayedRound
     }
 
     /// <summary>Advances the clock and returns the interviewer's messages during that time.</summary>
-    public List<string> Until(TimeSpan time)
+    public List<string> AdvanceTo(TimeSpan time)
     {
         var said = new List<string>();
         for (var next = Tick * (Math.Floor(Now / Tick) + 1); next < time; next += Tick)
@@ -136,7 +137,7 @@ internal sealed class PlayedRound
     }
 
     /// <summary>Advances the clock until the interviewer has something to say.</summary>
-    public void UntilDue()
+    public void AdvanceUntilDue()
     {
         while (Turn().Length == 0 && Now < TimeSpan.FromHours(1))
         {

@@ -49,7 +49,7 @@ public sealed class PrompterTests
         Assert.StartsWith(
             "New links: 60 to 400 a second.", AnswerGuidance.Find(Round)!.Answer, StringComparison.Ordinal);
 
-        Hear("1.0");
+        MarkMet("1.0");
         Assert.StartsWith("How did you get to that length?", Next.Words, StringComparison.Ordinal);
 
         _minute = 10;
@@ -69,8 +69,8 @@ public sealed class PrompterTests
         Assert.Equal(CueKind.Point, Next.Cue.Move);
         Assert.Equal(Round.Script.Dives[0].Easier, AnswerGuidance.Find(Round)!.IfStuck);
 
-        Hear("3.0");
-        Hear("3.1");
+        MarkMet("3.0");
+        MarkMet("3.1");
 
         Assert.Equal(Round.Script.Dives[0].Harder, Next.Words);
     }
@@ -78,7 +78,7 @@ public sealed class PrompterTests
     [Fact]
     public void In_a_match_what_was_not_heard_in_the_stages_so_far_counts_as_missed()
     {
-        Hear("0.1");
+        MarkMet("0.1");
         Assert.Single(InterviewerPrompter.Finish(Round));
 
         _session = _session with { Match = Guid.NewGuid() };
@@ -90,7 +90,7 @@ public sealed class PrompterTests
         Guid.NewGuid(), mock, level, 45, MockRole.Interviewer, "key", HasPartner: true, null, Start, null,
         [.. RoundAgenda.StartEvents.Select((one, number) => new MockEvent(number, Start, one.By, one.Kind, one.Text))]);
 
-    private void Hear(string point) => Note([new(MockRole.Interviewer, MockEventKind.Marked, $"{point} met")]);
+    private void MarkMet(string point) => Note([new(MockRole.Interviewer, MockEventKind.Marked, $"{point} met")]);
 
     private void Note(NewMockEvent[] events) => _session = events.Aggregate(_session, (session, one) => session with
     {

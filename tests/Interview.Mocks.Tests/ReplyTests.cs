@@ -45,7 +45,7 @@ public sealed class ReplyTests
         _round.Skip(2);
         _round.Say("The service finds the row and sends the visitor on.");
 
-        Assert.Contains("I may have missed this.", _round.GoOn(), StringComparison.Ordinal);
+        Assert.Contains("I may have missed this.", _round.NextStage(), StringComparison.Ordinal);
         Assert.StartsWith("Sorry, then I missed it.", _round.Say(objection), StringComparison.Ordinal);
         Assert.Equal(3, _round.Round.Stage);
     }
@@ -92,7 +92,7 @@ public sealed class ReplyTests
             round.Draw(drawing);
         }
 
-        var remarks = round.Until(TimeSpan.FromHours(1));
+        var remarks = round.AdvanceTo(TimeSpan.FromHours(1));
 
         Assert.NotEmpty(remarks);
         Assert.All(remarks, remark => Assert.DoesNotMatch("design|draw|Sketch|Node", remark));
@@ -102,7 +102,7 @@ public sealed class ReplyTests
     public void An_unrecognized_answer_is_left_for_the_review()
     {
         _round.Skip(2);
-        _round.GoOn();
+        _round.NextStage();
 
         Assert.StartsWith("I can't tell whether", _round.Say("It does the usual thing."), StringComparison.Ordinal);
     }

@@ -66,7 +66,7 @@ public sealed class VerdictTests
     public void A_stage_that_took_twice_its_time_is_named()
     {
         var round = new PlayedRound();
-        round.Until(TimeSpan.FromMinutes(12));
+        round.AdvanceTo(TimeSpan.FromMinutes(12));
         round.Skip(1);
 
         Assert.Equal("“Clarify” took 12 minutes instead of 5.", Assert.Single(Of(round, None).Overruns));
@@ -120,7 +120,7 @@ public sealed class VerdictTests
     [Fact]
     public void Nothing_that_was_only_heard_counts_before_the_review()
     {
-        var verdict = RoundVerdict.Of(PlayedRound.Replay("weak", InterviewLevel.Mid).Round, new ReviewLog([]));
+        var verdict = RoundVerdict.Compute(PlayedRound.Replay("weak", InterviewLevel.Mid).Round, new ReviewLog([]));
 
         Assert.False(verdict.IsReviewed);
         Assert.NotEmpty(verdict.Review.Flags);
@@ -165,7 +165,7 @@ public sealed class VerdictTests
             .Concat(review.Flags.Select(flag => new GradeCorrection(flag.Id, flag.Proof)))
             .Select(ReviewLog.CreateEvent)
             .Concat(noted);
-        return RoundVerdict.Of(
+        return RoundVerdict.Compute(
             round.Round,
             new ReviewLog(events.Select(step => new MockEvent(0, default, step.By, step.Kind, step.Text))));
     }

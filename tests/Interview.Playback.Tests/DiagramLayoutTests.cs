@@ -16,13 +16,13 @@ public sealed class DiagramLayoutTests
     public void Nothing_overlaps_and_every_label_has_a_place() => Assert.Empty(
         from mock in Sweep.Sample(_bank.Mocks)
         from screen in new[] { DiagramViewport.Wide, DiagramViewport.Narrow }
-        from fault in Faults(DiagramLayout.Of(mock.Diagram, screen))
+        from fault in Faults(DiagramLayout.Compute(mock.Diagram, screen))
         select $"{mock.Slug}, in {screen.Columns} columns: {fault}");
 
     [Fact]
     public void On_a_phone_each_fits_above_its_text_at_nearly_full_size() => Assert.Empty(
         from mock in _bank.Mocks
-        let size = DiagramLayout.Of(mock.Diagram, DiagramViewport.Narrow).Bounds.Size
+        let size = DiagramLayout.Compute(mock.Diagram, DiagramViewport.Narrow).Bounds.Size
         where size.Width > 400 || size.Height > 420
         select $"{mock.Slug}: {size}");
 
@@ -43,7 +43,7 @@ public sealed class DiagramLayoutTests
             ],
             [new DiagramStep(0, 0, "Gossip", [])]);
 
-        Assert.Empty(Faults(DiagramLayout.Of(tangle, DiagramViewport.Narrow)));
+        Assert.Empty(Faults(DiagramLayout.Compute(tangle, DiagramViewport.Narrow)));
     }
 
     /// <summary>Arrows may cross each other. Nothing else may touch.</summary>

@@ -29,7 +29,7 @@ public sealed partial class NarratorTests
                 verdict => (story.Invariant ?? verdict.Invariant.Name) == verdict.Invariant.Name)
                 .All(verdict => verdict.Holds);
 
-            var staged = StagedRun.Of(scenario, story, settings, run);
+            var staged = StagedRun.Build(scenario, story, settings, run);
 
             Assert.Empty(Faults(staged, isKept).Select(fault => $"{settings.Query}: {fault}"));
             var deciding = staged.Situation.Moments[staged.Situation.Deciding];
@@ -160,7 +160,7 @@ public sealed partial class NarratorTests
         var parts = address.Split('?');
         var scenario = ScenarioCatalog.Find(parts[0])!;
         var settings = Settings.Read(scenario, parts.ElementAtOrDefault(1) ?? "").Settings;
-        return StagedRun.Of(scenario, Story(scenario.Id), settings, scenario.Run(settings, SituationRunCache.Seed));
+        return StagedRun.Build(scenario, Story(scenario.Id), settings, scenario.Run(settings, SituationRunCache.Seed));
     }
 
     [GeneratedRegex(@"\d[\d,.]*\d|\d", RegexOptions.None, 1000)]

@@ -27,7 +27,7 @@ public sealed class SteeredPictureTests
         Assert.All(queries, query =>
         {
             var view = CreateView(id, query);
-            var result = StagedRun.Of(view.Scenario, view.Story, view.State.Settings, view.Run).Picture;
+            var result = StagedRun.Build(view.Scenario, view.Story, view.State.Settings, view.Run).Picture;
             var picture = view.Staged.Picture;
 
             Assert.NotNull(view.Steered);

@@ -49,7 +49,7 @@ public sealed partial class EventNamesTests
             foreach (var situation in story.Situations)
             {
                 var trace = scenario.Run(Settings.Read(scenario, situation.Settings).Settings, seed: 1).Trace;
-                var names = new EventNames(Retold(trace));
+                var names = new EventNames(Reword(trace));
                 foreach (var index in situation.Moments.Select(moment => moment.Event).OfType<int>())
                 {
                     var name = written.Dequeue();
@@ -62,7 +62,7 @@ public sealed partial class EventNamesTests
     }
 
     /// <summary>Returns the trace with its wording replaced, and an extra sentence before each event.</summary>
-    private static Trace Retold(Trace trace) => trace with
+    private static Trace Reword(Trace trace) => trace with
     {
         Events =
         [

@@ -51,7 +51,7 @@ public sealed partial class GlossaryTests : IDisposable
     [InlineData("The quorum of this topic.", "The quorum of this topic.")]
     public void The_first_mention_of_a_term_in_a_guide_is_explained(string text, string marked)
     {
-        var terms = new TermMarks(
+        var terms = new GlossaryMarker(
         [
             new GlossaryTerm("lease", "A lock that ends.", "locks/lease", ["leases"]),
             new GlossaryTerm("quorum", "Sets that meet.", "replication/quorum", []),
@@ -66,7 +66,7 @@ public sealed partial class GlossaryTests : IDisposable
     [Fact]
     public void A_glossary_can_have_thousands_of_terms()
     {
-        var terms = new TermMarks(
+        var terms = new GlossaryMarker(
             [.. Enumerable.Range(0, 5000).Select(i => new GlossaryTerm($"term number {i}", "It counts.", "a/b", []))]);
         var body = MarkdownBody.Parse("Term number 4999.", linesBefore: 0, MarkdownBody.WithinPage);
 

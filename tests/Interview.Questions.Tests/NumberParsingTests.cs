@@ -24,7 +24,7 @@ public sealed class NumberParsingTests
     {
         var number = WrittenNumber.Read(text);
 
-        Assert.Equal(expected, number is null ? null : (double)new AskedUnit("", "").Meanings(number)[0]);
+        Assert.Equal(expected, number is null ? null : (double)new AskedUnit("", "").Interpret(number)[0]);
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public sealed partial class OwnBankTests
         var typed = Variants.Value.SelectMany(Shown, (question, text) => (Question: question, Text: text)).ToList();
 
         Assert.InRange(typed.Count, 1000, int.MaxValue);
-        AreNone(typed
+        AssertNone(typed
             .Where(item => item.Question.Read(item.Text).Response is not { } read || item.Question.Mark(read).Score < 1)
             .Select(item => $"{item.Question.Id}: {item.Text}"));
     }
@@ -33,7 +33,7 @@ public sealed partial class OwnBankTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void Every_known_mistake_stays_wrong_when_it_is_typed() => AreNone(
+    public void Every_known_mistake_stays_wrong_when_it_is_typed() => AssertNone(
         from question in Variants.Value.OfType<NumericQuestion>()
         from mistake in question.Mistakes
         let response = question.Read(new Quantity(mistake.Value.Value, "").ToText()).Response
@@ -41,12 +41,12 @@ public sealed partial class OwnBankTests
         select $"{question.Id}: {mistake.Value}");
 
     [Fact]
-    public void No_sentence_breaks_into_a_list() => AreNone(Found(BrokenSentence(), text => text.Html));
+    public void No_sentence_breaks_into_a_list() => AssertNone(Found(BrokenSentence(), text => text.Html));
 
     [Fact]
-    public void One_of_something_is_no_plural() => AreNone(Found(OneWithPlural(), text => text.Plain));
+    public void One_of_something_is_no_plural() => AssertNone(Found(OneWithPlural(), text => text.Plain));
 
-    private static void AreNone(IEnumerable<string> faults)
+    private static void AssertNone(IEnumerable<string> faults)
     {
         var all = string.Join('\n', faults.Distinct(StringComparer.Ordinal));
         Assert.True(all.Length == 0, all);

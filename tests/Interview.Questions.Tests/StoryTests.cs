@@ -140,7 +140,7 @@ public sealed class StoryTests : IDisposable
 
         Assert.Empty(Lint(one));
         Assert.Empty(Lint(two));
-        Assert.Equal(Said(two), Said(one));
+        Assert.Equal(Snapshot(two), Snapshot(one));
         Assert.Equal([4, 9], one.Stories[0].Situations[0].Moments.Select(moment => moment.Event));
     }
 
@@ -279,7 +279,7 @@ public sealed class StoryTests : IDisposable
     private static IEnumerable<Fault> Lint(QuestionBank bank) =>
         AnswerProof.Lint(bank).Where(fault => !fault.Problem.EndsWith("has no text.", StringComparison.Ordinal));
 
-    private static string Said(QuestionBank bank) => JsonSerializer.Serialize(new
+    private static string Snapshot(QuestionBank bank) => JsonSerializer.Serialize(new
     {
         bank.Stories,
         bank.Scenarios,

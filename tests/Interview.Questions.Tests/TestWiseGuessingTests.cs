@@ -5,7 +5,7 @@ namespace Interview.Questions.Tests;
 public sealed class TestWiseGuessingTests : IDisposable
 {
     private const double MaxGain = 0.05;
-    private const int FewestOfKind = 50;
+    private const int MinPerKind = 50;
 
     private readonly ContentFolder _folder = new();
 
@@ -36,7 +36,7 @@ public sealed class TestWiseGuessingTests : IDisposable
     public void No_guesser_gains_more_than_five_points_in_this_bank() =>
         Assert.DoesNotContain(
             TestWiseGuessing.Play(OwnBank.Bank),
-            result => (result.Kind is null || result.Questions >= FewestOfKind) && result.Gain > MaxGain);
+            result => (result.Kind is null || result.Questions >= MinPerKind) && result.Gain > MaxGain);
 
     [Fact]
     public void A_guesser_picks_by_its_cue_and_at_random_where_the_cue_does_not_decide()

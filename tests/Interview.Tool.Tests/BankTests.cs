@@ -13,7 +13,7 @@ public sealed class BankTests(EmptyMachine machine) : IDisposable
     [Fact]
     public async Task Lint_of_a_good_folder_finds_nothing()
     {
-        var ended = await machine.Interview(machine.Desk, "lint", "--content", _bank.Path);
+        var ended = await machine.Interview(machine.WorkFolder, "lint", "--content", _bank.Path);
 
         Assert.Equal(new Ended(0, "Questions: 1, quizzes: 0, errors: 0.\n", ""), ended);
     }
@@ -23,7 +23,7 @@ public sealed class BankTests(EmptyMachine machine) : IDisposable
     {
         _bank.Write(File, Samples.SingleChoice.Replace("level: 3", "level: 7", StringComparison.Ordinal));
 
-        var ended = await machine.Interview(machine.Desk, "lint", "--content", _bank.Path);
+        var ended = await machine.Interview(machine.WorkFolder, "lint", "--content", _bank.Path);
 
         Assert.Equal(1, ended.ExitCode);
         Assert.StartsWith($"{File}:6: The value of level is \"7\".", ended.Output, StringComparison.Ordinal);
@@ -54,7 +54,7 @@ public sealed class BankTests(EmptyMachine machine) : IDisposable
     [Fact]
     public async Task Elsewhere_it_is_the_bank_that_comes_with_the_tool_and_a_line_says_so()
     {
-        var ended = await machine.Interview(machine.Desk, "coverage");
+        var ended = await machine.Interview(machine.WorkFolder, "coverage");
 
         Assert.InRange(ended.Output.Split('\n').Length, 5, int.MaxValue);
         Assert.Equal("Using the questions that come with interview. Choose others with --content.\n", ended.Error);

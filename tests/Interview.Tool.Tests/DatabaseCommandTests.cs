@@ -16,7 +16,7 @@ public sealed class DatabaseCommandTests(EmptyMachine machine)
 
         Assert.Equal((1, ""), (ended.ExitCode, ended.Output));
         Assert.StartsWith(
-            $"'{Path.Combine(machine.Desk, file)}' cannot be copied to '{Path.Combine(machine.Desk, "copy.db")}'",
+            $"'{Path.Combine(machine.WorkFolder, file)}' cannot be copied to '{Path.Combine(machine.WorkFolder, "copy.db")}'",
             ended.Error,
             StringComparison.Ordinal);
     }
@@ -30,15 +30,16 @@ public sealed class DatabaseCommandTests(EmptyMachine machine)
         var copied = await machine.InterviewWith(Variable, Connection, "backup", "ratings-copy.db");
 
         Assert.Equal((0, "Ratings that changed: 0.\n"), (rebuilt.ExitCode, rebuilt.Output));
-        Assert.True(File.Exists(Path.Combine(machine.Desk, "ratings.db")));
+        Assert.True(File.Exists(Path.Combine(machine.WorkFolder, "ratings.db")));
         Assert.Equal(
-            new Ended(0, $"Backup saved to {Path.Combine(machine.Desk, "ratings-copy.db")}.\n", ""), copied);
+            new Ended(0, $"Backup saved to {Path.Combine(machine.WorkFolder, "ratings-copy.db")}.\n", ""), copied);
     }
 
     [Fact]
     public async Task A_flag_with_a_typo_stops_the_command()
     {
-        var ended = await machine.Interview(machine.Desk, "restore", "copy.db", "--databse", "Data Source=own.db");
+        var ended =
+            await machine.Interview(machine.WorkFolder, "restore", "copy.db", "--databse", "Data Source=own.db");
 
         Assert.Equal(1, ended.ExitCode);
         Assert.Contains("\"--databse\" isn't a database setting.", ended.Error, StringComparison.Ordinal);

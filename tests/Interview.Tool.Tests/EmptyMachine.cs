@@ -17,7 +17,7 @@ public sealed class EmptyMachine : IAsyncLifetime
     private readonly string _root = Directory.CreateTempSubdirectory("interview-machine-").FullName;
 
     /// <summary>A working directory with no files from the repository.</summary>
-    public string Desk => Folder("desk");
+    public string WorkFolder => Folder("desk");
 
     public string Packages => Folder("packages");
 
@@ -46,25 +46,25 @@ public sealed class EmptyMachine : IAsyncLifetime
 
     /// <summary>Installs the tool.</summary>
     public async Task Install() =>
-        await Dotnet(Desk, "tool", "install", "interview", "--tool-path", Tools, "--add-source", Packages);
+        await Dotnet(WorkFolder, "tool", "install", "interview", "--tool-path", Tools, "--add-source", Packages);
 
     /// <summary>Uninstalls the tool and deletes the files next to it.</summary>
     public async Task Uninstall()
     {
-        await Dotnet(Desk, "tool", "uninstall", "interview", "--tool-path", Tools);
+        await Dotnet(WorkFolder, "tool", "uninstall", "interview", "--tool-path", Tools);
         Assert.Empty(Directory.EnumerateFiles(Tools, "*", SearchOption.AllDirectories));
     }
 
     /// <summary>Runs the installed tool to completion.</summary>
     public Task<Ended> Interview(string folder, params string[] arguments) =>
-        Ended.Of(Start(Path.Combine(Tools, "interview"), folder, arguments));
+        Ended.Run(Start(Path.Combine(Tools, "interview"), folder, arguments));
 
     /// <summary>Runs the installed tool to completion with an extra environment variable.</summary>
     public Task<Ended> InterviewWith(string variable, string value, params string[] arguments)
     {
-        var start = Start(Path.Combine(Tools, "interview"), Desk, arguments);
+        var start = Start(Path.Combine(Tools, "interview"), WorkFolder, arguments);
         start.Environment[variable] = value;
-        return Ended.Of(start);
+        return Ended.Run(start);
     }
 
     /// <summary>Starts the installed tool.</summary>
@@ -74,7 +74,7 @@ public sealed class EmptyMachine : IAsyncLifetime
     /// <summary>Runs a dotnet command, asserts that it succeeds, and returns its output.</summary>
     public async Task<string> Dotnet(string folder, params string[] arguments)
     {
-        var ended = await Ended.Of(Start("dotnet", folder, arguments));
+        var ended = await Ended.Run(Start("dotnet", folder, arguments));
         Assert.True(ended.ExitCode == 0, ended.Output + ended.Error);
         return ended.Output;
     }
@@ -85,7 +85,7 @@ public sealed class EmptyMachine : IAsyncLifetime
         var configuration =
             typeof(EmptyMachine).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
         var folder = Path.GetFullPath($"../../../src/{project}", thisFile);
-        var ended = await Ended.Of(new ProcessStartInfo(
+        var ended = await Ended.Run(new ProcessStartInfo(
             "dotnet",
             ["pack", folder, "--no-build", "-c", configuration, "--output", Packages, "-nodeReuse:false"]));
         Assert.True(ended.ExitCode == 0, ended.Output + ended.Error);

@@ -5,13 +5,13 @@ namespace Interview.Tool.Tests;
 /// <summary>The exit code and output of a finished process.</summary>
 public sealed record Ended(int ExitCode, string Output, string Error)
 {
-    private static readonly TimeSpan LongestRun = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Runs a program to completion. On timeout, kills it and fails the test.</summary>
-    public static async Task<Ended> Of(ProcessStartInfo start)
+    public static async Task<Ended> Run(ProcessStartInfo start)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(LongestRun);
+        limit.CancelAfter(RunTimeout);
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
         using var process = Process.Start(start)!;

@@ -35,7 +35,7 @@ public sealed partial class LibraryTests(EmptyMachine machine)
     {
         var text = string.Concat(await Task.WhenAll(pages.Select(page => File.ReadAllTextAsync(PathOf(page), Cancel))));
         var folder = Directory.CreateDirectory(
-            Path.Combine(machine.Desk, Path.GetFileNameWithoutExtension(pages[0]))).FullName;
+            Path.Combine(machine.WorkFolder, Path.GetFileNameWithoutExtension(pages[0]))).FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "Examples.csproj"), Project, Cancel);
         foreach (Match file in Files().Matches(text))
         {

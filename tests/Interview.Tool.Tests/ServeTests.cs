@@ -56,7 +56,7 @@ public sealed class ServeTests(EmptyMachine machine)
     public async Task It_shows_the_questions_of_a_folder_and_says_where_the_answers_are()
     {
         using var bank = new ContentFolder().Write("questions/replication/overlap.md", Samples.SingleChoice);
-        var answers = Path.Combine(machine.Desk, "own.db");
+        var answers = Path.Combine(machine.WorkFolder, "own.db");
 
         await using var site = await ServedSite.Start(
             machine,
@@ -72,7 +72,7 @@ public sealed class ServeTests(EmptyMachine machine)
     [Fact]
     public async Task A_word_that_is_no_setting_is_named()
     {
-        var ended = await machine.Interview(machine.Desk, "serve", "questions");
+        var ended = await machine.Interview(machine.WorkFolder, "serve", "questions");
 
         Assert.Equal(
             new Ended(1, "",

@@ -6,7 +6,7 @@ namespace Interview.Tool.Tests;
 /// <summary>The site that the installed tool serves, until it is disposed of.</summary>
 internal sealed class ServedSite : IAsyncDisposable
 {
-    private static readonly TimeSpan LongestStart = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
 
     private readonly Process _process;
 
@@ -27,7 +27,7 @@ internal sealed class ServedSite : IAsyncDisposable
     public static async Task<ServedSite> Start(EmptyMachine machine, CookieContainer cookies, params string[] settings)
     {
         var site = new ServedSite(
-            machine.StartInterview(machine.Desk, ["serve", "--urls", "http://127.0.0.1:0", .. settings]));
+            machine.StartInterview(machine.WorkFolder, ["serve", "--urls", "http://127.0.0.1:0", .. settings]));
         try
         {
             var address = await site.Address();
@@ -54,7 +54,7 @@ internal sealed class ServedSite : IAsyncDisposable
     {
         const string Start = "Interview is at ";
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(LongestStart);
+        limit.CancelAfter(StartTimeout);
         while (await _process.StandardOutput.ReadLineAsync(limit.Token) is { } line)
         {
             Lines.Add(line);

@@ -15,7 +15,7 @@ internal static class AskCommand
         var options = new BankOptions(defaults);
         var file =
             new Argument<string>("FILE") { Description = "A table with the columns mock, question, and expected." };
-        var command = options.Command("ask",
+        var command = options.CreateCommand("ask",
             "Asks the interviewer the questions in a file, and lists the misses.", Run);
         command.Add(file);
         return command;
@@ -55,9 +55,10 @@ internal static class AskCommand
         }
 
         var understood = script.Understand(question.Question);
-        return new Result(question, question.OutcomeOf(understood), Ids(understood.Answers), Ids(understood.Offers));
+        return new Result(
+            question, question.OutcomeOf(understood), GetIds(understood.Answers), GetIds(understood.Offers));
 
-        static string[] Ids(IEnumerable<Intent> intents) => [.. intents.Select(intent => intent.Id)];
+        static string[] GetIds(IEnumerable<Intent> intents) => [.. intents.Select(intent => intent.Id)];
     }
 
     private static void Write(TextWriter output, string path, List<Result> results)
@@ -67,16 +68,16 @@ internal static class AskCommand
             string[] got = [string.Join('+', answers), offers.Length > 0 ? $"\"{string.Join(" or ", offers)}?\"" : ""];
             var reply = string.Join(", then ", got.Where(part => part.Length > 0).DefaultIfEmpty("no answer"));
             output.WriteLine(
-                $"{path}:{question.Line}: {Name(outcome)}: {question.Question} "
+                $"{path}:{question.Line}: {GetName(outcome)}: {question.Question} "
                 + $"({question.Mock}: expected {question.Expected}, got {reply})");
         }
 
         output.WriteLine($"Questions: {results.Count}");
-        foreach (var (outcome, count) in Counts(results))
+        foreach (var (outcome, count) in CountOutcomes(results))
         {
             var share = 100.0 * count / Math.Max(1, results.Count);
             output.WriteLine(
-                string.Create(CultureInfo.InvariantCulture, $"{count,6} {share,5:0.0}% {Meaning(outcome)}"));
+                string.Create(CultureInfo.InvariantCulture, $"{count,6} {share,5:0.0}% {Describe(outcome)}"));
         }
     }
 
@@ -86,20 +87,20 @@ internal static class AskCommand
         foreach (var (asked, outcome, answers, offers) in results.Where(result => result.Outcome != Outcome.Right))
         {
             var (line, mock, question, expected) = asked;
-            var miss = new { path, line, mock, question, expected, outcome = Name(outcome), answers, offers };
+            var miss = new { path, line, mock, question, expected, outcome = GetName(outcome), answers, offers };
             output.WriteLine(JsonSerializer.Serialize(miss));
         }
 
-        var counts = Counts(results).Select(entry => $"\"{Name(entry.Outcome)}\": {entry.Count}");
+        var counts = CountOutcomes(results).Select(entry => $"\"{GetName(entry.Outcome)}\": {entry.Count}");
         output.WriteLine($"{{\"questions\": {results.Count}, {string.Join(", ", counts)}}}");
     }
 
-    private static IEnumerable<(Outcome Outcome, int Count)> Counts(List<Result> results) =>
+    private static IEnumerable<(Outcome Outcome, int Count)> CountOutcomes(List<Result> results) =>
         Enum.GetValues<Outcome>().Select(outcome => (outcome, results.Count(result => result.Outcome == outcome)));
 
-    private static string Name(Outcome outcome) => $"{outcome}".ToLowerInvariant();
+    private static string GetName(Outcome outcome) => $"{outcome}".ToLowerInvariant();
 
-    private static string Meaning(Outcome outcome) => outcome switch
+    private static string Describe(Outcome outcome) => outcome switch
     {
         Outcome.Right => "correct on the first try",
         Outcome.Offered => "offered: asked to clarify, with the correct choice listed",

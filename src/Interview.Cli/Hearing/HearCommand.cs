@@ -14,7 +14,7 @@ internal static class HearCommand
         var model = new ModelOption(defaults);
         var file =
             new Argument<string>("FILE") { Description = "A table with the columns mock, point, said, and makes." };
-        var command = options.Command("hear", "Checks which rubric points the interviewer hears in a file.", Run);
+        var command = options.CreateCommand("hear", "Checks which rubric points the interviewer hears in a file.", Run);
         command.Add(file);
         model.AddTo(command);
         return command;
@@ -28,8 +28,8 @@ internal static class HearCommand
                 var passages = LabeledPassage.ReadTable(bank, path, console.Error);
                 var results = model.ReadSettings(arguments) is { } settings
                     ? new ModelListener(settings, bank, console.Error).Review(passages).GetAwaiter().GetResult()
-                    : passages.ConvertAll(passage => new HearingResult(passage, IsHeard(bank, passage)));
-                var report = new HearingReport(path, results);
+                    : passages.ConvertAll(passage => new DetectionResult(passage, IsHeard(bank, passage)));
+                var report = new DetectionReport(path, results);
                 Action<TextWriter> write = options.WantsJson(arguments) ? report.WriteJson : report.WriteText;
                 write(console.Output);
                 return ExitCode.Done;

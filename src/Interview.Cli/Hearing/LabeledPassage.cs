@@ -31,14 +31,14 @@ internal sealed record LabeledPassage(int Line, MockInterview Mock, RubricPoint 
     /// <summary>Ignores case and punctuation, which spreadsheets and word processors change.</summary>
     private static RubricPoint FindPoint(MockScript script, string text, string location)
     {
-        var words = Stems.Words(text);
-        if (script.Points.FirstOrDefault(point => Stems.Words(point.Text).SequenceEqual(words)) is { } match)
+        var words = Stems.SplitWords(text);
+        if (script.Points.FirstOrDefault(point => Stems.SplitWords(point.Text).SequenceEqual(words)) is { } match)
         {
             return match;
         }
 
         var closest = script.Points
-            .MaxBy(point => Stems.Words(point.Text).Intersect(words, StringComparer.Ordinal).Count());
+            .MaxBy(point => Stems.SplitWords(point.Text).Intersect(words, StringComparer.Ordinal).Count());
         throw new FormatException(
             $"{location}: The mock's rubric has no point \"{text}\". The closest is: {closest?.Text}");
     }

@@ -13,11 +13,11 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
 
     /// <summary>Sends one request for each distinct passage.</summary>
     /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
-    public async Task<List<HearingResult>> Review(List<LabeledPassage> rows)
+    public async Task<List<DetectionResult>> Review(List<LabeledPassage> rows)
     {
         using var client = new ChatClient(settings);
         var passages = rows.GroupBy(row => (row.Mock.Slug, row.Text)).ToList();
-        var results = new List<HearingResult>();
+        var results = new List<DetectionResult>();
         foreach (var (index, passage) in passages.Index())
         {
             await progress.WriteLineAsync($"Asking {settings.Model} about passage {index + 1} of {passages.Count}.");
@@ -25,7 +25,7 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
             var timeout = index == 0 ? ChatClient.LoadTimeout : settings.Timeout;
             var review = new AiReviewParser(round).Parse(await Send(client, ReviewPrompt.Build(round), timeout));
             results.AddRange(passage.Select(row =>
-                new HearingResult(row, review?.Marks.ContainsKey($"{RuleFindings.GetPosition(row.Point)}") == true)));
+                new DetectionResult(row, review?.Marks.ContainsKey($"{RuleFindings.GetPosition(row.Point)}") == true)));
         }
 
         return [.. results.OrderBy(result => result.Passage.Line)];

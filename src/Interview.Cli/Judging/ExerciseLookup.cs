@@ -33,27 +33,27 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
         }
 
         var isPath = exercise.EndsWith(".md", StringComparison.OrdinalIgnoreCase);
-        var paths = isPath ? [exercise] : Files(exercise);
+        var paths = isPath ? [exercise] : FindFiles(exercise);
         return paths.Select(Read).OfType<CodeQuestion>().FirstOrDefault() ?? throw new FormatException(
             paths.Count > 0 ? $"{paths[0]}: This question isn't a coding exercise: its kind has to be code."
-            : Names() is { Count: > 0 } names
+            : ListNames() is { Count: > 0 } names
                 ? $"There is no exercise \"{exercise}\". Choose from: {string.Join(", ", names)}."
                 : $"There is no exercise \"{exercise}\" in {banks[0]}. Specify the content folder with --content.");
     }
 
-    private static IEnumerable<string> Markdown(string folder) => Directory.Exists(folder)
-        ? ContentFolders.VisibleFiles(folder, "*.md", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+    private static IEnumerable<string> ListMarkdownFiles(string folder) => Directory.Exists(folder)
+        ? ContentFolders.ListVisibleFiles(folder, "*.md", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
         : [];
 
-    private List<string> Files(string exercise) =>
+    private List<string> FindFiles(string exercise) =>
     [
-        .. banks.SelectMany(bank => Markdown(Path.Combine(bank, "questions")))
+        .. banks.SelectMany(bank => ListMarkdownFiles(Path.Combine(bank, "questions")))
             .Where(path => path.Replace('\\', '/').EndsWith($"/{exercise}.md", StringComparison.OrdinalIgnoreCase)),
     ];
 
-    private List<string?> Names() =>
+    private List<string?> ListNames() =>
     [
-        .. banks.SelectMany(bank => Markdown(Path.Combine(bank, "questions", "code")))
+        .. banks.SelectMany(bank => ListMarkdownFiles(Path.Combine(bank, "questions", "code")))
             .Select(Path.GetFileNameWithoutExtension)
             .Distinct(StringComparer.Ordinal),
     ];

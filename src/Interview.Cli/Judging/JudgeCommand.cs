@@ -20,7 +20,7 @@ internal sealed class JudgeCommand(Defaults defaults)
     };
 
     // The parser would reject extra arguments with exit code 1, which here means that the code is incorrect.
-    private readonly Argument<string[]> _surplus = new("SURPLUS") { Hidden = true };
+    private readonly Argument<string[]> _extraArguments = new("SURPLUS") { Hidden = true };
 
     private readonly Option<string?> _content = ExerciseLookup.CreateContentOption();
 
@@ -32,13 +32,13 @@ internal sealed class JudgeCommand(Defaults defaults)
         var command = new Command(
             "judge", "Checks Python in every interleaving. Exit code: 0 it holds, 1 it doesn't, 2 refused, 3 unknown.")
         {
-            judge._exercise, judge._file, judge._surplus, judge._content, judge._json,
+            judge._exercise, judge._file, judge._extraArguments, judge._content, judge._json,
         };
         command.SetAction(judge.Run);
         return command;
     }
 
-    private static int ExitCodeOf(Verdict verdict) => verdict switch
+    private static int GetExitCode(Verdict verdict) => verdict switch
     {
         Verdict.Holds => 0,
         Verdict.Refused => 2,
@@ -64,7 +64,7 @@ internal sealed class JudgeCommand(Defaults defaults)
                 text.Write(judgment, exercise?.MistakeOf(judgment));
             }
 
-            return ExitCodeOf(judgment.Verdict);
+            return GetExitCode(judgment.Verdict);
         }
         catch (FormatException e)
         {
@@ -74,14 +74,14 @@ internal sealed class JudgeCommand(Defaults defaults)
                 text.WriteJson(new Judgment(Verdict.Refused, e.Message));
             }
 
-            return ExitCodeOf(Verdict.Refused);
+            return GetExitCode(Verdict.Refused);
         }
     }
 
     private (CodeQuestion? Exercise, string Code) Read(ParseResult arguments, string? first, string? second)
     {
         if (first is null
-            || arguments.GetValue(_surplus) is [_, ..]
+            || arguments.GetValue(_extraArguments) is [_, ..]
             || first.StartsWith('-')
             || (second is null && !Path.Exists(first) && !Path.HasExtension(first)))
         {

@@ -56,10 +56,10 @@ internal sealed class JudgmentText(TextWriter output, string path)
 
         output.WriteLine();
         output.WriteLine(judgment.RunIsShortest ? "A shortest run:" : "A run:");
-        var width = judgment.Run.Max(step => Name(step.Place).Length);
+        var width = judgment.Run.Max(step => FormatPlace(step.Place).Length);
         foreach (var (index, step) in judgment.Run.Index())
         {
-            output.WriteLine($"{index + 1,4}  {Name(step.Place).PadRight(width)}  {step.Told}");
+            output.WriteLine($"{index + 1,4}  {FormatPlace(step.Place).PadRight(width)}  {step.Told}");
 
             // The first and the last step show all values, and the others only what has changed.
             var showsAll = index == 0 || index == judgment.Run.Length - 1;
@@ -79,5 +79,5 @@ internal sealed class JudgmentText(TextWriter output, string path)
         return text.Length == 0 ? "" : $"{label}: {text}";
     }
 
-    private string Name(Place place) => $"{(place.Source == Source.Check ? "check" : path)}:{place.Line}";
+    private string FormatPlace(Place place) => $"{(place.Source == Source.Check ? "check" : path)}:{place.Line}";
 }

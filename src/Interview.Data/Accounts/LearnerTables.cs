@@ -180,7 +180,7 @@ internal static class LearnerTables
         await AnswerRevision.Update(db, account);
         await ReplaceStoppedPlan(db, visitor, account);
         await CopyUpcomingInterview(db, visitor, account);
-        await KeptItems.Merge(db, visitor, account);
+        await SavedItemStore.Merge(db, visitor, account);
         await FormDrafts.Merge(db, visitor, account);
         await InvitationStore.ReplaceVisitor(db, visitor, account);
         await LearnerMatches.DeleteMatchesBetween(db, visitor, account);

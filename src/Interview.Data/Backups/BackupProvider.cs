@@ -6,7 +6,7 @@ namespace Interview.Data.Backups;
 /// <summary>Creates and restores backups for one database provider.</summary>
 internal abstract class BackupProvider
 {
-    public static BackupProvider Of(DatabaseOptions database) => database.Provider == DatabaseProvider.Sqlite
+    public static BackupProvider Create(DatabaseOptions database) => database.Provider == DatabaseProvider.Sqlite
         ? new SqliteBackupProvider(SqliteFile.Of(database))
         : new PostgreSqlBackupProvider(PostgreSqlServer.Of(database.ConnectionString));
 

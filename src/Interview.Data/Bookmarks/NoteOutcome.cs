@@ -6,6 +6,6 @@ public enum NoteOutcome
     /// <summary>The command succeeded.</summary>
     Succeeded,
 
-    /// <summary>The note exceeds <see cref="KeptItems.MaxNoteLength"/>.</summary>
+    /// <summary>The note exceeds <see cref="SavedItemStore.MaxNoteLength"/>.</summary>
     TooLong,
 }

@@ -55,7 +55,7 @@ public sealed class CodeAttempts
     }
 
     /// <summary>Returns a learner's progress on each attempted exercise, keyed by exercise ID.</summary>
-    public async Task<IReadOnlyDictionary<string, ExerciseStanding>> GetStandings(
+    public async Task<IReadOnlyDictionary<string, ExerciseStatus>> GetStandings(
         Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -70,7 +70,7 @@ public sealed class CodeAttempts
             })
             .ToDictionaryAsync(
                 rows => rows.Key,
-                rows => new ExerciseStanding(rows.Count, rows.Best >= 1, rows.Last),
+                rows => new ExerciseStatus(rows.Count, rows.Best >= 1, rows.Last),
                 StringComparer.Ordinal,
                 cancel);
     }

@@ -22,8 +22,8 @@ internal static class DocumentVersions
     private static readonly TimeSpan DeletionWindow = TimeSpan.FromSeconds(30);
 
     /// <summary>Queries the versions of a document, newest first.</summary>
-    public static IQueryable<MockVersionRow> Query(InterviewDb db, Guid id, MockPaper paper) =>
-        db.MockVersions.Where(row => row.SessionId == id && row.Paper == paper).OrderByDescending(row => row.Number);
+    public static IQueryable<MockVersionRow> Query(InterviewDb db, Guid id, MockDocument document) =>
+        db.MockVersions.Where(row => row.SessionId == id && row.Paper == document).OrderByDescending(row => row.Number);
 
     /// <summary>Saves text that's about to be overwritten, if the user might want it back.</summary>
     public static async Task SaveIfSignificant(InterviewDb db, MockVersionRow old, string next)
@@ -73,10 +73,10 @@ internal static class DocumentVersions
     private static bool HasContent(MockVersionRow row) => HasContent(row.Paper, row.Text);
 
     /// <summary>Determines whether a document is nonempty. Each shape of a drawing has an id.</summary>
-    private static bool HasContent(MockPaper paper, string text) => paper switch
+    private static bool HasContent(MockDocument document, string text) => document switch
     {
-        MockPaper.Notes or MockPaper.Sizing => !string.IsNullOrWhiteSpace(text),
-        MockPaper.Board => text.Contains("\"id\"", StringComparison.Ordinal),
+        MockDocument.Notes or MockDocument.Sizing => !string.IsNullOrWhiteSpace(text),
+        MockDocument.Board => text.Contains("\"id\"", StringComparison.Ordinal),
         _ => false,
     };
 
@@ -85,7 +85,7 @@ internal static class DocumentVersions
     /// </summary>
     private static int CountDeletedCharacters(MockVersionRow old, string next)
     {
-        if (old.Paper == MockPaper.Board)
+        if (old.Paper == MockDocument.Board)
         {
             return old.Text.Length - next.Length;
         }

@@ -17,7 +17,7 @@ internal static class LearnerMocks
 
     /// <summary>Queries the documents that a learner can read in their interviews as the candidate.</summary>
     public static IQueryable<MockPaperRow> QueryDocuments(InterviewDb db, Guid learner) => db.MockPapers.Where(
-        row => row.Paper != MockPaper.Private
+        row => row.Paper != MockDocument.Private
             && QueryAsCandidate(db, learner).Select(sessionRow => sessionRow.Id).Contains(row.SessionId));
 
     /// <summary>Queries earlier document versions from a learner's interviews as the candidate.</summary>
@@ -41,7 +41,7 @@ internal static class LearnerMocks
 
     /// <summary>Returns the notes that a learner took as the interviewer.</summary>
     public static IQueryable<MockPaperRow> ListPrivateNotes(InterviewDb db, Guid learner) =>
-        db.MockPapers.Where(row => row.Paper == MockPaper.Private && ListLedBy(db, learner).Contains(row.SessionId));
+        db.MockPapers.Where(row => row.Paper == MockDocument.Private && ListLedBy(db, learner).Contains(row.SessionId));
 
     /// <summary>
     /// Removes a user and their private notes from interviews that others own: those they conducted for a partner, and
@@ -49,16 +49,16 @@ internal static class LearnerMocks
     /// </summary>
     public static async Task RemoveParticipant(InterviewDb db, Guid learner)
     {
-        var held = db.MockSessions.Where(row => row.InterviewerId == learner);
-        await MockSeats.NotifyRooms(db, held);
+        var conducted = db.MockSessions.Where(row => row.InterviewerId == learner);
+        await MockSeats.NotifyRooms(db, conducted);
         await MockSeats.NotifyRooms(db, QueryAsCandidate(db, learner));
         await db.MockPapers
             .Where(
-                row => row.Paper == MockPaper.Private
-                    && held.Select(sessionRow => sessionRow.Id).Contains(row.SessionId))
+                row => row.Paper == MockDocument.Private
+                    && conducted.Select(sessionRow => sessionRow.Id).Contains(row.SessionId))
             .ExecuteDeleteAsync();
         await QueryVersions(db, learner).ExecuteDeleteAsync(); // a team keeps only what it could read
-        await held.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
+        await conducted.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
         await QueryAsCandidate(db, learner)
             .Where(row => row.IsAssessed)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));

@@ -14,25 +14,28 @@ internal static class MockDocumentStore
 
     /// <summary>Returns a document's latest text as a version that ends now, or null if none was saved.</summary>
     public static async Task<MockVersionRow?> FindLatest(
-        InterviewDb db, Guid id, MockPaper paper, DateTimeOffset now) =>
-        await Query(db, id, paper).SingleOrDefaultAsync() is { } row
-            ? new() { SessionId = id, Paper = paper, Number = row.Number, Text = row.LateText ?? row.Text, Until = now }
+        InterviewDb db, Guid id, MockDocument document, DateTimeOffset now) =>
+        await Query(db, id, document).SingleOrDefaultAsync() is { } row
+            ? new() { SessionId = id, Paper = document, Number = row.Number, Text = row.LateText
+                ?? row.Text, Until = now }
             : null;
 
     /// <summary>Saves a document. The caller must hold the round's lock.</summary>
-    public static async Task Save(InterviewDb db, Guid id, MockPaper paper, PaperText saved, DateTimeOffset now)
+    public static async Task Save(
+        InterviewDb db, Guid id, MockDocument document, DocumentText saved, DateTimeOffset now)
     {
-        var isLate = paper != MockPaper.Private && await IsFinal(db, id, now);
+        var isLate = document != MockDocument.Private && await IsFinal(db, id, now);
         var text = isLate ? null : saved.Text;
         var lateText = isLate ? saved.Text : null;
-        var updated = await Query(db, id, paper).ExecuteUpdateAsync(rows => rows
+        var updated = await Query(db, id, document).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Text, row => text ?? row.Text)
             .SetProperty(row => row.LateText, lateText)
             .SetProperty(row => row.Number, saved.Number));
         if (updated == 0)
         {
             db.MockPapers.Add(
-                new() { SessionId = id, Paper = paper, Text = text ?? "", LateText = lateText, Number = saved.Number });
+                new() { SessionId = id, Paper = document, Text = text
+                    ?? "", LateText = lateText, Number = saved.Number });
             await db.SaveChangesAsync();
         }
     }
@@ -48,6 +51,6 @@ internal static class MockDocumentStore
             row => row.Kind == MockEventKind.Reviewed || (row.Kind == MockEventKind.Ended && row.At < cutoff));
     }
 
-    private static IQueryable<MockPaperRow> Query(InterviewDb db, Guid id, MockPaper paper) =>
-        db.MockPapers.Where(row => row.SessionId == id && row.Paper == paper);
+    private static IQueryable<MockPaperRow> Query(InterviewDb db, Guid id, MockDocument document) =>
+        db.MockPapers.Where(row => row.SessionId == id && row.Paper == document);
 }

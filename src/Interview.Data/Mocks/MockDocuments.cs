@@ -23,7 +23,7 @@ public sealed class MockDocuments
         _time = time;
     }
 
-    /// <summary>Saves a document. After the interview ends, only <see cref="PaperText.LateText"/> changes.</summary>
+    /// <summary>Saves a document. After the interview ends, only <see cref="DocumentText.LateText"/> changes.</summary>
     /// <param name="id">The interview.</param>
     /// <param name="text">The document's full new text.</param>
     /// <param name="basedOn">The version that was edited, or null to overwrite unconditionally.</param>
@@ -31,8 +31,8 @@ public sealed class MockDocuments
     /// <returns>
     /// The document's current text, which differs from the given text after a conflicting edit.
     /// </returns>
-    public async Task<MockCommandResult<PaperText>> Write(
-        Guid user, Guid id, MockPaper paper, string text, int? basedOn, CancellationToken cancel = default)
+    public async Task<MockCommandResult<DocumentText>> Write(
+        Guid user, Guid id, MockDocument paper, string text, int? basedOn, CancellationToken cancel = default)
     {
         if (text.Length > MaxLength)
         {
@@ -40,7 +40,7 @@ public sealed class MockDocuments
         }
 
         var now = _time.GetNow(); // waiting for the database doesn't make a save late
-        return await _transactions.Run<MockCommandResult<PaperText>>(async db =>
+        return await _transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {
             var access = await LockForWriting(db, user, id, paper);
             if (access != MockOutcome.Succeeded)
@@ -51,7 +51,7 @@ public sealed class MockDocuments
             var before = await MockDocumentStore.FindLatest(db, id, paper, now);
             if (before is not null && (before.Text == text || (basedOn is { } number && number != before.Number)))
             {
-                return new(MockOutcome.Succeeded, new PaperText(before.Text, before.Number));
+                return new(MockOutcome.Succeeded, new DocumentText(before.Text, before.Number));
             }
 
             if (before is not null)
@@ -67,7 +67,7 @@ public sealed class MockDocuments
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="paper">The document. Only its author can list its versions.</param>
     public async Task<ImmutableArray<DocumentVersion>> ListVersions(
-        MockSession session, MockPaper paper, CancellationToken cancel = default)
+        MockSession session, MockDocument paper, CancellationToken cancel = default)
     {
         if (!MockRules.CanWrite(session.Role, paper))
         {
@@ -82,9 +82,9 @@ public sealed class MockDocuments
 
     /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
     /// <returns>The restored text.</returns>
-    public Task<MockCommandResult<PaperText>> Restore(
-        Guid user, Guid id, MockPaper paper, int version, CancellationToken cancel = default) =>
-        _transactions.Run<MockCommandResult<PaperText>>(async db =>
+    public Task<MockCommandResult<DocumentText>> Restore(
+        Guid user, Guid id, MockDocument paper, int version, CancellationToken cancel = default) =>
+        _transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {
             var access = await LockForWriting(db, user, id, paper);
             if (access != MockOutcome.Succeeded)
@@ -106,7 +106,7 @@ public sealed class MockDocuments
     /// <summary>Returns the documents that the viewer can read, omitting any that were never saved.</summary>
     /// <param name="session">The interview, as the person sees it.</param>
     /// <param name="after">The last change number seen. Only documents changed since then are returned.</param>
-    public async Task<IReadOnlyDictionary<MockPaper, PaperText>> Load(
+    public async Task<IReadOnlyDictionary<MockDocument, DocumentText>> Load(
         MockSession session, int after = 0, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -114,23 +114,23 @@ public sealed class MockDocuments
             .Where(row => row.SessionId == session.Id && row.Number > after)
             .ToListAsync(cancel);
         return rows.Where(row => MockRules.CanRead(session.Role, row.Paper))
-            .ToDictionary(row => row.Paper, row => new PaperText(row.Text, row.Number)
+            .ToDictionary(row => row.Paper, row => new DocumentText(row.Text, row.Number)
             {
                 LateText = row.LateText == row.Text ? null : row.LateText,
             });
     }
 
-    private static async Task<MockCommandResult<PaperText>> SaveDocument(
-        InterviewDb db, Guid id, MockPaper paper, string text, DateTimeOffset now)
+    private static async Task<MockCommandResult<DocumentText>> SaveDocument(
+        InterviewDb db, Guid id, MockDocument paper, string text, DateTimeOffset now)
     {
-        var saved = new PaperText(text, await MockSessionStore.GetLastChange(db, id) + 1);
+        var saved = new DocumentText(text, await MockSessionStore.GetLastChange(db, id) + 1);
         await MockDocumentStore.Save(db, id, paper, saved, now);
         await MockSessionStore.SetLastChange(db, id, saved.Number);
         return new(MockOutcome.Succeeded, saved);
     }
 
     /// <summary>Locks the interview, and checks that the user can edit the document.</summary>
-    private static async Task<MockOutcome> LockForWriting(InterviewDb db, Guid user, Guid id, MockPaper paper)
+    private static async Task<MockOutcome> LockForWriting(InterviewDb db, Guid user, Guid id, MockDocument paper)
     {
         if (!await MockSessionStore.TryLock(db, user, id))
         {

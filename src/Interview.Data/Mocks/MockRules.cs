@@ -41,12 +41,12 @@ internal static class MockRules
     }
 
     /// <summary>Determines whether a role can edit a document. Interviewers edit only their private notes.</summary>
-    public static bool CanWrite(MockRole role, MockPaper paper) =>
-        Enum.IsDefined(paper) && paper == MockPaper.Private == (role == MockRole.Interviewer);
+    public static bool CanWrite(MockRole role, MockDocument document) =>
+        Enum.IsDefined(document) && document == MockDocument.Private == (role == MockRole.Interviewer);
 
     /// <summary>Determines whether a role can read a document.</summary>
-    public static bool CanRead(MockRole role, MockPaper paper) =>
-        paper != MockPaper.Private || role == MockRole.Interviewer;
+    public static bool CanRead(MockRole role, MockDocument document) =>
+        document != MockDocument.Private || role == MockRole.Interviewer;
 
     /// <summary>
     /// Determines whether the viewer can see an event. The partner's grades are revealed at the end, except to a job

@@ -15,7 +15,7 @@ internal sealed class AuditEntryRow
     /// <summary>The member's id.</summary>
     public required Guid By { get; init; }
 
-    public required TeamAct Act { get; init; }
+    public required TeamAction Act { get; init; }
 
     /// <summary>The ID of the action's target.</summary>
     public required Guid Subject { get; init; }

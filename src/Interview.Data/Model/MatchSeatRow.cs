@@ -43,7 +43,7 @@ internal sealed class MatchSeatRow
     public PartnerNote? Note { get; set; }
 
     /// <summary>The user's pending email notification, if any.</summary>
-    public MatchNews? News { get; set; }
+    public MatchEmailKind? News { get; set; }
 
     public DateTimeOffset? ArrivedAt { get; set; }
 
@@ -63,7 +63,7 @@ internal sealed class MatchSeatRow
     public bool? IsKept { get; set; }
 
     /// <summary>The user's stated reason for missing the match, if any.</summary>
-    public Excuse? Excuse { get; set; }
+    public NoShowReason? Excuse { get; set; }
 
     public bool IsNeverAgain { get; set; }
 

@@ -18,7 +18,7 @@ internal sealed class MemberRow
     public required DateTimeOffset JoinedAt { get; init; }
 
     /// <summary>The member's email notification preferences, or null if they haven't set any.</summary>
-    public News? Wanted { get; init; }
+    public NoticeKinds? Wanted { get; init; }
 
     /// <summary>When the member was last sent a notification email, or null if never.</summary>
     public DateTimeOffset? ToldAt { get; init; }

@@ -7,7 +7,7 @@ internal sealed class MockPaperRow
 {
     public required Guid SessionId { get; init; }
 
-    public required MockPaper Paper { get; init; }
+    public required MockDocument Paper { get; init; }
 
     public required string Text { get; init; }
 

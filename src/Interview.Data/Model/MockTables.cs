@@ -27,11 +27,11 @@ internal static class MockTables
         events.HasOne<MockSessionRow>().WithMany().HasForeignKey(row => row.SessionId)
             .OnDelete(DeleteBehavior.Cascade);
 
-        var papers = model.Entity<MockPaperRow>();
-        papers.ToTable("mock_papers");
-        papers.HasKey(paper => new { paper.SessionId, paper.Paper });
-        papers.Property(paper => paper.Paper).HasConversion<string>();
-        papers.HasOne<MockSessionRow>().WithMany().HasForeignKey(paper => paper.SessionId)
+        var documents = model.Entity<MockPaperRow>();
+        documents.ToTable("mock_papers");
+        documents.HasKey(row => new { row.SessionId, row.Paper });
+        documents.Property(row => row.Paper).HasConversion<string>();
+        documents.HasOne<MockSessionRow>().WithMany().HasForeignKey(row => row.SessionId)
             .OnDelete(DeleteBehavior.Cascade);
 
         var versions = model.Entity<MockVersionRow>();

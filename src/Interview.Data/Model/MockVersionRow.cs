@@ -7,7 +7,7 @@ internal sealed class MockVersionRow
 {
     public required Guid SessionId { get; init; }
 
-    public required MockPaper Paper { get; init; }
+    public required MockDocument Paper { get; init; }
 
     /// <summary>The sequence number of the change that saved the text.</summary>
     public required int Number { get; init; }

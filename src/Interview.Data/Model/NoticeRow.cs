@@ -12,7 +12,7 @@ internal sealed class NoticeRow
 
     public required Guid Id { get; init; }
 
-    public required News Kind { get; init; }
+    public required NoticeKinds Kind { get; init; }
 
     /// <summary>The assessment, the question set, or the question.</summary>
     public required Guid Subject { get; init; }

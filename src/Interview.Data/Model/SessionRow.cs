@@ -38,7 +38,7 @@ internal sealed record SessionRow
     public string? Wishes { get; init; }
 
     /// <summary>Whether the answers affect the review schedule. False when the learner is cramming.</summary>
-    public bool MovesSchedule => Wishes is null || PracticeWishes.FromJson(Wishes).Wish != Wish.Cram;
+    public bool MovesSchedule => Wishes is null || PracticeOptions.FromJson(Wishes).Wish != Wish.Cram;
 
     /// <summary>Returns the session's end time, or null if it's still running at the given time.</summary>
     public DateTimeOffset? EndedAt(DateTimeOffset now) => FinishedAt ?? (Deadline <= now ? Deadline : null);

@@ -15,14 +15,14 @@ public sealed class OperatingData
     }
 
     /// <summary>Computes the current database statistics.</summary>
-    public async Task<DatabaseFigures> Read(CancellationToken cancel = default)
+    public async Task<DatabaseStatistics> Read(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
         var (hour, day) = (now.AddHours(-1), now.AddDays(-1));
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var migrations = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
         var accounts = await db.Accounts.CountAsync(cancel);
-        return new DatabaseFigures
+        return new DatabaseStatistics
         {
             Bytes = await db.GetSizeBytes(cancel),
             Migrations = migrations.Count,

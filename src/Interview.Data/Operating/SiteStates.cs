@@ -37,7 +37,7 @@ public sealed class SiteStates
         var before = _time.GetNow();
         var now = await db.GetServerTime(cancel) ?? before;
         var after = _time.GetUtcNow();
-        var (oldest, late) = (now - NodeRetention, after - WebhookIsLateAfter);
+        var (oldest, lateCutoff) = (now - NodeRetention, after - WebhookIsLateAfter);
         var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
         return new SiteState
         {
@@ -47,7 +47,8 @@ public sealed class SiteStates
             Announcement = await db.Announcements.OrderByDescending(row => row.Id)
                 .Select(row => new Announcement(row.Text, row.EndsAt)).FirstOrDefaultAsync(cancel),
             DelayedEmails = await EmailQueue.QueryDelayed(db, after).CountAsync(cancel),
-            LateWebhooks = await db.Deliveries.CountAsync(row => row.DueAt != null && row.CreatedAt <= late, cancel),
+            LateWebhooks =
+                await db.Deliveries.CountAsync(row => row.DueAt != null && row.CreatedAt <= lateCutoff, cancel),
             LastBackup = await db.GetLastBackupTime(cancel),
             LastRestore = await RestoreLog.GetLastTime(db, cancel),
             ConnectionLimit = db is PostgreSqlDb ? await ReadConnectionLimit(db, cancel) : null,

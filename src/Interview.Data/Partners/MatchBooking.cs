@@ -40,12 +40,12 @@ internal static class MatchBooking
         var isNow = match.Kind == MatchOrigin.Now;
         (match.State, match.StartsAt, match.Minutes) = (MatchState.Proposed, slot.Start, slot.Minutes);
         match.AnswerBy = isNow
-            ? work.Now + WaitingLine.AcceptTimeout
+            ? work.Now + QueueMatching.AcceptTimeout
             : Deadlines.AnswerBy(work.Now, slot.Start, isEmailed);
         foreach (var seat in match.Seats)
         {
             (seat.HasAgreed, seat.RemindAt, seat.IsReminded) = (seat.UserId == wantedBy, null, false);
-            seat.News = seat.HasAgreed || isNow ? null : MatchNews.Proposed;
+            seat.News = seat.HasAgreed || isNow ? null : MatchEmailKind.Proposed;
         }
     }
 
@@ -63,17 +63,19 @@ internal static class MatchBooking
 
         match.StartsAt = match.Kind == MatchOrigin.Now ? work.Now : match.StartsAt;
         if (await work.FindPair(seat) is not var (own, partner)
-            || !Fit.MayMeet(own.Seeker, partner.Seeker) || !CanAccept(own, match) || !CanAccept(partner, match))
+            || !PartnerFit.MayMeet(own.Seeker, partner.Seeker) || !CanAccept(own, match) || !CanAccept(partner, match))
         {
             await End(work, match, MatchState.Withdrawn);
             return;
         }
 
         match.State = MatchState.Agreed;
-        seat.News = other.News = match.Kind == MatchOrigin.Now ? null : MatchNews.Agreed;
+        seat.News = other.News = match.Kind == MatchOrigin.Now ? null : MatchEmailKind.Agreed;
         var (mine, theirs) = (await LoadExperience(work.Db, own), await LoadExperience(work.Db, partner));
-        seat.Mock = seat.Answers ? TurnOrder.Task(mine, theirs, designs, other.Answers ? theirs.Wish : null) : null;
-        other.Mock = other.Answers ? TurnOrder.Task(theirs, mine, designs, seat.Mock) : null;
+        seat.Mock = seat.Answers
+            ? TurnOrder.ChooseTask(mine, theirs, designs, other.Answers ? theirs.Wish : null)
+            : null;
+        other.Mock = other.Answers ? TurnOrder.ChooseTask(theirs, mine, designs, seat.Mock) : null;
         await Book(work, own, seat);
         await Book(work, partner, other);
 
@@ -91,7 +93,7 @@ internal static class MatchBooking
         {
             (seat.HasEnded, seat.RemindAt) = (seat == by, null);
             seat.IsUnaware = isCalledOff && seat != by && match.Kind != MatchOrigin.Now;
-            seat.News = seat.IsUnaware ? MatchNews.Canceled : null;
+            seat.News = seat.IsUnaware ? MatchEmailKind.Canceled : null;
             var partners = work.Db.Partners.AsTracking();
             if (wasBooked && await partners.SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
             {

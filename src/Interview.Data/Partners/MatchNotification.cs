@@ -6,7 +6,8 @@ namespace Interview.Data.Partners;
 /// <param name="Email">The recipient's confirmed email address.</param>
 /// <param name="TimeZone">The recipient's time zone.</param>
 /// <param name="News">The kind of notification.</param>
-public sealed record MatchNotification(Guid User, string Email, string TimeZone, MatchNews News, MatchSummary Match)
+public sealed record MatchNotification(
+    Guid User, string Email, string TimeZone, MatchEmailKind News, MatchSummary Match)
 {
     /// <summary>The partner's level.</summary>
     public InterviewLevel PartnerLevel { get; init; }

@@ -23,7 +23,7 @@ public sealed class MatchRooms
                 return null;
             }
 
-            if (await work.FindPair(seat) is not var (own, other) || !Fit.MayMeet(own.Seeker, other.Seeker))
+            if (await work.FindPair(seat) is not var (own, other) || !PartnerFit.MayMeet(own.Seeker, other.Seeker))
             {
                 await MatchRounds.ConvertToSolo(work, seat.Match, stays: null);
                 await MatchBooking.End(work, seat.Match, MatchState.Canceled);
@@ -69,7 +69,7 @@ public sealed class MatchRooms
                 await MatchRounds.ConvertToSolo(work, seat.Match, stays: null);
                 await MatchBooking.End(work, seat.Match, MatchState.Canceled, by: seat.Other);
                 (seat.IsUnaware, seat.News) = (false, null);
-                (seat.Other!.IsUnaware, seat.Other.News) = (true, MatchNews.Canceled);
+                (seat.Other!.IsUnaware, seat.Other.News) = (true, MatchEmailKind.Canceled);
             }
 
             return MatchOutcome.Succeeded;

@@ -101,7 +101,7 @@ internal static class MatchRounds
                 continue;
             }
 
-            await db.MockPapers.Where(row => row.SessionId == round.Id && row.Paper == MockPaper.Private)
+            await db.MockPapers.Where(row => row.SessionId == round.Id && row.Paper == MockDocument.Private)
                 .ExecuteDeleteAsync();
             await session.ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.InviteKey, (string?)null)

@@ -48,12 +48,12 @@ internal static class MatchTimeouts
         else if (match.Seats.Find(seat => HasLapsed(seat, now)) is { } silent)
         {
             await MatchBooking.End(work, match, MatchState.Canceled, by: silent);
-            (silent.IsUnaware, silent.News) = (true, MatchNews.Canceled);
+            (silent.IsUnaware, silent.News) = (true, MatchEmailKind.Canceled);
         }
         else
         {
             match.Seats.FindAll(seat => now >= seat.RemindAt && !seat.IsReminded)
-                .ForEach(seat => (seat.IsReminded, seat.News) = (true, MatchNews.StillGood));
+                .ForEach(seat => (seat.IsReminded, seat.News) = (true, MatchEmailKind.StillGood));
         }
     }
 

@@ -77,13 +77,13 @@ public sealed class MatchUpkeep
 
     private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
     {
-        var letter =
+        var emailData =
             await _store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
-        var encrypted = letter is not null && write(letter) is { } email ? _emails.Protect(email) : null;
+        var encrypted = emailData is not null && write(emailData) is { } email ? _emails.Protect(email) : null;
         await _store.Update(async work =>
         {
             // Another node may have sent it, or the match may have changed since the email was written.
-            if (await work.FindSeat(user, match) is not { } seat || await LoadEmailData(work, seat) != letter)
+            if (await work.FindSeat(user, match) is not { } seat || await LoadEmailData(work, seat) != emailData)
             {
                 return;
             }
@@ -127,7 +127,7 @@ public sealed class MatchUpkeep
         var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(user => user.Id);
         var barred = open
             .Where(match => match.Seats.ConvertAll(seat => people.GetValueOrDefault(seat.UserId))
-                is [{ } user, { } other] && !Fit.MayMeet(user.Seeker, other.Seeker))
+                is [{ } user, { } other] && !PartnerFit.MayMeet(user.Seeker, other.Seeker))
             .Select(match => match.Id)
             .ToHashSet();
         return (

@@ -46,8 +46,10 @@ internal static class MatchViewBuilder
         MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both, DateTimeOffset now) =>
         both is var (own, other) && seat.Match is { EndedAt: null, Kind: not MatchOrigin.Now } match
         && (match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel)
-            ? Fit.Slots(
-                own.Seeker.Free.Intersect(other.Seeker.Free), match.Rounds, now + Fit.Notice(own.Seeker, other.Seeker))
+            ? PartnerFit.FindSlots(
+                own.Seeker.Free.Intersect(other.Seeker.Free),
+                match.Rounds,
+                now + PartnerFit.GetNotice(own.Seeker, other.Seeker))
             : [];
 
     /// <summary>

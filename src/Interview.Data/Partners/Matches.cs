@@ -128,7 +128,8 @@ public sealed class Matches
         }, cancel);
 
     /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
-    public Task<MatchOutcome> ExplainNoShow(Guid user, Guid match, Excuse excuse, CancellationToken cancel = default) =>
+    public Task<MatchOutcome> ExplainNoShow(
+        Guid user, Guid match, NoShowReason excuse, CancellationToken cancel = default) =>
         _store.UpdateSeat(user, match, seat =>
         {
             if (seat is not { IsKept: false, Excuse: null })
@@ -142,7 +143,7 @@ public sealed class Matches
             }
 
             seat.Excuse = excuse;
-            seat.IsKept = excuse == Excuse.Connection ? null : false;
+            seat.IsKept = excuse == NoShowReason.Connection ? null : false;
             return MatchOutcome.Succeeded;
         }, cancel);
 

@@ -46,7 +46,8 @@ public sealed class Matchmaker
                 return null;
             }
 
-            if (Fit.Offer(own.Seeker, other.Seeker, work.Now) is not { } offer || offer.Slot.Start != chosen?.Start)
+            if (PartnerFit.FindOffer(own.Seeker, other.Seeker, work.Now) is not { } offer
+                || offer.Slot.Start != chosen?.Start)
             {
                 return null;
             }
@@ -102,10 +103,10 @@ public sealed class Matchmaker
         var rest = people.FindAll(user => !paired.Contains(user.Id));
         var waiting = rest.Where(user => user.IsWaiting).Select(user => user.Seeker).ToList();
         var alone = rest.Where(
-            user => IsDueForInvitations(user, now) && AskingAround.IsAlone(user.Seeker, waiting, now))
+            user => IsDueForInvitations(user, now) && PartnerOutreach.IsAlone(user.Seeker, waiting, now))
             .Select(user => user.Seeker);
         var questions =
-            AskingAround.CreateInvitations(
+            PartnerOutreach.CreateInvitations(
                 alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
         return (pairs, questions);
     }
@@ -120,18 +121,18 @@ public sealed class Matchmaker
         }
 
         var waiting = people.Where(person => person.IsWaiting).Select(person => person.Seeker);
-        return Fit.Offers(own.Seeker, waiting, work.Now)
+        return PartnerFit.FindOffers(own.Seeker, waiting, work.Now)
             .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id;
     }
 
     private static bool IsDueForInvitations(PartnerUser person, DateTimeOffset now) =>
-        person.IsWaiting && now >= person.Row.AskedAroundAt + AskingAround.RetryInterval;
+        person.IsWaiting && now >= person.Row.AskedAroundAt + PartnerOutreach.RetryInterval;
 
     private static async Task PairIfAvailable(MatchContext work, Offer planned)
     {
         if (await work.FindPair(planned.Seeker.Id, planned.Partner.Id)
                 is not ({ IsWaiting: true } seeker, { IsWaiting: true } partner)
-            || Fit.Offer(seeker.Seeker, partner.Seeker, work.Now) is not { } offer)
+            || PartnerFit.FindOffer(seeker.Seeker, partner.Seeker, work.Now) is not { } offer)
         {
             return;
         }
@@ -158,7 +159,7 @@ public sealed class Matchmaker
 
     private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, Slot slot)
     {
-        if (other?.CanBeInvited(work.Now) == true && Fit.Rounds(seeker.Seeker, other.Seeker) == slot.Rounds)
+        if (other?.CanBeInvited(work.Now) == true && PartnerFit.CountRounds(seeker.Seeker, other.Seeker) == slot.Rounds)
         {
             other.Row.AskedAt = work.Now;
             MatchBooking.Propose(work, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);

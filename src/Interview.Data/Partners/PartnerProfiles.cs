@@ -33,7 +33,7 @@ public sealed class PartnerProfiles
         var now = work.Now;
         var all = await work.People.Read(row => row.UserId == id || row.ActiveUntil > now || row.InLineUntil > now);
         return all.Find(person => person.Id == id) is { } own
-            ? BuildHome(own, all.FindAll(other => Fit.Rounds(own.Seeker, other.Seeker) > 0), now)
+            ? BuildHome(own, all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0), now)
             : new PartnerHome(await work.People.GetAccessWithoutProfile(id));
     }, cancel);
 
@@ -140,7 +140,7 @@ public sealed class PartnerProfiles
             IsAdult = row.IsAdult,
             TakesQuestions = row.TakesQuestions,
         };
-        var offers = Fit.Offers(own.Seeker, waiting.Values.Select(other => other.Seeker), now)
+        var offers = PartnerFit.FindOffers(own.Seeker, waiting.Values.Select(other => other.Seeker), now)
             .DistinctBy(offer => (offer.Slot.Start, offer.Partner.Level))
             .Select(offer =>
                 new PartnerOffer(MatchTime.Of(offer.Slot), PartnerCard.Of(waiting[offer.Partner.Id], own)));

@@ -48,15 +48,16 @@ public sealed class PartnerQueue
         }
 
         var others =
-            line.FindAll(other => FindCurrentMatch(other, now) is null && Fit.Rounds(own.Seeker, other.Seeker) > 0);
-        if (match is null && WaitingLine.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
+            line.FindAll(
+                other => FindCurrentMatch(other, now) is null && PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+        if (match is null && QueueMatching.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
         {
             match = await _store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
         }
 
         return new PartnerQueueStatus(own.Row.Level, others.Count, match)
         {
-            Reach = WaitingLine.Reach(own.Row.InLineSince, now),
+            Reach = QueueMatching.Reach(own.Row.InLineSince, now),
             WantsToAnswer = own.Seeker.WantsToAnswer,
         };
     }
@@ -81,7 +82,7 @@ public sealed class PartnerQueue
         }
 
         var areAvailable = IsAvailable(own, work.Now) && IsAvailable(other, work.Now);
-        if (areAvailable && WaitingLine.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], work.Now) is { } offer)
+        if (areAvailable && QueueMatching.Offer(ToQueuedSeeker(own), [ToQueuedSeeker(other)], work.Now) is { } offer)
         {
             return MatchBooking.Propose(work, MatchOrigin.Now, (own, other), offer.Slot, isWanted: false).Id;
         }

@@ -38,5 +38,5 @@ internal sealed record PartnerUser(
 
     /// <summary>Determines whether the user can be invited to a time outside their stated availability.</summary>
     public bool CanBeInvited(DateTimeOffset now) =>
-        Row.TakesQuestions && CanBook && now >= Row.AskedAt + AskingAround.Cooldown;
+        Row.TakesQuestions && CanBook && now >= Row.AskedAt + PartnerOutreach.Cooldown;
 }

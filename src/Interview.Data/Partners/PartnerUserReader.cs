@@ -114,7 +114,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         };
         var kept =
             seats.Where(seat => seat.IsKept is not null).Select(seat => (seat.Match.StartsAt, seat.IsKept!.Value));
-        return new PartnerUser(row, seeker, seats, Reliability.Of(kept, now), access);
+        return new PartnerUser(row, seeker, seats, Reliability.Compute(kept, now), access);
     }
 
     /// <summary>

@@ -100,7 +100,7 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, Tim
         /// A practice session has rows only for the questions asked so far; its options give the final count.
         /// </summary>
         private int PlannedCount => Session.Wishes is { } json && Retries == 0
-            ? PracticeWishes.FromJson(json).CountQuestions(Questions, DistinctQuestions)
+            ? PracticeOptions.FromJson(json).CountQuestions(Questions, DistinctQuestions)
             : Questions;
 
         public HistoryEntry ToEntry(DateTimeOffset now)

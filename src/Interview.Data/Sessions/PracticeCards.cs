@@ -34,11 +34,11 @@ public sealed class PracticeCards
 
     /// <summary>Saves a try that was made offline. A retry with the same ID is counted only once.</summary>
     public Task<AnswerResult> AnswerOffline(
-        Guid user, Question question, CardAnswer answer, OfflineTry offline, CancellationToken cancel = default) =>
+        Guid user, Question question, CardAnswer answer, OfflineAttempt offline, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline, cancel);
 
     private async Task<AnswerResult> RecordAnswer(
-        Guid user, Question question, CardAnswer answer, OfflineTry? offline, CancellationToken cancel)
+        Guid user, Question question, CardAnswer answer, OfflineAttempt? offline, CancellationToken cancel)
     {
         var reading = (question, answer.Text) switch
         {

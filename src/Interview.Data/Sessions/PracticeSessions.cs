@@ -35,7 +35,7 @@ public sealed class PracticeSessions
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<Guid> Start(
         Guid user,
-        PracticeWishes wishes,
+        PracticeOptions options,
         bool asksCertainty,
         ChosenQuestion first,
         CancellationToken cancel = default)
@@ -46,12 +46,12 @@ public sealed class PracticeSessions
             Id = Guid.CreateVersion7(now),
             UserId = user,
             Quiz = Slug,
-            Title = wishes.Title,
+            Title = options.Title,
             Mode = QuizMode.Practice,
             AsksCertainty = asksCertainty,
             StartedAt = now,
             Deadline = null,
-            Wishes = wishes.ToJson(),
+            Wishes = options.ToJson(),
         };
         return _transactions.Run(async db =>
         {

@@ -25,7 +25,7 @@ public sealed record Session(
     ImmutableArray<SessionItem> Items)
 {
     /// <summary>The practice session's options, or null in a quiz.</summary>
-    public PracticeWishes? Wishes { get; init; }
+    public PracticeOptions? Wishes { get; init; }
 
     /// <summary>The items that count toward the total and the score. Retries follow them.</summary>
     public ImmutableArray<SessionItem> Questions => Items.RemoveAll(item => item.IsRetry);

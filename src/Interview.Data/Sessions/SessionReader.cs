@@ -41,7 +41,7 @@ internal sealed class SessionReader(
             row.Position,
             [.. items.Select(item => ToSessionItem(row.Mode, item, asked[item.ContentHash], [.. tries[item.Place]]))])
         {
-            Wishes = row.Wishes is { } wishes ? PracticeWishes.FromJson(wishes) : null,
+            Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
         };
     }
 

@@ -174,12 +174,12 @@ public sealed class TypedAnswers
         }
 
         var number = isSameText ? item.DraftNumber : item.DraftNumber + 1;
-        var late = isInTime ? null : (int?)(now - session.EndedAt(now))!.Value.TotalSeconds;
+        var lateSeconds = isInTime ? null : (int?)(now - session.EndedAt(now))!.Value.TotalSeconds;
         await db.SessionItems.Where(row => row.SessionId == session.Id && row.Place == item.Place)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Draft, draft.Text)
                 .SetProperty(row => row.DraftNumber, number)
-                .SetProperty(row => row.DraftLateSeconds, late));
+                .SetProperty(row => row.DraftLateSeconds, lateSeconds));
         if (session.Mode == QuizMode.Exam && isInTime)
         {
             await SaveAnswer(db, session, item, question, submission(question, draft.Text), now);

@@ -16,5 +16,5 @@ public sealed record UncountedText(string Text, TimeSpan? Late)
     internal static UncountedText? Of(string? draft, int? lateSeconds, bool isAnswered) =>
         string.IsNullOrWhiteSpace(draft) || (isAnswered && lateSeconds is null)
             ? null
-            : new(draft, lateSeconds is { } late ? TimeSpan.FromSeconds(late) : null);
+            : new(draft, lateSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null);
 }

@@ -20,11 +20,11 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     /// <param name="detail">
     /// A description of the change. It must not include a person's name, which would outlive their data.
     /// </param>
-    public Task WriteAuditEntry(TeamAct act, Guid subject, string detail = "") =>
+    public Task WriteAuditEntry(TeamAction act, Guid subject, string detail = "") =>
         WriteAuditEntry(act, subject, new AuditDetails { Detail = detail });
 
     /// <summary>Logs the action, including what changed and why, and saves all pending changes.</summary>
-    public async Task WriteAuditEntry(TeamAct act, Guid subject, AuditDetails details)
+    public async Task WriteAuditEntry(TeamAction act, Guid subject, AuditDetails details)
     {
         var (assessment, number) = details.Assessment is null
             ? await ResolveSubject(subject)
@@ -34,7 +34,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     }
 
     /// <summary>Adds an entry whose assessment and candidate are already known. The caller saves it.</summary>
-    public void AddAuditEntry(TeamAct act, Guid subject, AuditDetails details) =>
+    public void AddAuditEntry(TeamAction act, Guid subject, AuditDetails details) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
             OrganizationId = Organization,

@@ -45,7 +45,8 @@ internal sealed class AikenFormat : IExchangeFormat
         output.Write(Encoding.UTF8.GetBytes(text.ToString()));
     }
 
-    public void Read(Stream input, Intake intake) => new AikenReader(intake).Read(Capped.Text(input, intake));
+    public void Read(Stream input, ImportCollector collector) =>
+        new AikenReader(collector).Read(LimitedReader.ReadText(input, collector));
 
     /// <summary>The letter of an option.</summary>
     public static char Letter(int place) => (char)('A' + place);

@@ -6,7 +6,7 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Aiken;
 
 /// <summary>Reads Aiken. Lines are trimmed, and the answer may name several options.</summary>
-internal sealed partial class AikenReader(Intake intake)
+internal sealed partial class AikenReader(ImportCollector collector)
 {
     private readonly List<string> _prompt = [];
     private readonly List<(char Letter, string Text)> _options = [];
@@ -18,13 +18,13 @@ internal sealed partial class AikenReader(Intake intake)
         for (var place = 0; place < lines.Length; place++)
         {
             var (number, line) = (place + 1, lines[place]);
-            if (Answer().Match(line) is { Success: true } answer && IsAnswer(line))
+            if (AnswerRegex().Match(line) is { Success: true } answer && IsAnswer(line))
             {
-                var remarks = AikenRemarks.After(lines, place);
+                var remarks = AikenRemarks.ReadAfter(lines, place);
                 End(answer.Groups["letter"].Value, number, remarks);
                 place += remarks.Length;
             }
-            else if (_prompt.Count > 0 && Option().Match(line) is { Success: true } option && IsNext(option))
+            else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsNext(option))
             {
                 _options.Add((char.ToUpperInvariant(line[0]), option.Groups["text"].Value));
             }
@@ -36,7 +36,7 @@ internal sealed partial class AikenReader(Intake intake)
 
         if (_prompt.Count > 0)
         {
-            intake.Skip(_first, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".");
+            collector.Skip(_first, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".");
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed partial class AikenReader(Intake intake)
     {
         if (_options.Count > 0)
         {
-            intake.Skip(
+            collector.Skip(
                 number,
                 _prompt[0],
                 $"The options must be followed by \"{AikenFormat.Answer}\" and a letter. Each option must be "
@@ -67,9 +67,9 @@ internal sealed partial class AikenReader(Intake intake)
 
     private void End(string answer, int number, string[] remarks)
     {
-        intake.Take(_first, _prompt.FirstOrDefault(""), () =>
+        collector.Take(_first, _prompt.FirstOrDefault(""), () =>
         {
-            var letters = Letters(answer).Distinct();
+            var letters = ParseLetters(answer).Distinct();
             var right = letters.Select(letter => _options.FindIndex(option => option.Letter == letter)).ToHashSet();
             return right.Count == 0 || right.Contains(-1)
                 ? throw new UnreadableException($"The answer \"{answer}\" is not the letter of an option.", number)
@@ -77,12 +77,12 @@ internal sealed partial class AikenReader(Intake intake)
                 {
                     Kind = right.Count == 1 ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
                     Line = _first,
-                    Prompt = Markdown.OfPlain(string.Join(' ', _prompt)),
-                    Explanation = AikenRemarks.Explanation(remarks, number + 1, intake),
+                    Prompt = Markdown.FromPlain(string.Join(' ', _prompt)),
+                    Explanation = AikenRemarks.Explanation(remarks, number + 1, collector),
                     Parts =
                     [
                         .. _options.Select((option, place) =>
-                            new ItemPart(Markdown.OfPlain(option.Text), right.Contains(place))),
+                            new ItemPart(Markdown.FromPlain(option.Text), right.Contains(place))),
                     ],
                 };
         });
@@ -90,8 +90,8 @@ internal sealed partial class AikenReader(Intake intake)
     }
 
     // "A, C" and "AC" are two letters. In "B. 2" the first letter counts.
-    private static IEnumerable<char> Letters(string answer) =>
-        Listed().IsMatch(answer) || (answer.All(char.IsAsciiLetterUpper) && answer.Order().SequenceEqual(answer))
+    private static IEnumerable<char> ParseLetters(string answer) =>
+        ListedRegex().IsMatch(answer) || (answer.All(char.IsAsciiLetterUpper) && answer.Order().SequenceEqual(answer))
             ? answer.ToUpperInvariant().Replace("AND", "", StringComparison.Ordinal).Where(char.IsAsciiLetter)
             : [char.ToUpperInvariant(answer[0])];
 
@@ -103,14 +103,14 @@ internal sealed partial class AikenReader(Intake intake)
 
     [GeneratedRegex(
         @"^(?i:answer)\s*[:：]\s*(?<letter>.*)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Answer();
+    private static partial Regex AnswerRegex();
 
     [GeneratedRegex(
         @"^[A-Za-z]([\s,;/&+]+((?i:and)\s+)?[A-Za-z])+\.?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Listed();
+    private static partial Regex ListedRegex();
 
     [GeneratedRegex(
         @"^[A-Za-z][.)](?<blank>\s*)(?<text>\S.*)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Option();
+    private static partial Regex OptionRegex();
 }

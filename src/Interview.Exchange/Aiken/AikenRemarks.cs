@@ -10,12 +10,12 @@ internal static partial class AikenRemarks
     /// <summary>The lines after an answer that belong to it, and not to the next question.</summary>
     /// <param name="lines">The trimmed lines of the file.</param>
     /// <param name="answer">The index of the answer line.</param>
-    public static string[] After(TextLines lines, int answer)
+    public static string[] ReadAfter(TextLines lines, int answer)
     {
         var end = answer + 1;
         while (Next(lines, end) is var start && start < lines.Length)
         {
-            if (Remark().IsMatch(lines[start]))
+            if (RemarkRegex().IsMatch(lines[start]))
             {
                 end = start + 1;
             }
@@ -35,13 +35,13 @@ internal static partial class AikenRemarks
     /// <summary>Extracts the explanation, ignores scores, and reports other remarks as skipped.</summary>
     /// <param name="remarks">The lines.</param>
     /// <param name="first">The line number of the first remark.</param>
-    /// <param name="intake">Collects the warnings.</param>
-    public static string Explanation(string[] remarks, int first, Intake intake)
+    /// <param name="collector">Collects the warnings.</param>
+    public static string Explanation(string[] remarks, int first, ImportCollector collector)
     {
         var (words, isExplaining) = (new List<string>(), false);
         foreach (var (place, line) in remarks.Index().Where(line => line.Item.Length > 0))
         {
-            var remark = Remark().Match(line);
+            var remark = RemarkRegex().Match(line);
             isExplaining = remark.Success ? remark.Groups["why"].Success : isExplaining;
             if (isExplaining)
             {
@@ -49,11 +49,11 @@ internal static partial class AikenRemarks
             }
             else if (!remark.Groups["score"].Success)
             {
-                intake.Note(first + place, $"{Intake.QuoteName(line)} follows the answer and was skipped.");
+                collector.Note(first + place, $"{ImportCollector.QuoteName(line)} follows the answer and was skipped.");
             }
         }
 
-        return Markdown.OfPlain(string.Join(' ', words).Trim());
+        return Markdown.FromPlain(string.Join(' ', words).Trim());
     }
 
     private static int Next(TextLines lines, int start) =>
@@ -62,9 +62,9 @@ internal static partial class AikenRemarks
     // Null if options follow the text, which makes it a question.
     private static int? EndOfText(TextLines lines, int start)
     {
-        var end = lines.FindIndex(start, line => line.Length == 0 || Part().IsMatch(line));
+        var end = lines.FindIndex(start, line => line.Length == 0 || PartRegex().IsMatch(line));
         var next = end < 0 ? lines.Length : Next(lines, end);
-        return next < lines.Length && Part().IsMatch(lines[next]) ? null : end < 0 ? lines.Length : end;
+        return next < lines.Length && PartRegex().IsMatch(lines[next]) ? null : end < 0 ? lines.Length : end;
     }
 
     [GeneratedRegex(
@@ -72,9 +72,9 @@ internal static partial class AikenRemarks
             + @"|tags?|hint|reference|source|difficulty)\s*[:：]\s*",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
             | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Remark();
+    private static partial Regex RemarkRegex();
 
     // The first option, or an answer.
     [GeneratedRegex(@"^([Aa][.)]|(?i:answer)\s*[:：])", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Part();
+    private static partial Regex PartRegex();
 }

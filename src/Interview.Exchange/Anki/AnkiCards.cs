@@ -11,11 +11,11 @@ internal sealed partial class AnkiCards
 
     private AnkiCards(IReadOnlyList<(string Front, string Back)> templates)
     {
-        var all = templates.SelectMany(card => Field().Matches($"{card.Front}\n{card.Back}")).ToList();
+        var all = templates.SelectMany(card => FieldRegex().Matches($"{card.Front}\n{card.Back}")).ToList();
         _named = Names(all);
         _shown = Names(all.Where(field => !field.Groups["switch"].Success));
-        _asked = Names(Field().Matches(Script().Replace(templates[0].Front, "")).Where(field =>
-            !field.Groups["switch"].Success && !Hidden().IsMatch(field.Groups["filters"].Value)));
+        _asked = Names(FieldRegex().Matches(ScriptRegex().Replace(templates[0].Front, "")).Where(field =>
+            !field.Groups["switch"].Success && !HiddenRegex().IsMatch(field.Groups["filters"].Value)));
     }
 
     /// <summary>Reads the templates of the cards; null if there is none.</summary>
@@ -49,12 +49,12 @@ internal sealed partial class AnkiCards
     [GeneratedRegex(
         @"\{\{\s*(?<switch>[#^/])?(?<filters>[^{}]*:)?(?<name>[^{}:]+)\}\}",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Field();
+    private static partial Regex FieldRegex();
 
     // A box to type the answer into, or a link that reveals a hint.
     [GeneratedRegex("(type|hint):", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Hidden();
+    private static partial Regex HiddenRegex();
 
     [GeneratedRegex("<script.*?</script>", RegexOptions.Singleline | RegexOptions.NonBacktracking)]
-    private static partial Regex Script();
+    private static partial Regex ScriptRegex();
 }

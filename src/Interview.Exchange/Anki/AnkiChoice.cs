@@ -14,7 +14,7 @@ internal static partial class AnkiChoice
     private const int MaxOptions = 26;
 
     /// <summary>Returns a note type's field names, which text exports omit, or none if unknown.</summary>
-    public static ImmutableArray<string> NamesOf(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
+    public static ImmutableArray<string> GetNames(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
         ? [Question, Title, Sort, "Q_1", "Q_2", "Q_3", "Q_4", "Q_5", "Answers", "Sources", "Extra 1"]
         : [];
 
@@ -25,10 +25,11 @@ internal static partial class AnkiChoice
     public static Item? Read(Item item, IEnumerable<(string Name, string Html)> fields, Func<string, string> read)
     {
         var all = fields.ToList();
-        var options = all.FindAll(field => Option().IsMatch(field.Name));
-        var (question, key) = (all.Find(field => Is(field, Question)), all.Find(field => Key().IsMatch(field.Name)));
+        var options = all.FindAll(field => OptionRegex().IsMatch(field.Name));
+        var (question, key) =
+            (all.Find(field => Is(field, Question)), all.Find(field => KeyRegex().IsMatch(field.Name)));
         if (options.Count is < 2 or > MaxOptions || question.Html is null || key.Html is null
-            || Right(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
+            || ParseCorrect(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
         {
             return null;
         }
@@ -53,7 +54,7 @@ internal static partial class AnkiChoice
         field.Name.Split(' ')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
 
     // Accepts "1 0 1", "A, C", "1, 3", or an option's text. Empty if unrecognized or ambiguous.
-    private static HashSet<int> Right(string key, List<(string Name, string Html)> options)
+    private static HashSet<int> ParseCorrect(string key, List<(string Name, string Html)> options)
     {
         var signs = key.Where(sign => !char.IsWhiteSpace(sign) && sign is not (',' or ';')).ToList();
         if (signs.Count > 1 && signs.TrueForAll(sign => sign is '0' or '1'))
@@ -74,11 +75,11 @@ internal static partial class AnkiChoice
         "^((q|option|choice)[ _-]?[1-9a-h]|[a-h])$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
             | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Option();
+    private static partial Regex OptionRegex();
 
     [GeneratedRegex(
         "^((correct|right)[ _-]?)?answers?$|^correct$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
             | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Key();
+    private static partial Regex KeyRegex();
 }

@@ -20,7 +20,7 @@ internal static partial class AnkiCloze
     /// <summary>Lists the numbers of a field's cards. Each card hides its own gaps, and shows the others.</summary>
     public static IEnumerable<string> ListCards(string field) => field.Contains(Occlusion, StringComparison.Ordinal)
         ? []
-        : Hidden().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
+        : HiddenRegex().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
 
     /// <summary>Reads one card as HTML. If its gaps can't be typed, it has blanks and a model answer instead.</summary>
     /// <exception cref="UnreadableException">
@@ -33,40 +33,41 @@ internal static partial class AnkiCloze
             throw new UnreadableException("It hides parts of a picture.");
         }
 
-        if (!Hidden().IsMatch(field))
+        if (!HiddenRegex().IsMatch(field))
         {
             throw new UnreadableException("It has no cloze deletions.");
         }
 
-        if (Hidden().Matches(field).Any(gap => HasDeletions(GetAnswer(gap) + "}}")))
+        if (HiddenRegex().Matches(field).Any(gap => HasDeletions(GetAnswer(gap) + "}}")))
         {
             throw new UnreadableException("It has a gap inside another gap.");
         }
 
-        var gaps = Hidden().Matches(field).Where(IsOnCard).ToList();
+        var gaps = HiddenRegex().Matches(field).Where(IsOnCard).ToList();
         if (gaps.Exists(gap => gap.Groups["hint"].Success))
         {
             lose("A gap's hint was skipped.");
         }
 
         var canBeTyped = gaps.Count <= MaxGaps && gaps.Select(GetWords)
-            .All(words => words.Length <= MaxGapLength && Gaps.Of(words) != Gaps.Impossible);
+            .All(words => words.Length <= MaxGapLength && Gaps.Format(words) != Gaps.Impossible);
         return canBeTyped
-            ? (Hide(gap => WebUtility.HtmlEncode(Gaps.Of(GetWords(gap)))), null)
+            ? (Hide(gap => WebUtility.HtmlEncode(Gaps.Format(GetWords(gap)))), null)
             : (Hide(_ => "…"), string.Join("<br>", gaps.Select(GetAnswer)));
 
         bool IsOnCard(Match gap) => GetCards(gap).Contains(card, StringComparer.Ordinal);
 
-        string GetWords(Match gap) => Markdown.ToPlain(Markdown.OfHtml(GetAnswer(gap), lose));
+        string GetWords(Match gap) => Markdown.ToPlain(Markdown.FromHtml(GetAnswer(gap), lose));
 
-        string Hide(MatchEvaluator hide) => Hidden().Replace(field, gap => IsOnCard(gap) ? hide(gap) : GetAnswer(gap));
+        string Hide(MatchEvaluator hide) =>
+            HiddenRegex().Replace(field, gap => IsOnCard(gap) ? hide(gap) : GetAnswer(gap));
     }
 
     /// <summary>Determines whether a field has a cloze deletion.</summary>
-    public static bool HasDeletions(string field) => Hidden().IsMatch(field);
+    public static bool HasDeletions(string field) => HiddenRegex().IsMatch(field);
 
     /// <summary>Replaces each cloze deletion with an ellipsis.</summary>
-    public static string MaskDeletions(string field) => Hidden().Replace(field, "…");
+    public static string MaskDeletions(string field) => HiddenRegex().Replace(field, "…");
 
     private static string GetAnswer(Match gap) => gap.Groups["answer"].Value;
 
@@ -75,5 +76,5 @@ internal static partial class AnkiCloze
     [GeneratedRegex(
         @"\{\{c(?<cards>[0-9,]+)::(?<answer>.*?)(::(?<hint>.*?))?\}\}",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Hidden();
+    private static partial Regex HiddenRegex();
 }

@@ -14,7 +14,7 @@ namespace Interview.Exchange.Anki;
 /// <summary>The SQLite database of a deck.</summary>
 internal static partial class AnkiCollection
 {
-    private const char BetweenFields = '\u001f';
+    private const char FieldSeparator = '\u001f';
 
     /// <summary>The bytes of a database with some notes, each with one new card.</summary>
     public static byte[] Write(ImmutableArray<AnkiNote> notes, DateTimeOffset now) => InFile([], file =>
@@ -45,7 +45,7 @@ internal static partial class AnkiCollection
             Run(database, "PRAGMA trusted_schema = OFF");
 
             // Accept only tables, because a view could run forever.
-            var tables = Rows(database, "SELECT name FROM sqlite_master WHERE type = 'table'")
+            var tables = ReadRows(database, "SELECT name FROM sqlite_master WHERE type = 'table'")
                 .Select(row => row[0])
                 .ToHashSet(StringComparer.Ordinal);
             if (!tables.Contains("col") || !tables.Contains("notes"))
@@ -54,19 +54,19 @@ internal static partial class AnkiCollection
             }
 
             var types = tables.Contains("notetypes") && tables.Contains("fields")
-                ? TypesOfTables(database, tables)
-                : Types(Rows(database, "SELECT models FROM col")[0][0]);
+                ? ReadTypeTables(database, tables)
+                : ReadTypes(ReadRows(database, "SELECT models FROM col")[0][0]);
             return
             [
-                .. from row in Rows(database, "SELECT flds, mid, tags FROM notes ORDER BY id")
+                .. from row in ReadRows(database, "SELECT flds, mid, tags FROM notes ORDER BY id")
                    let type = types.GetValueOrDefault(row[1], new NoteType([], IsCloze: false, Cards: null))
                    select new AnkiNote(
-                       [.. Sound().Replace(row[0], "").Split(BetweenFields)],
+                       [.. SoundRegex().Replace(row[0], "").Split(FieldSeparator)],
                        type.Names,
-                       AnkiNote.TagsOf(row[2]),
+                       AnkiNote.ParseTags(row[2]),
                        type.IsCloze)
                    {
-                       HasSound = Sound().IsMatch(row[0]),
+                       HasSound = SoundRegex().IsMatch(row[0]),
                        Cards = type.Cards,
                    },
             ];
@@ -82,7 +82,7 @@ internal static partial class AnkiCollection
     private static void Add(SqliteConnection database, AnkiNote note, int place, DateTimeOffset now)
     {
         var id = now.ToUnixTimeMilliseconds() + place;
-        var first = Markdown.ToPlain(Markdown.OfHtml(note.Fields[0]));
+        var first = Markdown.ToPlain(Markdown.FromHtml(note.Fields[0]));
         var sum = Convert.ToHexString(SHA1.HashData(Encoding.UTF8.GetBytes(first)))[..8];
         Run(
             database,
@@ -92,7 +92,7 @@ internal static partial class AnkiCollection
             ("$model", AnkiSchema.Model),
             ("$now", now.ToUnixTimeSeconds()),
             ("$tags", $" {string.Join(' ', note.Tags)} "),
-            ("$fields", string.Join(BetweenFields, note.Fields)),
+            ("$fields", string.Join(FieldSeparator, note.Fields)),
             ("$first", first),
             ("$sum", long.Parse(sum, NumberStyles.HexNumber, CultureInfo.InvariantCulture)));
         Run(
@@ -105,7 +105,7 @@ internal static partial class AnkiCollection
     }
 
     /// <summary>Parses the note types, keyed by ID.</summary>
-    private static Dictionary<string, NoteType> Types(string models)
+    private static Dictionary<string, NoteType> ReadTypes(string models)
     {
         const int Cloze = 1;
         using var json = JsonDocument.Parse(models);
@@ -123,7 +123,7 @@ internal static partial class AnkiCollection
     }
 
     // Since schema 15, note types have their own tables, with settings in Protobuf messages.
-    private static Dictionary<string, NoteType> TypesOfTables(SqliteConnection database, HashSet<string> tables)
+    private static Dictionary<string, NoteType> ReadTypeTables(SqliteConnection database, HashSet<string> tables)
     {
         const string Fields = """
             SELECT notetypes.id, hex(notetypes.config), fields.name
@@ -132,13 +132,13 @@ internal static partial class AnkiCollection
         const string Templates = "SELECT ntid, hex(config) FROM templates ORDER BY ntid, ord";
         const int Kind = 1;
         const int Cloze = 1;
-        var cards = (tables.Contains("templates") ? Rows(database, Templates) : [])
+        var cards = (tables.Contains("templates") ? ReadRows(database, Templates) : [])
             .ToLookup(row => row[0], row => Sides(row[1]), StringComparer.Ordinal);
-        return Rows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal).ToDictionary(
+        return ReadRows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal).ToDictionary(
             type => type.Key,
             type => new NoteType(
                 [.. type.Select(row => row[2])],
-                Protobuf.Fields(Convert.FromHexString(type.First()[1]))
+                Protobuf.ReadFields(Convert.FromHexString(type.First()[1]))
                     .Any(field => field is { Name: Kind, Value: Cloze }),
                 AnkiCards.Of([.. cards[type.Key]])),
             StringComparer.Ordinal);
@@ -146,7 +146,7 @@ internal static partial class AnkiCollection
 
     private static (string Front, string Back) Sides(string template)
     {
-        var fields = Protobuf.Fields(Convert.FromHexString(template));
+        var fields = Protobuf.ReadFields(Convert.FromHexString(template));
         return (Text(1), Text(2));
 
         string Text(int name) =>
@@ -177,7 +177,7 @@ internal static partial class AnkiCollection
         command.ExecuteNonQuery();
     }
 
-    private static List<string[]> Rows(SqliteConnection database, string sql)
+    private static List<string[]> ReadRows(SqliteConnection database, string sql)
     {
         using var command = database.CreateCommand();
         command.CommandText = sql;
@@ -213,7 +213,7 @@ internal static partial class AnkiCollection
 
     // Anki renders this tag as an audio player.
     [GeneratedRegex(@"\[sound:[^\]]*\]", RegexOptions.NonBacktracking)]
-    private static partial Regex Sound();
+    private static partial Regex SoundRegex();
 
     private sealed record NoteType(ImmutableArray<string> Names, bool IsCloze, AnkiCards? Cards);
 }

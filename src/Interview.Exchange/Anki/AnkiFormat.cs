@@ -31,25 +31,25 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
         AnkiPackage.AddPictures(archive, items.SelectMany(item => item.Pictures));
     }
 
-    public void Read(Stream input, Intake intake)
+    public void Read(Stream input, ImportCollector collector)
     {
-        var bytes = Capped.Bytes(input);
+        var bytes = LimitedReader.Bytes(input);
         if (!bytes.AsSpan().StartsWith("PK"u8))
         {
-            new AnkiText(intake).Read(Capped.Text(bytes, intake));
+            new AnkiText(collector).Read(LimitedReader.ReadText(bytes, collector));
             return;
         }
 
         var package = AnkiPackage.Read(bytes);
-        var keep = intake.Album.CreateImporter(package.Picture);
+        var keep = collector.Album.CreateImporter(package.ReadPicture);
         foreach (var (place, note) in AnkiCollection.Read(package.Notes).Index())
         {
             if (note.HasSound)
             {
-                intake.Note(place + 1, "An audio clip was skipped.");
+                collector.Note(place + 1, "An audio clip was skipped.");
             }
 
-            note.AddTo(intake, place + 1, keep);
+            note.AddTo(collector, place + 1, keep);
         }
     }
 }

@@ -55,22 +55,22 @@ internal sealed partial record AnkiNote(
             [
                 Html(item.Prompt),
                 task,
-                Listed(item.Parts.Select(part => Html(part.Text))),
-                Listed(item.Parts.Select(part =>
+                FormatList(item.Parts.Select(part => Html(part.Text))),
+                FormatList(item.Parts.Select(part =>
                     $"<b>{(part.IsRight ? Right : Wrong)}</b> {Html(part.Feedback)}")),
                 Html(item.Explanation),
                 WebUtility.HtmlEncode(item.Title),
                 WebUtility.HtmlEncode(item.Id),
             ],
             OwnNames,
-            [.. item.Tags.Select(tag => Blank().Replace(tag, "_"))]);
+            [.. item.Tags.Select(tag => BlankRegex().Replace(tag, "_"))]);
 
         string Html(string markdown) => PictureLinks.Replace(Markdown.ToHtml(markdown), address =>
             item.Pictures.ContainsKey(address) ? AnkiPackage.NameOf(address) : address);
     }
 
     /// <summary>Parses a note's space-separated tags.</summary>
-    public static ImmutableArray<string> TagsOf(string tags) =>
+    public static ImmutableArray<string> ParseTags(string tags) =>
         [.. tags.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(tag => tag.Replace('_', ' '))];
 
     /// <summary>The display name: the text of the first nonempty field.</summary>
@@ -79,15 +79,15 @@ internal sealed partial record AnkiNote(
         .FirstOrDefault(words => words.Length > 0, "");
 
     /// <summary>Adds the note as a question, or as one for each card of a cloze note.</summary>
-    /// <param name="intake">Takes the questions.</param>
+    /// <param name="collector">Takes the questions.</param>
     /// <param name="place">The note's one-based position in the deck.</param>
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
-    public void AddTo(Intake intake, int place, Func<string, string?> keep)
+    public void AddTo(ImportCollector collector, int place, Func<string, string?> keep)
     {
         var cards = IsCloze ? AnkiCloze.ListCards(GetSides(_ => { }).Front) : [];
         foreach (var card in cards.DefaultIfEmpty(""))
         {
-            intake.Take(place, Name, () => ToItem(place, what => intake.Note(place, what), keep, card));
+            collector.Take(place, Name, () => ToItem(place, what => collector.Note(place, what), keep, card));
         }
     }
 
@@ -108,9 +108,10 @@ internal sealed partial record AnkiNote(
                 PickSeveral => ItemKind.MultipleChoice,
                 _ => ItemKind.Open,
             },
-            Prompt = Markdown.OfHtml(Fields[0], lose, keep),
-            Parts = [.. Entries(Fields[2]).Zip(Entries(Fields[3]), (text, answer) => Option(text, answer, keep))],
-            Explanation = Markdown.OfHtml(Fields[4], lose: null, keep),
+            Prompt = Markdown.FromHtml(Fields[0], lose, keep),
+            Parts = [.. ParseEntries(Fields[2])
+                .Zip(ParseEntries(Fields[3]), (text, answer) => ParseOption(text, answer, keep))],
+            Explanation = Markdown.FromHtml(Fields[4], lose: null, keep),
             Title = WebUtility.HtmlDecode(Fields[5]),
             Id = WebUtility.HtmlDecode(Fields[6]),
         };
@@ -143,27 +144,27 @@ internal sealed partial record AnkiNote(
             Explanation = Sections.Join((Sections.ModelAnswer, Text(answer ?? "")), (Sections.Why, rest)),
         };
 
-        string Text(string field) => Markdown.OfHtml(field, lose, keep);
+        string Text(string field) => Markdown.FromHtml(field, lose, keep);
     }
 
-    private static string Listed(IEnumerable<string> entries)
+    private static string FormatList(IEnumerable<string> entries)
     {
         var list = string.Concat(entries.Select(entry => $"<li>{entry}</li>"));
         return list.Length > 0 ? $"<ol>{list}</ol>" : "";
     }
 
-    private static IEnumerable<string> Entries(string list) =>
+    private static IEnumerable<string> ParseEntries(string list) =>
         new HtmlParser().ParseDocument(list).Body!.FirstElementChild?.Children.Select(entry => entry.InnerHtml) ?? [];
 
-    private static ItemPart Option(string text, string answer, Func<string, string?>? keep)
+    private static ItemPart ParseOption(string text, string answer, Func<string, string?>? keep)
     {
         const string End = "</b>";
         var isRight = answer.StartsWith($"<b>{Right}{End}", StringComparison.Ordinal);
         var feedback = answer[(answer.IndexOf(End, StringComparison.Ordinal) + End.Length)..];
         return new ItemPart(
-            Markdown.OfHtml(text, lose: null, keep), isRight, Markdown.OfHtml(feedback, lose: null, keep));
+            Markdown.FromHtml(text, lose: null, keep), isRight, Markdown.FromHtml(feedback, lose: null, keep));
     }
 
     [GeneratedRegex(@"\s+", RegexOptions.NonBacktracking)]
-    private static partial Regex Blank();
+    private static partial Regex BlankRegex();
 }

@@ -23,24 +23,24 @@ internal sealed class AnkiPackage
     private readonly Dictionary<string, byte[]> _entries;
     private readonly Dictionary<string, string> _numbers;
     private readonly bool _isPacked;
-    private long _left = Capped.MaxBytes;
+    private long _left = LimitedReader.MaxBytes;
 
     private AnkiPackage(Dictionary<string, byte[]> entries)
     {
         _entries = entries;
         _isPacked = entries.ContainsKey(PackedCollection);
-        _numbers = Numbers();
+        _numbers = ReadNumbers();
     }
 
     /// <summary>The database with the notes.</summary>
     /// <exception cref="UnreadableException">The package has no collection.</exception>
-    public byte[] Notes => Entry(PackedCollection)
+    public byte[] Notes => ReadEntry(PackedCollection)
         ?? _entries.GetValueOrDefault(NewerCollection)
         ?? _entries.GetValueOrDefault(Collection)
         ?? throw new UnreadableException($"The zip file has no {Collection}.");
 
     /// <summary>Opens a package.</summary>
-    public static AnkiPackage Read(byte[] bytes) => new(Capped.Entries(Capped.AsStream(bytes))
+    public static AnkiPackage Read(byte[] bytes) => new(LimitedReader.ReadEntries(LimitedReader.AsStream(bytes))
         .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
         .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal));
 
@@ -63,41 +63,41 @@ internal sealed class AnkiPackage
     }
 
     /// <summary>Returns the image that notes refer to by this name, or null if it's missing.</summary>
-    public byte[]? Picture(string name) =>
+    public byte[]? ReadPicture(string name) =>
         (_numbers.GetValueOrDefault(name) ?? _numbers.GetValueOrDefault(Uri.UnescapeDataString(name))) is { } number
-            ? Entry(number)
+            ? ReadEntry(number)
             : null;
 
-    private byte[]? Entry(string name)
+    private byte[]? ReadEntry(string name)
     {
         if (!_entries.TryGetValue(name, out var bytes) || !_isPacked)
         {
             return bytes;
         }
 
-        var unpacked = Capped.Zstandard(bytes, _left);
+        var unpacked = LimitedReader.DecompressZstandard(bytes, _left);
         _left -= unpacked.Length;
         return unpacked;
     }
 
-    private Dictionary<string, string> Numbers() =>
-        Entry(Media) is not { Length: > 0 } list ? [] : _isPacked ? OfMessage(list) : OfJson(list);
+    private Dictionary<string, string> ReadNumbers() =>
+        ReadEntry(Media) is not { Length: > 0 } list ? [] : _isPacked ? ParseProtobuf(list) : ParseJson(list);
 
-    private static Dictionary<string, string> OfMessage(byte[] list)
+    private static Dictionary<string, string> ParseProtobuf(byte[] list)
     {
         const int Each = 1;
         const int Name = 1;
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (place, entry) in Protobuf.Fields(list).Where(field => field.Name == Each).Index())
+        foreach (var (place, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Each).Index())
         {
-            var name = Protobuf.Fields(entry.Bytes).FirstOrDefault(field => field.Name == Name);
+            var name = Protobuf.ReadFields(entry.Bytes).FirstOrDefault(field => field.Name == Name);
             names[Encoding.UTF8.GetString(name?.Bytes ?? [])] = $"{place}";
         }
 
         return names;
     }
 
-    private static Dictionary<string, string> OfJson(byte[] list)
+    private static Dictionary<string, string> ParseJson(byte[] list)
     {
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
         try

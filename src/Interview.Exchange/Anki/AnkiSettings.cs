@@ -41,14 +41,14 @@ internal sealed partial class AnkiSettings
     public string this[string name] => _values.GetValueOrDefault(name, "").TrimEnd([.. Usual, ' ']).Trim();
 
     /// <summary>Reads the beginning of a file.</summary>
-    public static AnkiSettings Of(string text)
+    public static AnkiSettings Parse(string text)
     {
         var settings = new AnkiSettings();
         while (settings.Start < text.Length)
         {
             var end = text.IndexOf('\n', settings.Start) is >= 0 and var found ? found : text.Length;
             var line = text[settings.Start..end];
-            if (line.Length <= MaxLineLength && Setting().Match(line) is { Success: true } setting)
+            if (line.Length <= MaxLineLength && SettingRegex().Match(line) is { Success: true } setting)
             {
                 var value = setting.Groups["value"].Value;
                 settings._values[setting.Groups["name"].Value] =
@@ -90,7 +90,7 @@ internal sealed partial class AnkiSettings
         // A spreadsheet with more is a table of something else, such as options.
         const int MaxCells = 3;
         var start = notes[..Math.Min(notes.Length, MaxChars)].ToString();
-        var rows = Quoted().Replace(start, "x").Split('\n')
+        var rows = QuotedRegex().Replace(start, "x").Split('\n')
             .SkipLast(notes.Length > MaxChars ? 1 : 0)
             .Where(row => row.Any(char.IsLetterOrDigit))
             .Take(MaxRows)
@@ -109,8 +109,8 @@ internal sealed partial class AnkiSettings
             + "(?<value>.*)$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
             | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Setting();
+    private static partial Regex SettingRegex();
 
     [GeneratedRegex("\"[^\"]*\"", RegexOptions.NonBacktracking)]
-    private static partial Regex Quoted();
+    private static partial Regex QuotedRegex();
 }

@@ -7,13 +7,13 @@ using Interview.Exchange.Tables;
 namespace Interview.Exchange.Anki;
 
 /// <summary>Reads Anki and Quizlet text exports: optional settings, then one row per note.</summary>
-internal sealed class AnkiText(Intake intake)
+internal sealed class AnkiText(ImportCollector collector)
 {
     /// <exception cref="UnreadableException">It is no such export.</exception>
     public void Read(string text)
     {
-        var settings = AnkiSettings.Of(text);
-        if (!settings.AreGiven && (settings.Separator is null || CsvDialect.Of(text) is not null))
+        var settings = AnkiSettings.Parse(text);
+        if (!settings.AreGiven && (settings.Separator is null || CsvDialect.Detect(text) is not null))
         {
             throw new UnreadableException(
                 "This isn't an Anki package or text export (one note per line, with a tab before the answer).");
@@ -21,7 +21,7 @@ internal sealed class AnkiText(Intake intake)
 
         if (!settings.AreGiven && FormatDetector.IsTable(text) && TableReader.Parse(text) is { ColumnCount: > 2 } sheet)
         {
-            QuestionSheet.Read([sheet], intake);
+            QuestionSheet.Read([sheet], collector);
             return;
         }
 
@@ -30,12 +30,12 @@ internal sealed class AnkiText(Intake intake)
         {
             while (table.Read())
             {
-                Take(Note(table, settings), settings.Lines + (int)table.LineNumber);
+                Take(ReadNote(table, settings), settings.Lines + (int)table.LineNumber);
             }
         }
         catch (CsvFormatException e)
         {
-            intake.Skip(
+            collector.Skip(
                 settings.Lines + (int)e.LineNumber,
                 "This note cannot be read: a quotation mark is missing or misplaced. "
                 + "The rest of the file was skipped.");
@@ -44,25 +44,25 @@ internal sealed class AnkiText(Intake intake)
 
     private void Take(AnkiNote note, int line)
     {
-        if (note.Fields.All(string.IsNullOrWhiteSpace) || (intake.Count == 0 && NamesColumns(note)))
+        if (note.Fields.All(string.IsNullOrWhiteSpace) || (collector.Count == 0 && IsHeader(note)))
         {
             return;
         }
 
         if (!note.IsCloze && note.Fields.Skip(1).All(string.IsNullOrWhiteSpace))
         {
-            intake.Skip(line, note.Name, "It has no answer.");
+            collector.Skip(line, note.Name, "It has no answer.");
             return;
         }
 
-        note.AddTo(intake, line, intake.Album.ImportEmbedded);
+        note.AddTo(collector, line, collector.Album.ImportEmbedded);
     }
 
-    private static bool NamesColumns(AnkiNote note) =>
+    private static bool IsHeader(AnkiNote note) =>
         note.Fields.Take(2).Select(CsvDialect.NameOf).ToList()
             is ["front", "back"] or ["question", "answer"] or ["term", "definition"];
 
-    private static AnkiNote Note(CsvReader table, AnkiSettings settings)
+    private static AnkiNote ReadNote(CsvReader table, AnkiSettings settings)
     {
         var (typeColumn, tags) = (settings.Column("notetype"), settings.Column("tags"));
         var type = typeColumn >= 0 ? Cell(typeColumn) : settings["notetype"];
@@ -75,8 +75,8 @@ internal sealed class AnkiText(Intake intake)
             .ToList();
         return new AnkiNote(
             [.. fields],
-            settings.IsHtml && type == AnkiSchema.ModelName ? AnkiNote.OwnNames : AnkiChoice.NamesOf(type),
-            [.. AnkiNote.TagsOf($"{settings["tags"]} {Cell(tags)}").Distinct(StringComparer.Ordinal)],
+            settings.IsHtml && type == AnkiSchema.ModelName ? AnkiNote.OwnNames : AnkiChoice.GetNames(type),
+            [.. AnkiNote.ParseTags($"{settings["tags"]} {Cell(tags)}").Distinct(StringComparer.Ordinal)],
             IsCloze: fields.Count > 0 && AnkiCloze.HasDeletions(fields[0]));
 
         string Cell(int column) => column >= 0 && column < table.FieldCount ? table.GetString(column) : "";

@@ -20,7 +20,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     private static readonly ImmutableArray<char> Separators = [',', ';', '\t', '|'];
 
     /// <summary>The dialect of a text, or null if no row names the columns.</summary>
-    public static CsvDialect? Of(string text)
+    public static CsvDialect? Detect(string text)
     {
         var (start, hasTitle) = (0, false);
         foreach (var (number, line) in Beginning(text).Index())

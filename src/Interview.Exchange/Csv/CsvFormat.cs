@@ -39,7 +39,7 @@ internal sealed class CsvFormat : IExchangeFormat
     {
         // Spreadsheets recognize UTF-8 by its byte order mark.
         using var table = CsvWriter.Create(output, new CsvWriterOptions { WriteByteOrderMark = true }, leaveOpen: true);
-        foreach (var row in items.SelectMany(CsvRow.Of).Prepend(CsvRow.Header))
+        foreach (var row in items.SelectMany(CsvRow.FromItem).Prepend(CsvRow.Header))
         {
             foreach (var cell in row)
             {
@@ -50,37 +50,37 @@ internal sealed class CsvFormat : IExchangeFormat
         }
     }
 
-    public void Read(Stream input, Intake intake)
+    public void Read(Stream input, ImportCollector collector)
     {
-        var bytes = Capped.Bytes(input);
+        var bytes = LimitedReader.Bytes(input);
         if (WorkbookReader.HasSignature(bytes))
         {
-            QuestionSheet.Read(TableReader.Read(bytes, intake.Note), intake);
+            QuestionSheet.Read(TableReader.Read(bytes, collector.Note), collector);
             return;
         }
 
-        var text = Capped.Text(bytes, intake);
-        if (CsvDialect.Of(text) is { } dialect)
+        var text = LimitedReader.ReadText(bytes, collector);
+        if (CsvDialect.Detect(text) is { } dialect)
         {
             if (dialect.HasTitle)
             {
-                intake.Note(1, "Everything above the header row was skipped.");
+                collector.Note(1, "Everything above the header row was skipped.");
             }
 
-            CsvItems.Read(ReadRows(text, dialect, intake), dialect.HasDecimalComma, intake);
+            CsvItems.Read(ReadRows(text, dialect, collector), dialect.HasDecimalComma, collector);
         }
-        else if (intake.SheetOptions.Roles is null && FormatDetector.IsAnkiText(text))
+        else if (collector.SheetOptions.Roles is null && FormatDetector.IsAnkiText(text))
         {
-            new AnkiText(intake).Read(text);
+            new AnkiText(collector).Read(text);
         }
         else if (!string.IsNullOrWhiteSpace(text))
         {
-            QuestionSheet.Read([TableReader.Parse(text)], intake);
+            QuestionSheet.Read([TableReader.Parse(text)], collector);
         }
     }
 
     // Our own layout needs no detection, so it's streamed, and can have more rows than a Table.
-    private static IEnumerable<TableRow> ReadRows(string text, CsvDialect dialect, Intake intake)
+    private static IEnumerable<TableRow> ReadRows(string text, CsvDialect dialect, ImportCollector collector)
     {
         using var reader = CsvCells.Open(text[dialect.Start..], dialect.Separator);
         while (TryRead())
@@ -98,7 +98,7 @@ internal sealed class CsvFormat : IExchangeFormat
             }
             catch (CsvFormatException e)
             {
-                intake.Skip(
+                collector.Skip(
                     dialect.LinesBefore + (int)e.LineNumber,
                     "This row cannot be read: a quotation mark is missing or misplaced. "
                     + "The rest of the table was skipped.");

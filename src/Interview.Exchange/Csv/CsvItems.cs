@@ -6,7 +6,7 @@ using Interview.Exchange.Tables;
 namespace Interview.Exchange.Csv;
 
 /// <summary>Reads the rows of a table into questions.</summary>
-internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma, Intake intake)
+internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma, ImportCollector collector)
 {
     private static readonly ImmutableArray<string> Kinds = new CsvFormat().Capabilities.Kinds;
 
@@ -15,15 +15,15 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
     private int Line => _hasRow ? rows.Current.Number : 0;
 
-    private bool IsPart => _hasRow && Cell(CsvRow.Kind).Length == 0;
+    private bool IsPart => _hasRow && ReadCell(CsvRow.Kind).Length == 0;
 
-    private bool IsEmpty => Cell(CsvRow.Text).Length + Cell(CsvRow.Partner).Length == 0;
+    private bool IsEmpty => ReadCell(CsvRow.Text).Length + ReadCell(CsvRow.Partner).Length == 0;
 
     /// <summary>Reads the header and all rows.</summary>
-    public static void Read(IEnumerable<TableRow> table, bool hasDecimalComma, Intake intake)
+    public static void Read(IEnumerable<TableRow> table, bool hasDecimalComma, ImportCollector collector)
     {
         using var rows = table.GetEnumerator();
-        new CsvItems(rows, hasDecimalComma, intake).Read();
+        new CsvItems(rows, hasDecimalComma, collector).Read();
     }
 
     private void Read()
@@ -35,7 +35,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
             var isNew = name.Length > 0 && _columns.TryAdd(name, column);
             if (isNew && !CsvRow.Header.Contains(name, StringComparer.Ordinal))
             {
-                intake.Note(Line, $"The column \"{name}\" was skipped.");
+                collector.Note(Line, $"The column \"{name}\" was skipped.");
             }
         }
 
@@ -47,14 +47,14 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
         if (IsPart)
         {
-            intake.Skip(Line, "This row isn't part of a question: no row above it has a kind.");
+            collector.Skip(Line, "This row isn't part of a question: no row above it has a kind.");
             SkipParts();
         }
 
         while (_hasRow)
         {
-            var (line, title) = (Line, Cell(CsvRow.Title));
-            intake.Take(line, title.Length > 0 ? title : Cell(CsvRow.Text), ReadItem);
+            var (line, title) = (Line, ReadCell(CsvRow.Title));
+            collector.Take(line, title.Length > 0 ? title : ReadCell(CsvRow.Text), ReadItem);
             if (Line == line)
             {
                 Next();
@@ -77,13 +77,13 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
     private Item ReadItem()
     {
-        var item = Question();
+        var item = ReadQuestion();
         var parts = ImmutableArray.CreateBuilder<ItemPart>();
         for (Next(); IsPart; Next())
         {
             if (!IsEmpty)
             {
-                parts.Add(Part(item.Kind));
+                parts.Add(ReadPart(item.Kind));
             }
         }
 
@@ -94,9 +94,9 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
             : item with { Parts = parts.ToImmutable() };
     }
 
-    private Item Question()
+    private Item ReadQuestion()
     {
-        var kind = Cell(CsvRow.Kind).ToLowerInvariant().Replace(' ', '-').Replace('_', '-');
+        var kind = ReadCell(CsvRow.Kind).ToLowerInvariant().Replace(' ', '-').Replace('_', '-');
         return !Kinds.Contains(kind, StringComparer.Ordinal)
             ? throw new UnreadableException(
                 $"The kind \"{kind}\" is unknown. Kinds are {string.Join(", ", Kinds)}.", Line)
@@ -104,46 +104,46 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
             {
                 Kind = kind,
                 Line = Line,
-                Id = Cell(CsvRow.Id),
-                Title = Cell(CsvRow.Title),
-                Prompt = ForeignMarkdown.FromCell(Cell(CsvRow.Text)),
-                Explanation = ForeignMarkdown.FromCell(Cell(CsvRow.Explanation)),
-                Tags = Lines(CsvRow.Tags),
-                Unit = Cell(CsvRow.Unit),
-                Tolerance = Cell(CsvRow.Tolerance) is { Length: > 0 } tolerance ? Number(tolerance) : 0,
-                Words = Lines(CsvRow.Words),
-                Before = Lines(CsvRow.Before),
+                Id = ReadCell(CsvRow.Id),
+                Title = ReadCell(CsvRow.Title),
+                Prompt = ForeignMarkdown.FromCell(ReadCell(CsvRow.Text)),
+                Explanation = ForeignMarkdown.FromCell(ReadCell(CsvRow.Explanation)),
+                Tags = ReadLines(CsvRow.Tags),
+                Unit = ReadCell(CsvRow.Unit),
+                Tolerance = ReadCell(CsvRow.Tolerance) is { Length: > 0 } tolerance ? ReadNumber(tolerance) : 0,
+                Words = ReadLines(CsvRow.Words),
+                Before = ReadLines(CsvRow.Before),
             };
     }
 
-    private ItemPart Part(string kind)
+    private ItemPart ReadPart(string kind)
     {
         // People mark only what is right.
         var isJudged = kind is not (ItemKind.Order or ItemKind.Match);
-        var right = CsvRow.Judgement(Cell(CsvRow.Right));
+        var right = CsvRow.Judgement(ReadCell(CsvRow.Right));
         return isJudged && right is not (CsvRow.Yes or CsvRow.No or "")
             ? throw new UnreadableException(
                 $"The column \"{CsvRow.Right}\" contains \"{right}\". Write {CsvRow.Yes} or {CsvRow.No}.", Line)
             : new ItemPart(
-                Text(kind, Cell(CsvRow.Text)),
+                ReadText(kind, ReadCell(CsvRow.Text)),
                 isJudged ? right == CsvRow.Yes : right != CsvRow.No,
-                ForeignMarkdown.FromCell(Cell(CsvRow.Feedback)),
-                ForeignMarkdown.FromCell(Cell(CsvRow.Partner)));
+                ForeignMarkdown.FromCell(ReadCell(CsvRow.Feedback)),
+                ForeignMarkdown.FromCell(ReadCell(CsvRow.Partner)));
     }
 
-    private string Text(string kind, string cell) => (kind, CsvRow.Judgement(cell)) switch
+    private string ReadText(string kind, string cell) => (kind, CsvRow.Judgement(cell)) switch
     {
-        (ItemKind.Numeric, _) => BankItem.Number(Number(cell)),
+        (ItemKind.Numeric, _) => BankItem.FormatNumber(ReadNumber(cell)),
         (ItemKind.TrueFalse, CsvRow.Yes) => "True",
         (ItemKind.TrueFalse, CsvRow.No) => "False",
         _ => ForeignMarkdown.FromCell(cell),
     };
 
-    private string Cell(string column) =>
+    private string ReadCell(string column) =>
         _columns.TryGetValue(column, out var index) ? Formula.Unguard(rows.Current[index]).Trim() : "";
 
-    private ImmutableArray<string> Lines(string column) =>
-        [.. Cell(column).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
+    private ImmutableArray<string> ReadLines(string column) =>
+        [.. ReadCell(column).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
 
-    private decimal Number(string text) => CsvNumber.Read(text, hasDecimalComma, Line);
+    private decimal ReadNumber(string text) => CsvNumber.Read(text, hasDecimalComma, Line);
 }

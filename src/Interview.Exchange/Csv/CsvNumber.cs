@@ -14,14 +14,14 @@ internal static partial class CsvNumber
     /// <exception cref="UnreadableException">The text isn't a number, or is ambiguous.</exception>
     public static decimal Read(string text, bool hasComma, int line)
     {
-        if (hasComma && Ambiguous().IsMatch(text))
+        if (hasComma && AmbiguousRegex().IsMatch(text))
         {
             throw new UnreadableException(
                 $"\"{text}\" is ambiguous. Write it without a separator, or add a decimal place.",
                 line);
         }
 
-        var written = hasComma && WithComma().IsMatch(text)
+        var written = hasComma && WithCommaRegex().IsMatch(text)
             ? text.Replace(".", "", StringComparison.Ordinal).Replace(',', '.')
             : text;
         return decimal.TryParse(written, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
@@ -30,16 +30,16 @@ internal static partial class CsvNumber
     }
 
     /// <summary>Whether a cell between tabs or bars has a number such as 12,5.</summary>
-    public static bool HasComma(string table) => CellWithComma().IsMatch(table);
+    public static bool HasComma(string table) => CellWithCommaRegex().IsMatch(table);
 
     // 1.234 and 1,234 are a thousand in one country and a little more than one in another.
     [GeneratedRegex("^[+-]?[1-9][0-9]{0,2}[.,][0-9]{3}$", RegexOptions.NonBacktracking)]
-    private static partial Regex Ambiguous();
+    private static partial Regex AmbiguousRegex();
 
     [GeneratedRegex(
         @"^[+-]?([0-9]+|[0-9]{1,3}(\.[0-9]{3})+),[0-9]+$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex WithComma();
+    private static partial Regex WithCommaRegex();
 
     [GeneratedRegex("[\t|][+-]?[0-9]+,[0-9]+([\t|\n]|$)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex CellWithComma();
+    private static partial Regex CellWithCommaRegex();
 }

@@ -41,12 +41,14 @@ internal static class CsvRow
         YesWords.Contains(cell) ? Yes : NoWords.Contains(cell) ? No : cell.ToLowerInvariant();
 
     /// <summary>The row of a question and those of its parts.</summary>
-    public static IEnumerable<IReadOnlyList<string>> Of(Item item)
+    public static IEnumerable<IReadOnlyList<string>> FromItem(Item item)
     {
         yield return
         [
-            item.Id, item.Kind, item.Title, item.Prompt, "", "", "", item.Explanation, Lines(item.Tags), item.Unit,
-            item.Tolerance == 0 ? "" : BankItem.Number(item.Tolerance), Lines(item.Words), Lines(item.Before),
+            item.Id, item.Kind, item.Title, item.Prompt, "", "", "", item.Explanation, JoinLines(item.Tags), item.Unit,
+            item.Tolerance == 0 ? "" : BankItem.FormatNumber(item.Tolerance),
+            JoinLines(item.Words),
+            JoinLines(item.Before),
         ];
         foreach (var part in item.Parts)
         {
@@ -58,5 +60,5 @@ internal static class CsvRow
     private static FrozenSet<string> Set(string words) =>
         words.Split(' ').ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
-    private static string Lines(IEnumerable<string> values) => string.Join('\n', values);
+    private static string JoinLines(IEnumerable<string> values) => string.Join('\n', values);
 }

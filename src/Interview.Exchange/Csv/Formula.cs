@@ -9,7 +9,7 @@ internal static partial class Formula
 
     /// <summary>Escapes text that a spreadsheet would evaluate. Plain numbers are safe and stay numeric.</summary>
     public static string Guard(string text) =>
-        NeedsEscaping(text) && !PlainNumber().IsMatch(text) ? $"{Mark}{text}" : text;
+        NeedsEscaping(text) && !PlainNumberRegex().IsMatch(text) ? $"{Mark}{text}" : text;
 
     /// <summary>The text without the guard.</summary>
     public static string Unguard(string text) =>
@@ -21,5 +21,5 @@ internal static partial class Formula
     [GeneratedRegex(
         @"^[+-]([0-9]+|[0-9]{1,3}(,[0-9]{3})+)(\.[0-9]+)?([eE][+-]?[0-9]+)?%?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex PlainNumber();
+    private static partial Regex PlainNumberRegex();
 }

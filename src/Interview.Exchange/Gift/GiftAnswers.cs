@@ -7,7 +7,7 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.Gift;
 
 /// <summary>Parses the answers between a question's braces, which determine its kind.</summary>
-internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int line)
+internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector collector, int line)
 {
     // The placeholder for answers in the middle of a sentence. It works in every text format.
     private const string Blank = "…";
@@ -21,25 +21,25 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
     /// <param name="after">The text after them; often empty.</param>
     public Item Read(Item item, string answers, string before, string after)
     {
-        var judged = Judgement().Match(answers);
+        var judged = JudgementRegex().Match(answers);
         var text = after.Trim().Length > 0 ? $"{before}{Blank}{after}" : before;
         var asked = item with { Prompt = texts.Read(text) };
         return answers.Length == 0 ? asked with { Kind = ItemKind.Open }
-            : answers[0] == '#' ? Number(asked, answers[1..])
-            : judged.Success ? Claim(asked, judged)
-            : answers.Contains('~', StringComparison.Ordinal) ? Choice(asked, answers)
+            : answers[0] == '#' ? ReadNumber(asked, answers[1..])
+            : judged.Success ? ReadTrueFalse(asked, judged)
+            : answers.Contains('~', StringComparison.Ordinal) ? ReadChoice(asked, answers)
             : answers.Contains('=', StringComparison.Ordinal) && answers.Contains("->", StringComparison.Ordinal)
-                ? Pairs(asked, answers)
-            : Words(item, answers, before, after);
+                ? ReadPairs(asked, answers)
+            : ReadWords(item, answers, before, after);
     }
 
-    private Item Choice(Item item, string answers)
+    private Item ReadChoice(Item item, string answers)
     {
-        var options = Parts(answers, '~').ToImmutableArray();
+        var options = ParseParts(answers, '~').ToImmutableArray();
         var isSingle = options.Any(option => option.Mark == '=');
         if (isSingle && options.Any(option => option.Weight is > 0 and < 100))
         {
-            intake.Note(line, "An option with partial credit counts as wrong here.");
+            collector.Note(line, "An option with partial credit counts as wrong here.");
         }
 
         var parts = options.Select(option => new ItemPart(
@@ -53,7 +53,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
         };
     }
 
-    private Item Claim(Item item, Match judged)
+    private Item ReadTrueFalse(Item item, Match judged)
     {
         var isTrue = judged.Groups["answer"].Value[0] is 'T' or 't';
         var toWrong = texts.Read(judged.Groups["wrong"].Value);
@@ -69,16 +69,16 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
         };
     }
 
-    private Item Number(Item item, string answers)
+    private Item ReadNumber(Item item, string answers)
     {
-        var parts = Parts(answers, '=').ToList();
+        var parts = ParseParts(answers, '=').ToList();
         if (parts.RemoveAll(IsAnyOther) > 0)
         {
-            intake.Note(line, "Feedback for all other numbers was skipped.");
+            collector.Note(line, "Feedback for all other numbers was skipped.");
         }
 
         var numbers = parts
-            .Select(part => (part.Weight, Value: Range(part.Text), Feedback: texts.Read(part.Feedback)))
+            .Select(part => (part.Weight, Value: ParseRange(part.Text), Feedback: texts.Read(part.Feedback)))
             .ToList();
         var right = numbers.FindIndex(number => number.Weight is null or 100);
         if (right < 0)
@@ -88,7 +88,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
 
         if (numbers.Where((number, place) => place != right && number.Weight != 0).Any())
         {
-            intake.Note(line, "Another number that earns credit was skipped.");
+            collector.Note(line, "Another number that earns credit was skipped.");
         }
 
         return item with
@@ -97,16 +97,16 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
             Tolerance = numbers[right].Value.Tolerance,
             Parts =
             [
-                new ItemPart(BankItem.Number(numbers[right].Value.Middle), Feedback: numbers[right].Feedback),
+                new ItemPart(BankItem.FormatNumber(numbers[right].Value.Middle), Feedback: numbers[right].Feedback),
                 .. numbers.Where(number => number.Weight == 0).Select(number => new ItemPart(
-                    BankItem.Number(number.Value.Middle), IsRight: false, number.Feedback)),
+                    BankItem.FormatNumber(number.Value.Middle), IsRight: false, number.Feedback)),
             ],
         };
     }
 
-    private Item Pairs(Item item, string answers)
+    private Item ReadPairs(Item item, string answers)
     {
-        var pairs = Parts(answers, '=').Select(part => part.Text.Split("->", 2)).ToList();
+        var pairs = ParseParts(answers, '=').Select(part => part.Text.Split("->", 2)).ToList();
         return pairs.All(pair => pair.Length == 2)
             ? item with
             {
@@ -118,12 +118,12 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
     }
 
     // A short answer becomes a cloze gap, at the end of the text if nothing follows.
-    private Item Words(Item item, string answers, string before, string after)
+    private Item ReadWords(Item item, string answers, string before, string after)
     {
-        var words = Parts(answers, '=')
+        var words = ParseParts(answers, '=')
             .Select(part => (GiftText.Restore(part.Text), part.Weight ?? 100, part.Feedback.Trim()))
             .ToList();
-        var right = WrittenAnswers.Right(words, what => intake.Note(line, what)).ToList();
+        var right = WrittenAnswers.ListCorrect(words, what => collector.Note(line, what)).ToList();
 
         // Moodle writes the answer right behind the question.
         var room = after.Trim().Length == 0 && before is [.., '?' or '.' or '!' or ':'] ? " " : "";
@@ -131,7 +131,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
         {
             Kind = ItemKind.Cloze,
             Prompt = texts.Read(before + room + Gap + after)
-                .Replace(Gap.ToString(), Gaps.Of(right.Select(Escaping.Words)), StringComparison.Ordinal),
+                .Replace(Gap.ToString(), Gaps.Format(right.Select(Escaping.EscapeWords)), StringComparison.Ordinal),
         };
     }
 
@@ -140,35 +140,35 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
         part.Text.Trim() is "" or "*" && (part.Mark == '~' || part.Weight == 0);
 
     // The first answer needs no mark.
-    private static IEnumerable<GiftPart> Parts(string answers, char first)
+    private static IEnumerable<GiftPart> ParseParts(string answers, char first)
     {
         var marked = answers.AsSpan().TrimStart() is ['=' or '~', ..] ? answers : first + answers;
-        foreach (Match part in Part().Matches(marked))
+        foreach (Match part in PartRegex().Matches(marked))
         {
             var weight = part.Groups["weight"];
             yield return new GiftPart(
                 part.Groups["mark"].Value[0],
-                weight.Success ? Decimal(weight.Value) : null,
+                weight.Success ? ParseDecimal(weight.Value) : null,
                 part.Groups["text"].Value,
                 part.Groups["feedback"].Value);
         }
     }
 
-    private static (decimal Middle, decimal Tolerance) Range(string text)
+    private static (decimal Middle, decimal Tolerance) ParseRange(string text)
     {
         var words = GiftText.Restore(text).Trim();
         var ends = words.Split("..");
         if (ends.Length == 2)
         {
-            var (low, high) = (Decimal(ends[0]), Decimal(ends[1]));
+            var (low, high) = (ParseDecimal(ends[0]), ParseDecimal(ends[1]));
             return ((low + high) / 2, (high - low) / 2);
         }
 
         var parts = words.Split(':');
-        return (Decimal(parts[0]), parts.Length > 1 ? Decimal(parts[1]) : 0);
+        return (ParseDecimal(parts[0]), parts.Length > 1 ? ParseDecimal(parts[1]) : 0);
     }
 
-    private static decimal Decimal(string text) =>
+    private static decimal ParseDecimal(string text) =>
         decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new UnreadableException($"\"{text.Trim()}\" isn't a number.");
@@ -176,12 +176,12 @@ internal sealed partial class GiftAnswers(GiftTexts texts, Intake intake, int li
     [GeneratedRegex(
         @"^(?<answer>T|F|(?i:true|false))\s*(#(?<wrong>[^#]*)(#(?<right>[^#]*))?)?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Judgement();
+    private static partial Regex JudgementRegex();
 
     [GeneratedRegex(
         @"(?<mark>[=~])\s*(%(?<weight>-?[0-9.]+)%)?(?<text>[^=~#]*)(#(?<feedback>[^=~]*))?",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Part();
+    private static partial Regex PartRegex();
 
     private sealed record GiftPart(char Mark, decimal? Weight, string Text, string Feedback);
 }

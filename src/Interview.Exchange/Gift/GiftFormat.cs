@@ -27,5 +27,6 @@ internal sealed class GiftFormat : IExchangeFormat
     public void Write(IReadOnlyList<Item> items, Stream output) =>
         output.Write(Encoding.UTF8.GetBytes(string.Join('\n', items.Select(GiftWriter.Write))));
 
-    public void Read(Stream input, Intake intake) => new GiftReader(intake).Read(Capped.Text(input, intake));
+    public void Read(Stream input, ImportCollector collector) =>
+        new GiftReader(collector).Read(LimitedReader.ReadText(input, collector));
 }

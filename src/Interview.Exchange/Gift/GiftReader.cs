@@ -5,7 +5,7 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Gift;
 
 /// <summary>Reads GIFT: questions with an empty line between them.</summary>
-internal sealed partial class GiftReader(Intake intake)
+internal sealed partial class GiftReader(ImportCollector collector)
 {
     private readonly List<string> _lines = [];
     private readonly List<string> _comments = [];
@@ -25,7 +25,7 @@ internal sealed partial class GiftReader(Intake intake)
             }
             else if (line.StartsWith("$CATEGORY:", StringComparison.Ordinal))
             {
-                intake.Note(number + 1, $"The category \"{line["$CATEGORY:".Length..].Trim()}\" was skipped.");
+                collector.Note(number + 1, $"The category \"{line["$CATEGORY:".Length..].Trim()}\" was skipped.");
             }
             else if (line.Trim().Length > 0)
             {
@@ -42,7 +42,7 @@ internal sealed partial class GiftReader(Intake intake)
     private void Add(string line, int number)
     {
         var text = GiftText.Protect(line).TrimStart();
-        if (_isAnswered && Title().IsMatch(text))
+        if (_isAnswered && TitleRegex().IsMatch(text))
         {
             End(_ownComments);
         }
@@ -55,46 +55,46 @@ internal sealed partial class GiftReader(Intake intake)
 
     private void End(int comments)
     {
-        Question(string.Join('\n', _lines), string.Join(' ', _comments.Take(comments)), _first);
+        ReadQuestion(string.Join('\n', _lines), string.Join(' ', _comments.Take(comments)), _first);
         _lines.Clear();
         _comments.RemoveRange(0, comments);
         _isAnswered = false;
     }
 
-    private static IEnumerable<string> Labels(string comment, string name) =>
-        from Match label in Label().Matches(comment)
+    private static IEnumerable<string> ReadLabels(string comment, string name) =>
+        from Match label in LabelRegex().Matches(comment)
         where label.Groups["name"].Value == name
         select label.Groups["value"].Value.Replace("\\]", "]", StringComparison.Ordinal);
 
-    private void Question(string source, string comment, int line)
+    private void ReadQuestion(string source, string comment, int line)
     {
         var text = GiftText.Protect(source).Trim();
-        var title = Title().Match(text);
+        var title = TitleRegex().Match(text);
         var name = GiftText.Restore(title.Groups["name"].Value).Trim();
         var (form, asked) = GiftTexts.Split(text[title.Length..]);
         var known = name.Length > 0 ? name : GiftText.Restore(asked.Split('{')[0]);
         if (!asked.AsSpan().ContainsAny('{', '}'))
         {
-            intake.Skip(line, known, "It has no answers in braces.");
+            collector.Skip(line, known, "It has no answers in braces.");
             return;
         }
 
-        intake.Take(line, known, () =>
+        collector.Take(line, known, () =>
         {
             var (before, answers, after) = Cut(asked);
             var parts = answers.Split("####", 2);
             var texts = new GiftTexts(
-                form ?? "moodle", what => intake.Note(line, what), intake.Album.ImportEmbedded);
+                form ?? "moodle", what => collector.Note(line, what), collector.Album.ImportEmbedded);
             var item = new Item
             {
                 Kind = "",
                 Line = line,
-                Id = Labels(comment, "id").FirstOrDefault() ?? "",
+                Id = ReadLabels(comment, "id").FirstOrDefault() ?? "",
                 Title = name,
-                Tags = [.. Labels(comment, "tag")],
+                Tags = [.. ReadLabels(comment, "tag")],
                 Explanation = parts.Length > 1 ? texts.Read(parts[1]) : "",
             };
-            return new GiftAnswers(texts, intake, line).Read(item, parts[0].Trim(), before, after);
+            return new GiftAnswers(texts, collector, line).Read(item, parts[0].Trim(), before, after);
         });
     }
 
@@ -104,22 +104,22 @@ internal sealed partial class GiftReader(Intake intake)
         return open >= 0 && close > open && !text.AsSpan(open + 1, close - open - 1).ContainsAny('{', '}')
             ? (text[..open], text[(open + 1)..close], text[(close + 1)..])
             : throw new UnreadableException(
-                (Several().IsMatch(text)
+                (SeveralRegex().IsMatch(text)
                     ? "It has several sets of answers. Put an empty line between two questions."
                     : "Its braces are unbalanced.")
                 + " Write \\{ and \\} for literal braces.");
     }
 
     [GeneratedRegex(@"\{[^{}]*\}[^{}]*\n[^{}]*\{[^{}]*\}", RegexOptions.NonBacktracking)]
-    private static partial Regex Several();
+    private static partial Regex SeveralRegex();
 
     [GeneratedRegex(
         @"^::(?<name>.*?)::\s*",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Title();
+    private static partial Regex TitleRegex();
 
     [GeneratedRegex(
         @"\[(?<name>id|tag):(?<value>(\\\]|[^\]])+)\]",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Label();
+    private static partial Regex LabelRegex();
 }

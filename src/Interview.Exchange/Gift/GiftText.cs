@@ -11,7 +11,7 @@ internal static partial class GiftText
 
     /// <summary>Escapes reserved characters and line breaks.</summary>
     public static string Escape(string text) =>
-        Reserved().Replace(text, @"\$0").Replace("\n", "\\n", StringComparison.Ordinal);
+        ReservedRegex().Replace(text, @"\$0").Replace("\n", "\\n", StringComparison.Ordinal);
 
     /// <summary>Escapes the left side of a matching pair. GIFT has no escape for the arrow.</summary>
     public static string EscapeLeft(string text) =>
@@ -24,7 +24,7 @@ internal static partial class GiftText
         .Replace(">", "&gt;", StringComparison.Ordinal));
 
     /// <summary>Masks escaped characters so that they aren't parsed as syntax.</summary>
-    public static string Protect(string text) => Escaped().Replace(text, escape =>
+    public static string Protect(string text) => EscapedRegex().Replace(text, escape =>
         ((char)(Protected + (escape.Value[1] == 'n' ? '\n' : escape.Value[1]))).ToString());
 
     /// <summary>Restores the characters masked by <see cref="Protect"/>.</summary>
@@ -32,8 +32,8 @@ internal static partial class GiftText
         text.Select(letter => letter is >= Protected and < '\uE080' ? (char)(letter - Protected) : letter));
 
     [GeneratedRegex(@"[\\~=#{}:]", RegexOptions.NonBacktracking)]
-    private static partial Regex Reserved();
+    private static partial Regex ReservedRegex();
 
     [GeneratedRegex(@"\\[\\~=#{}:n]", RegexOptions.NonBacktracking)]
-    private static partial Regex Escaped();
+    private static partial Regex EscapedRegex();
 }

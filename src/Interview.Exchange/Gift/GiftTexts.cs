@@ -12,7 +12,7 @@ internal sealed partial class GiftTexts(string form, Action<string> lose, Func<s
     /// <summary>Splits text into its format prefix, if any, and the rest.</summary>
     public static (string? Form, string Text) Split(string text)
     {
-        var named = Named().Match(text);
+        var named = NamedRegex().Match(text);
         return (named.Success ? named.Groups["form"].Value : null, text[named.Length..]);
     }
 
@@ -24,10 +24,10 @@ internal sealed partial class GiftTexts(string form, Action<string> lose, Func<s
     }
 
     /// <summary>Reads a drop-down choice, which has no format prefix: Moodle treats it as HTML.</summary>
-    public string ReadWords(string text) => Markdown.OfHtml(GiftText.Restore(text).Trim(), lose, keep);
+    public string ReadWords(string text) => Markdown.FromHtml(GiftText.Restore(text).Trim(), lose, keep);
 
     [GeneratedRegex(
         @"^\s*\[(?<form>markdown|html|plain|moodle)\]\s*",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Named();
+    private static partial Regex NamedRegex();
 }

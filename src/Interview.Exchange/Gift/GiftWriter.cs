@@ -35,15 +35,15 @@ internal sealed class GiftWriter
         return html.Contains("<sup>", StringComparison.Ordinal) || html.Contains("<sub>", StringComparison.Ordinal);
     }
 
-    private static string Label(string text) => text.Replace("]", "\\]", StringComparison.Ordinal);
+    private static string FormatLabel(string text) => text.Replace("]", "\\]", StringComparison.Ordinal);
 
     private string Write()
     {
         var text = new StringBuilder();
         if (_item.Id.Length > 0 || _item.Tags.Length > 0)
         {
-            text.Append("//").Append(_item.Id.Length > 0 ? $" [id:{Label(_item.Id)}]" : "")
-                .AppendJoin("", _item.Tags.Select(tag => $" [tag:{Label(tag)}]")).Append('\n');
+            text.Append("//").Append(_item.Id.Length > 0 ? $" [id:{FormatLabel(_item.Id)}]" : "")
+                .AppendJoin("", _item.Tags.Select(tag => $" [tag:{FormatLabel(tag)}]")).Append('\n');
         }
 
         if (_item.Title.Length > 0)
@@ -51,7 +51,7 @@ internal sealed class GiftWriter
             text.Append(CultureInfo.InvariantCulture, $"::{GiftText.Escape(_item.Title)}::");
         }
 
-        var explanation = _item.Explanation.Length > 0 ? $"####{Text(_item.Explanation)}\n" : "";
+        var explanation = _item.Explanation.Length > 0 ? $"####{FormatText(_item.Explanation)}\n" : "";
         var (before, answers, after) = Answers();
         return text.Append(_isHtml ? "[html]" : "[markdown]").Append(before)
             .Append(_item.Kind == ItemKind.Cloze ? "" : " ")
@@ -66,14 +66,14 @@ internal sealed class GiftWriter
             case ItemKind.TrueFalse:
                 var right = _item.Parts.First(part => part.IsRight);
                 var wrong = _item.Parts.First(part => !part.IsRight);
-                var toWrong = right.Feedback.Length > 0 ? $"#{Text(wrong.Feedback)}" : Feedback(wrong);
-                return (Text(_item.Prompt), $"{right.Text[0]}{toWrong}{Feedback(right)}\n", "");
+                var toWrong = right.Feedback.Length > 0 ? $"#{FormatText(wrong.Feedback)}" : FormatFeedback(wrong);
+                return (FormatText(_item.Prompt), $"{right.Text[0]}{toWrong}{FormatFeedback(right)}\n", "");
             case ItemKind.Numeric:
-                var tolerance = BankItem.Number(_item.Tolerance);
-                return (Text(_item.Prompt), "#\n" + Lines(part =>
-                    $"={(part.IsRight ? "" : "%0%")}{part.Text}:{tolerance}{Feedback(part)}"), "");
+                var tolerance = BankItem.FormatNumber(_item.Tolerance);
+                return (FormatText(_item.Prompt), "#\n" + FormatLines(part =>
+                    $"={(part.IsRight ? "" : "%0%")}{part.Text}:{tolerance}{FormatFeedback(part)}"), "");
             case ItemKind.Match:
-                return (Text(_item.Prompt), "\n" + Lines(part =>
+                return (FormatText(_item.Prompt), "\n" + FormatLines(part =>
                     $"={GiftText.EscapeLeft(Form(part.Text))} -> {GiftText.EscapeWords(part.Partner)}"), "");
             case ItemKind.Cloze:
                 var answers = Gaps.Cut(_item.Prompt).Answers;
@@ -81,20 +81,21 @@ internal sealed class GiftWriter
                 return (GiftText.Escape(before), "\n" + string.Concat(answers.Select(answer =>
                     $"={GiftText.Escape(WrittenAnswers.Write(answer))}\n")), GiftText.Escape(after));
             case ItemKind.Open:
-                return (Text(_item.Prompt), "", "");
+                return (FormatText(_item.Prompt), "", "");
             default:
-                return (Text(_item.Prompt), "\n" + Lines(part => $"{Mark(part)}{Text(part.Text)}{Feedback(part)}"), "");
+                return (FormatText(_item.Prompt), "\n"
+                    + FormatLines(part => $"{Mark(part)}{FormatText(part.Text)}{FormatFeedback(part)}"), "");
         }
     }
 
     private string Form(string text) => _isHtml ? Markdown.ToHtml(text) : text;
 
-    private string Text(string text) => GiftText.Escape(Form(text));
+    private string FormatText(string text) => GiftText.Escape(Form(text));
 
-    private string Lines(Func<ItemPart, string> write) =>
+    private string FormatLines(Func<ItemPart, string> write) =>
         string.Concat(_item.Parts.Select(part => write(part) + '\n'));
 
-    private string Feedback(ItemPart part) => part.Feedback.Length > 0 ? $"#{Text(part.Feedback)}" : "";
+    private string FormatFeedback(ItemPart part) => part.Feedback.Length > 0 ? $"#{FormatText(part.Feedback)}" : "";
 
     // In multiple choice, a wrong pick costs as much as a correct one earns, as in the bank.
     private string Mark(ItemPart part)
@@ -105,6 +106,6 @@ internal sealed class GiftWriter
         }
 
         var share = Math.Round(100m / _item.Parts.Count(each => each.IsRight), 5);
-        return $"~%{(part.IsRight ? "" : "-")}{BankItem.Number(share)}%";
+        return $"~%{(part.IsRight ? "" : "-")}{BankItem.FormatNumber(share)}%";
     }
 }

@@ -17,7 +17,7 @@ namespace Interview.Exchange.Items;
 internal static class BankItem
 {
     /// <summary>Converts a question, or one variant of a family, to an exchange item.</summary>
-    public static Item Of(Question question)
+    public static Item FromQuestion(Question question)
     {
         var item = new Item
         {
@@ -25,7 +25,7 @@ internal static class BankItem
             Id = question.Id,
             Title = question.Title,
             Prompt = Text(question.Prompt),
-            Explanation = Explanation(question),
+            Explanation = FormatExplanation(question),
             Tags = [$"{Label.Topic}{question.Topic}", $"{Label.Level}{question.Level}", .. question.Tags],
             File = question.Source,
             IsVariant = question.Family is not null,
@@ -36,28 +36,29 @@ internal static class BankItem
             ChoiceQuestion choice => item with
             {
                 Parts = [.. choice.Options.Select(option =>
-                    new ItemPart(Text(option.Text), option.IsRight, Feedback(option.Misconception, option.Feedback)))],
+                    new ItemPart(
+                        Text(option.Text), option.IsRight, FormatFeedback(option.Misconception, option.Feedback)))],
             },
             TrueFalseQuestion claim => item with { Parts = [Judgement(claim, true), Judgement(claim, false)] },
             NumericQuestion numeric => Numbers(item, numeric),
             OrderQuestion order => item with
             {
                 Parts = [.. order.Steps.Select(step =>
-                    new ItemPart(Text(step.Text), Feedback: Feedback(step.Misconception, step.Reason)))],
-                Before = Constraints(order),
+                    new ItemPart(Text(step.Text), Feedback: FormatFeedback(step.Misconception, step.Reason)))],
+                Before = FormatConstraints(order),
             },
             MatchQuestion match => Rows(item, match),
-            ClozeQuestion cloze => item with { Prompt = Gaps.PromptOf(cloze), Words = cloze.Words },
+            ClozeQuestion cloze => item with { Prompt = Gaps.GetPrompt(cloze), Words = cloze.Words },
             _ => item,
         };
     }
 
     /// <summary>A number as every format writes it.</summary>
-    public static string Number(decimal value) => new Quantity(value, "").ToString();
+    public static string FormatNumber(decimal value) => new Quantity(value, "").ToString();
 
-    private static string Text(RichText? text) => text is null ? "" : Markdown.OfHtml(text.Html);
+    private static string Text(RichText? text) => text is null ? "" : Markdown.FromHtml(text.Html);
 
-    private static string Feedback(string? misconception, RichText? feedback) => Markdown.OfHtml(
+    private static string FormatFeedback(string? misconception, RichText? feedback) => Markdown.FromHtml(
         (misconception is null ? "" : $"Misconception: {WebUtility.HtmlEncode(misconception)}. ") + feedback?.Html);
 
     private static Item Numbers(Item item, NumericQuestion question) => item with
@@ -66,18 +67,21 @@ internal static class BankItem
         Tolerance = question.Tolerance.Value,
         Parts =
         [
-            new ItemPart(Number(question.Answer.Value)),
+            new ItemPart(FormatNumber(question.Answer.Value)),
             .. question.Mistakes.Select(mistake => new ItemPart(
-                Number(mistake.Value.Value), IsRight: false, Feedback(mistake.Misconception, mistake.Feedback))),
+                FormatNumber(mistake.Value.Value),
+                IsRight: false,
+                FormatFeedback(mistake.Misconception, mistake.Feedback))),
         ],
     };
 
     private static ItemPart Judgement(TrueFalseQuestion claim, bool isTrue) =>
         claim.Answer == isTrue
             ? new ItemPart(isTrue ? "True" : "False")
-            : new ItemPart(isTrue ? "True" : "False", IsRight: false, Feedback(claim.Misconception, claim.Feedback));
+            : new ItemPart(
+                isTrue ? "True" : "False", IsRight: false, FormatFeedback(claim.Misconception, claim.Feedback));
 
-    private static ImmutableArray<string> Constraints(OrderQuestion order)
+    private static ImmutableArray<string> FormatConstraints(OrderQuestion order)
     {
         var count = order.Steps.Length;
         return order.Pairs.All.Length == count * (count - 1) / 2
@@ -101,18 +105,18 @@ internal static class BankItem
         };
     }
 
-    private static string Explanation(Question question)
+    private static string FormatExplanation(Question question)
     {
-        var sources = question.Sources.Select(citation => $"<li>{Citation(citation)}</li>");
+        var sources = question.Sources.Select(citation => $"<li>{FormatCitation(citation)}</li>");
         return Sections.Join(
             (Sections.ModelAnswer, Text((question as OpenQuestion)?.ModelAnswer)),
-            (Sections.Rubric, question is OpenQuestion open ? Rubric(open) : ""),
+            (Sections.Rubric, question is OpenQuestion open ? FormatRubric(open) : ""),
             (Sections.Why, Text(question.Explanation)),
             (Sections.CommonAnswer, Text(question.CommonAnswer)),
-            (Sections.Sources, Markdown.OfHtml($"<ul>{string.Concat(sources)}</ul>")));
+            (Sections.Sources, Markdown.FromHtml($"<ul>{string.Concat(sources)}</ul>")));
     }
 
-    private static string Rubric(OpenQuestion question)
+    private static string FormatRubric(OpenQuestion question)
     {
         var points =
             from point in question.Rubric
@@ -120,10 +124,10 @@ internal static class BankItem
                 ? ""
                 : $"<blockquote>Terms: {WebUtility.HtmlEncode(string.Join(", ", point.Terms))}</blockquote>"
             select $"<li>{point.Text.Html}{terms}</li>";
-        return Markdown.OfHtml($"<ul>{string.Concat(points)}</ul>");
+        return Markdown.FromHtml($"<ul>{string.Concat(points)}</ul>");
     }
 
-    private static string Citation(Citation citation)
+    private static string FormatCitation(Citation citation)
     {
         var source = citation.Source;
         var place = citation.Place is null ? "" : $", {citation.Place}";

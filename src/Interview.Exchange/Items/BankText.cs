@@ -14,7 +14,7 @@ internal static class BankText
     /// <param name="item">The question.</param>
     /// <param name="id">The path of the file without its ending, such as <c>replication/quorum-overlap</c>.</param>
     /// <param name="defaults">The values for fields that a question omits.</param>
-    public static string Of(Item item, string id, ImportDefaults defaults)
+    public static string Write(Item item, string id, ImportDefaults defaults)
     {
         var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
         var parts = Sections.Split(isJudged
@@ -23,26 +23,28 @@ internal static class BankText
         var level = Label.Find(item.Tags, Label.Level) ?? defaults.Level?.ToString(CultureInfo.InvariantCulture);
         var text = new StringBuilder("---\n")
             .Append(CultureInfo.InvariantCulture, $"id: {id}\n")
-            .Append(CultureInfo.InvariantCulture, $"title: {Yaml.Text(TitleOf(item))}\n")
+            .Append(CultureInfo.InvariantCulture, $"title: {Yaml.Text(GetTitle(item))}\n")
             .Append(CultureInfo.InvariantCulture, $"kind: {item.Kind}\n")
-            .Append(Key("topic", Label.Find(item.Tags, Label.Topic) ?? defaults.Topic))
-            .Append(Key("level", level))
+            .Append(FormatKey("topic", Label.Find(item.Tags, Label.Topic) ?? defaults.Topic))
+            .Append(FormatKey("level", level))
             .Append(Yaml.List("tags", Label.Free(item.Tags)));
         var sources = Sections.Cited(item.Explanation).DefaultIfEmpty(defaults.Source ?? "").ToList();
         text.Append(sources is [""] ? "sources: []\n" : Yaml.List("sources", sources))
-            .Append(Answer(item))
-            .Append(CultureInfo.InvariantCulture, $"---\n\n{item.Prompt}\n\n{Body(item)}");
+            .Append(FormatAnswer(item))
+            .Append(CultureInfo.InvariantCulture, $"---\n\n{item.Prompt}\n\n{FormatBody(item)}");
         if (item.Kind == ItemKind.Open)
         {
-            text.Append(Section(Sections.ModelAnswer, parts, true)).Append(Section(Sections.Rubric, parts, true));
+            text.Append(FormatSection(Sections.ModelAnswer, parts, true))
+                .Append(FormatSection(Sections.Rubric, parts, true));
         }
 
-        return text.Append(Section(Sections.Why, parts, true)).Append(Section(Sections.CommonAnswer, parts, false))
+        return text.Append(FormatSection(Sections.Why, parts, true))
+            .Append(FormatSection(Sections.CommonAnswer, parts, false))
             .ToString().TrimEnd('\n') + "\n";
     }
 
     /// <summary>Returns the title or, if it's empty, the start of the prompt without cloze answers.</summary>
-    public static string TitleOf(Item item)
+    public static string GetTitle(Item item)
     {
         const int MaxLength = 70;
         if (item.Title.Length > 0)
@@ -55,29 +57,29 @@ internal static class BankText
             : words[..(words.LastIndexOf(' ', MaxLength) is > 0 and var end ? end : MaxLength)];
     }
 
-    private static string Key(string name, string? value) =>
+    private static string FormatKey(string name, string? value) =>
         string.IsNullOrEmpty(value) ? $"{name}:\n" : $"{name}: {Yaml.Text(value)}\n";
 
-    private static string Section(string name, ImmutableDictionary<string, string> parts, bool isNeeded) =>
+    private static string FormatSection(string name, ImmutableDictionary<string, string> parts, bool isNeeded) =>
         parts.TryGetValue(name, out var text) ? $"## {name}\n\n{text}\n\n" : isNeeded ? $"## {name}\n\n" : "";
 
-    private static string Answer(Item item) => item.Kind switch
+    private static string FormatAnswer(Item item) => item.Kind switch
     {
-        ItemKind.TrueFalse => Key("answer", item.Parts.First(part => part.IsRight).Text.ToLowerInvariant()),
-        ItemKind.Numeric => Number(item),
+        ItemKind.TrueFalse => FormatKey("answer", item.Parts.First(part => part.IsRight).Text.ToLowerInvariant()),
+        ItemKind.Numeric => FormatNumber(item),
         ItemKind.Order => Yaml.List("before", item.Before),
         ItemKind.Cloze => Yaml.List("words", item.Words),
         _ => "",
     };
 
-    private static string Number(Item item)
+    private static string FormatNumber(Item item)
     {
         var unit = item.Unit.Length > 0 ? $" {item.Unit}" : "";
         var answer = item.Parts.First(part => part.IsRight).Text;
         var text = new StringBuilder($"answer: {Yaml.Text(answer + unit)}\n");
         if (item.Tolerance != 0)
         {
-            text.Append(Key("tolerance", BankItem.Number(item.Tolerance) + unit));
+            text.Append(FormatKey("tolerance", BankItem.FormatNumber(item.Tolerance) + unit));
         }
 
         foreach (var (place, mistake) in item.Parts.Where(part => !part.IsRight).Index())
@@ -85,7 +87,7 @@ internal static class BankText
             var (name, feedback) = SplitMisconception(mistake.Feedback);
             text.Append(place == 0 ? "mistakes:\n" : "")
                 .Append(CultureInfo.InvariantCulture, $"  - value: {Yaml.Text(mistake.Text + unit)}\n")
-                .Append(CultureInfo.InvariantCulture, $"    {Key("misconception", name)}")
+                .Append(CultureInfo.InvariantCulture, $"    {FormatKey("misconception", name)}")
                 .Append(feedback.Length > 0 ? $"    feedback: {Yaml.Text(feedback)}\n" : "");
         }
 
@@ -105,12 +107,12 @@ internal static class BankText
         return (Markdown.ToPlain(name).TrimEnd('.'), end < 0 ? "" : feedback[(end + 2)..]);
     }
 
-    private static string Body(Item item) => item.Kind switch
+    private static string FormatBody(Item item) => item.Kind switch
     {
         ItemKind.SingleChoice or ItemKind.MultipleChoice =>
             FormatList(item, (part, _) => part.IsRight ? "- [x] " : "- [ ] "),
         ItemKind.Order => FormatList(item, (_, place) => $"{place + 1}. "),
-        ItemKind.Match => Table(item),
+        ItemKind.Match => FormatTable(item),
         ItemKind.TrueFalse => item.Parts.FirstOrDefault(part => !part.IsRight)?.Feedback is { Length: > 0 } feedback
             ? $"{MarkdownWriter.Quoted(feedback)}\n\n"
             : "",
@@ -132,10 +134,10 @@ internal static class BankText
         return text.Append('\n').ToString();
     }
 
-    private static string Table(Item item)
+    private static string FormatTable(Item item)
     {
         var hasReasons = item.Parts.Any(part => part.Feedback.Length > 0);
-        var header = Cells("", Escaping.Words(item.Asked), "");
+        var header = Cells("", Escaping.EscapeWords(item.Asked), "");
         var rows = item.Parts.Select(part => Cells(part.Text, part.Partner, part.Feedback));
         return $"{TableWriter.Write([header, .. rows])}\n\n";
 

@@ -14,12 +14,12 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
 
     /// <summary>A name in lower-case words with hyphens that no other file has.</summary>
     public string Next(Item item) => Reserve(
-        OfId(item) is { Length: > 0 } id ? id
-        : Slugify(BankText.TitleOf(item)) is { Length: > 0 } title ? title
+        FromId(item) is { Length: > 0 } id ? id
+        : Slugify(BankText.GetTitle(item)) is { Length: > 0 } title ? title
         : "question");
 
     /// <summary>Determines whether an ID is stable across files, unlike a counter such as <c>q1</c>.</summary>
-    public static bool IsIdentified(Item item) => OfId(item).Length > 0
+    public static bool IsIdentified(Item item) => FromId(item).Length > 0
         && (item.File is not null || item.Id.Contains('/', StringComparison.Ordinal) || !item.Id.Any(char.IsDigit));
 
     /// <summary>Reserves a name, appending a number if it's taken.</summary>
@@ -45,17 +45,17 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     public static string Slugify(string text)
     {
         // Strip accents: "café" becomes "cafe".
-        var letters = Accents().Replace(text.Normalize(NormalizationForm.FormD), "");
-        var words = Others().Replace(letters.ToLowerInvariant(), "-").Trim('-');
+        var letters = AccentsRegex().Replace(text.Normalize(NormalizationForm.FormD), "");
+        var words = OthersRegex().Replace(letters.ToLowerInvariant(), "-").Trim('-');
         return words.Length <= MaxLength ? words
             : words[..(words.LastIndexOf('-', MaxLength) is > 0 and var end ? end : MaxLength)];
     }
 
-    private static string OfId(Item item) => Slugify(item.Id[(item.Id.LastIndexOf('/') + 1)..]);
+    private static string FromId(Item item) => Slugify(item.Id[(item.Id.LastIndexOf('/') + 1)..]);
 
     [GeneratedRegex(@"\p{Mn}+", RegexOptions.NonBacktracking)]
-    private static partial Regex Accents();
+    private static partial Regex AccentsRegex();
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.NonBacktracking)]
-    private static partial Regex Others();
+    private static partial Regex OthersRegex();
 }

@@ -10,7 +10,7 @@ namespace Interview.Exchange.Items;
 internal static class OptionShuffle
 {
     /// <summary>A choice with its options in another order; any other kind stays as it is.</summary>
-    public static Item Of(Item item)
+    public static Item Shuffle(Item item)
     {
         if (item.Kind is not (ItemKind.SingleChoice or ItemKind.MultipleChoice))
         {

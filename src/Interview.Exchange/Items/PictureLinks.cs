@@ -6,17 +6,18 @@ namespace Interview.Exchange.Items;
 internal static partial class PictureLinks
 {
     /// <summary>Returns the image URLs in a text, in order.</summary>
-    public static IEnumerable<string> FindAll(string text) => Address().Matches(text).Select(address => address.Value);
+    public static IEnumerable<string> FindAll(string text) =>
+        AddressRegex().Matches(text).Select(address => address.Value);
 
     /// <summary>Rewrites the image URLs in a text.</summary>
     public static string Replace(string text, Func<string, string> write) =>
-        Address().Replace(text, address => write(address.Value));
+        AddressRegex().Replace(text, address => write(address.Value));
 
     /// <summary>Replaces excluded images with their alt text.</summary>
     /// <param name="text">The text as Markdown.</param>
     /// <param name="isIncluded">Determines whether the image at a URL is included.</param>
     public static string ReplaceWithAltText(
-        string text, Predicate<string> isIncluded) => Picture().Replace(text, picture =>
+        string text, Predicate<string> isIncluded) => PictureRegex().Replace(text, picture =>
     {
         var words = picture.Groups["words"].Value;
         return isIncluded(picture.Groups["address"].Value) ? picture.Value
@@ -26,10 +27,10 @@ internal static partial class PictureLinks
 
     [GeneratedRegex(
         "/(pictures|images)/[A-Za-z0-9_./-]+", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Address();
+    private static partial Regex AddressRegex();
 
     [GeneratedRegex(
         @"!\[(?<words>(\\.|[^\]\\])*)\]\((?<address>/(pictures|images)/[^)\s]+)\)",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Picture();
+    private static partial Regex PictureRegex();
 }

@@ -15,7 +15,7 @@ internal static class WrittenAnswers
     /// <summary>Returns the full-credit answers without wildcards, since the bank matches literally.</summary>
     /// <param name="answers">The answers, with their credit in percent and their feedback.</param>
     /// <param name="lose">Receives a warning for each piece of skipped content.</param>
-    public static IEnumerable<string> Right(
+    public static IEnumerable<string> ListCorrect(
         IReadOnlyCollection<(string Words, decimal Worth, string Feedback)> answers, Action<string> lose)
     {
         if (answers.Any(answer => answer.Feedback.Length > 0 || answer.Worth != 100))

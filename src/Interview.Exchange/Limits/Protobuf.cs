@@ -12,20 +12,20 @@ internal static class Protobuf
 
     /// <summary>Returns the fields in order, skipping fixed-width ones.</summary>
     /// <exception cref="UnreadableException">The message is malformed.</exception>
-    public static ImmutableArray<ProtobufField> Fields(ReadOnlySpan<byte> message)
+    public static ImmutableArray<ProtobufField> ReadFields(ReadOnlySpan<byte> message)
     {
         var fields = ImmutableArray.CreateBuilder<ProtobufField>();
         while (!message.IsEmpty)
         {
-            var tag = Number(ref message);
+            var tag = ReadVarint(ref message);
             var name = (int)(tag >> 3);
             switch ((int)(tag & 7))
             {
                 case Varint:
-                    fields.Add(new ProtobufField(name, Number(ref message), []));
+                    fields.Add(new ProtobufField(name, ReadVarint(ref message), []));
                     break;
                 case WithLength:
-                    var length = Number(ref message);
+                    var length = ReadVarint(ref message);
                     fields.Add(new ProtobufField(name, length, Take(ref message, length).ToArray()));
                     break;
                 case Fixed64:
@@ -43,7 +43,7 @@ internal static class Protobuf
     }
 
     // Seven bits a byte, the lowest first; the eighth says that more follow.
-    private static ulong Number(ref ReadOnlySpan<byte> message)
+    private static ulong ReadVarint(ref ReadOnlySpan<byte> message)
     {
         const int Bits = 64;
         var number = 0UL;

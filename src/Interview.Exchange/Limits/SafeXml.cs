@@ -29,7 +29,7 @@ internal static partial class SafeXml
         {
             DtdProcessing = DtdProcessing.Ignore,
             XmlResolver = null,
-            MaxCharactersInDocument = Capped.MaxBytes,
+            MaxCharactersInDocument = LimitedReader.MaxBytes,
         };
         try
         {
@@ -60,7 +60,7 @@ internal static partial class SafeXml
     {
         const int MaxLength = 200;
         var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, MaxLength));
-        var name = Declared().Match(start).Groups["name"].Value;
+        var name = DeclaredRegex().Match(start).Groups["name"].Value;
 
         // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
         return name.Length == 0 ? null : CodePagesEncodingProvider.Instance.GetEncoding(
@@ -75,9 +75,9 @@ internal static partial class SafeXml
         while (reader.Read())
         {
             nodes = reader.Depth <= keptDepth ? 0 : nodes + 1 + reader.AttributeCount;
-            if (nodes > Capped.AvailableMemory / BytesPerNode)
+            if (nodes > LimitedReader.AvailableMemory / BytesPerNode)
             {
-                throw new UnreadableException(Capped.NotEnoughMemory);
+                throw new UnreadableException(LimitedReader.NotEnoughMemory);
             }
 
             if (reader.Depth > MaxDepth)
@@ -91,5 +91,5 @@ internal static partial class SafeXml
     [GeneratedRegex(
         """^(\u00EF\u00BB\u00BF)?\s*<\?xml[^>]*encoding\s*=\s*["'](?<name>[A-Za-z0-9._-]+)""",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Declared();
+    private static partial Regex DeclaredRegex();
 }

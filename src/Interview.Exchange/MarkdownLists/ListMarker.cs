@@ -18,22 +18,22 @@ internal sealed record ListMarker(string Style, string Text, string Number)
     public int? Position =>
         int.TryParse(string.Concat(Number.Where(char.IsDigit)), CultureInfo.InvariantCulture, out var n) ? n : null;
 
-    public bool LooksLikeQuestion => IsLabeled || ListSyntax.Asks().IsMatch(Text);
+    public bool LooksLikeQuestion => IsLabeled || ListSyntax.AsksRegex().IsMatch(Text);
 
     public static ListMarker? Parse(string line)
     {
-        if (line.Length == 0 || ListSyntax.Navigation().IsMatch(line) || ListQuestion.IsOption(line)
+        if (line.Length == 0 || ListSyntax.NavigationRegex().IsMatch(line) || ListQuestion.IsOption(line)
             || ListQuestion.IsLabel(line))
         {
             return null;
         }
 
-        if (ListSyntax.Heading().Match(line) is { Success: true } heading)
+        if (ListSyntax.HeadingRegex().Match(line) is { Success: true } heading)
         {
             return Create(heading.Groups["level"].Value, heading.Groups["number"].Value + heading.Groups["text"].Value);
         }
 
-        if (ListSyntax.Summary().Match(line) is { Success: true } summary)
+        if (ListSyntax.SummaryRegex().Match(line) is { Success: true } summary)
         {
             return Create(Summary, summary.Groups["text"].Value);
         }
@@ -42,7 +42,7 @@ internal sealed record ListMarker(string Style, string Text, string Number)
         {
             ['*', '*', ..] => Create("**", line),
             ['-' or '*' or '+', ' ', .. var text] => Create("-", text),
-            _ when ListSyntax.Number().IsMatch(line) => Create(char.IsDigit(line[0]) ? "1." : "Q:", line),
+            _ when ListSyntax.NumberRegex().IsMatch(line) => Create(char.IsDigit(line[0]) ? "1." : "Q:", line),
             _ => null,
         };
     }
@@ -50,9 +50,9 @@ internal sealed record ListMarker(string Style, string Text, string Number)
     private static ListMarker Create(string style, string text)
     {
         text = RemoveBold(text.Trim());
-        var number = ListSyntax.Number().Match(text);
+        var number = ListSyntax.NumberRegex().Match(text);
         return new ListMarker(style, RemoveBold(text[number.Length..]), number.Value);
     }
 
-    private static string RemoveBold(string text) => ListSyntax.Bold().Replace(text, "${bold}${rest}");
+    private static string RemoveBold(string text) => ListSyntax.BoldRegex().Replace(text, "${bold}${rest}");
 }

@@ -6,17 +6,17 @@ using Interview.Exchange.Spreadsheets;
 namespace Interview.Exchange.MarkdownLists;
 
 /// <summary>Reads one question of a Markdown list: its prompt, its options if it has any, and its answer.</summary>
-internal sealed class ListQuestion(int lineNumber, Intake intake)
+internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 {
     private const int MaxPromptLines = 3;
 
     private List<(string Text, bool IsCode)> _lines = [];
 
     public static bool IsOption(string line) =>
-        ListSyntax.TaskOption().IsMatch(line) || ListSyntax.LetterOption().IsMatch(line);
+        ListSyntax.TaskOptionRegex().IsMatch(line) || ListSyntax.LetterOptionRegex().IsMatch(line);
 
     public static bool IsLabel(string line) =>
-        ListSyntax.AnswerLabel().IsMatch(Unfold(line)) || ListSyntax.ExplanationLabel().IsMatch(Unfold(line));
+        ListSyntax.AnswerLabelRegex().IsMatch(Unfold(line)) || ListSyntax.ExplanationLabelRegex().IsMatch(Unfold(line));
 
     public Item Read(ListMarker marker, string[] body)
     {
@@ -29,9 +29,9 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
         }
 
         _lines = [.. ListSyntax.MarkCode(body)
-            .Where(line => line.IsCode || !ListSyntax.Navigation().IsMatch(line.Text))
+            .Where(line => line.IsCode || !ListSyntax.NavigationRegex().IsMatch(line.Text))
             .Select(line => line.IsCode ? line : (Unfold(line.Text), false))];
-        var labels = Find(ListSyntax.AnswerLabel());
+        var labels = Find(ListSyntax.AnswerLabelRegex());
         var answerStart = labels.Count > 0 ? labels[0].Index : _lines.Count;
         labels.ForEach(label => _lines[label.Index] = (label.Match.Groups["text"].Value, false));
         var options = FindOptions(answerStart);
@@ -41,7 +41,9 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
             && _lines.Take(first.Index).Count(line => !line.IsCode && line.Text.Length > 0) > MaxPromptLines;
         if (isProse)
         {
-            intake.Note(lineNumber, $"The lettered list in {Intake.QuoteName(prompt)} was read as part of its answer.");
+            collector.Note(
+                lineNumber,
+                $"The lettered list in {ImportCollector.QuoteName(prompt)} was read as part of its answer.");
             return ReadOpen(prompt, 0);
         }
 
@@ -60,14 +62,15 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
         return ReadOpen(prompt, labels.Count > 0 ? answerStart : 0);
     }
 
-    private static string Unfold(string line) => ListSyntax.FoldTags().Replace(line, " ") is var text && text != line
+    private static string Unfold(
+        string line) => ListSyntax.FoldTagsRegex().Replace(line, " ") is var text && text != line
         ? text.Trim()
         : line;
 
     private List<(int Index, Match Match)> FindOptions(int end)
     {
-        var tasks = Find(ListSyntax.TaskOption()).FindAll(option => option.Index < end);
-        return tasks.Count > 1 ? tasks : [.. Find(ListSyntax.LetterOption()).TakeWhile((option, position) =>
+        var tasks = Find(ListSyntax.TaskOptionRegex()).FindAll(option => option.Index < end);
+        return tasks.Count > 1 ? tasks : [.. Find(ListSyntax.LetterOptionRegex()).TakeWhile((option, position) =>
             option.Index < end && char.ToUpperInvariant(option.Match.Groups["letter"].Value[0]) == 'A' + position)];
     }
 
@@ -102,7 +105,7 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
             Line = lineNumber,
             Prompt = Convert($"{prompt}\n\n{Join(..options[0].Index)}"),
             Parts = [.. parts.Where(part => part.Text.Length > 0 || part.IsRight)],
-            Explanation = Convert(ListSyntax.ExplanationLabel().Replace(Join(end..), "")),
+            Explanation = Convert(ListSyntax.ExplanationLabelRegex().Replace(Join(end..), "")),
         };
     }
 
@@ -150,7 +153,7 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
         var key = _lines[index].Text.Replace("**", "", StringComparison.Ordinal).Trim();
         var correct = AnswerKey.Parse(key, options, KeyStyle.Letter)
             ?? AnswerKey.Parse(key, options, KeyStyle.Text)
-            ?? throw new UnreadableException($"The answer {Intake.QuoteName(key)} doesn't match an option.");
+            ?? throw new UnreadableException($"The answer {ImportCollector.QuoteName(key)} doesn't match an option.");
 
         // A line that's longer than the key also explains it.
         if (key.Length <= correct.Sum(option => options[option].Length + "(A) ".Length))
@@ -180,10 +183,10 @@ internal sealed class ListQuestion(int lineNumber, Intake intake)
     {
         text = text.Replace("✅", "", StringComparison.Ordinal).Trim();
         var hasBlocks = text.Contains('\n') || text.Contains("![", StringComparison.Ordinal);
-        var converted = hasBlocks ? Convert(text) : Markdown.Of(Escaping.LineStart(text));
-        return converted.Length > 0 ? converted : Markdown.OfPlain(text);
+        var converted = hasBlocks ? Convert(text) : Markdown.Of(Escaping.EscapeLineStart(text));
+        return converted.Length > 0 ? converted : Markdown.FromPlain(text);
     }
 
     private string Convert(string text) =>
-        ForeignMarkdown.FromDocument(text.Trim(), what => intake.Note(lineNumber, what));
+        ForeignMarkdown.FromDocument(text.Trim(), what => collector.Note(lineNumber, what));
 }

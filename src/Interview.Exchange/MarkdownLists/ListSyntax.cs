@@ -15,12 +15,12 @@ internal static partial class ListSyntax
         foreach (var line in lines)
         {
             // An unclosed fence must not swallow the questions that follow it.
-            if (open.Length > 0 && NumberedHeading().IsMatch(line))
+            if (open.Length > 0 && NumberedHeadingRegex().IsMatch(line))
             {
                 open = "";
             }
 
-            var fence = Fence().Match(line).Groups["fence"].Value;
+            var fence = FenceRegex().Match(line).Groups["fence"].Value;
             yield return (line, open.Length > 0 || fence.Length > 0);
             if (open.Length == 0)
             {
@@ -34,53 +34,53 @@ internal static partial class ListSyntax
     }
 
     [GeneratedRegex(@"^ {0,3}(?<number>\d+\.\s+)?(?<level>#{1,6})\s+(?<text>.*)", Options)]
-    public static partial Regex Heading();
+    public static partial Regex HeadingRegex();
 
     [GeneratedRegex(@"^\s*(<details[^>]*>\s*)?<summary[^>]*>(?<text>.*)", Options)]
-    public static partial Regex Summary();
+    public static partial Regex SummaryRegex();
 
     /// <summary>Matches "1.", "Q1.", "Question 1:", and "Q:".</summary>
     [GeneratedRegex(@"^((?<label>Q|Question)(\s*[.#-]?\s*\d+([.:)]|\s|$)|[.:])|\d+\\?[.):](\s|$))\s*", Options)]
-    public static partial Regex Number();
+    public static partial Regex NumberRegex();
 
     [GeneratedRegex(@"^(\*\*|<b>|<strong>)(?<bold>.+?)(\*\*|</b>|</strong>)(?<rest>.*)", Options)]
-    public static partial Regex Bold();
+    public static partial Regex BoldRegex();
 
     [GeneratedRegex(
         @"[?？]|^(what|why|how|when|which|who|explain|describe|compare|define|discuss|design|write"
             + @"|name|tell|true or false)\s",
         Options)]
-    public static partial Regex Asks();
+    public static partial Regex AsksRegex();
 
     [GeneratedRegex(@"^\s*([-*+]|\d+\.)\s+\[(?<mark>[ x]?)\](\s+|$)(?<text>.*)", Options)]
-    public static partial Regex TaskOption();
+    public static partial Regex TaskOptionRegex();
 
     [GeneratedRegex(@"^\s*([-*+]\s+)?(?<bold>\*\*)?\(?(?<letter>[a-i])[.):](?<end>\*\*)?(\s+|$)(?<text>.*)", Options)]
-    public static partial Regex LetterOption();
+    public static partial Regex LetterOptionRegex();
 
     [GeneratedRegex(
         @"^[^\w`]*((show|view|see|reveal|click|to|for|the|correct|right|model)\s+)*(answers?|ans)[*_\s]*"
             + @"([:：][*_]*\s*(?<text>.*)|\W*)$",
         Options)]
-    public static partial Regex AnswerLabel();
+    public static partial Regex AnswerLabelRegex();
 
     [GeneratedRegex(@"^[\s>*_#-]*(explanation|reasoning|rationale)[*_]*(:[*_]*\s*|\s*$)", Options)]
-    public static partial Regex ExplanationLabel();
+    public static partial Regex ExplanationLabelRegex();
 
     /// <summary>Matches the tags that fold an answer away, with the formatting next to them.</summary>
     [GeneratedRegex(@"(</(b|p|strong)>\s*)*</?(details|summary)(\s[^>]*)?>(\s*<(b|p|strong|br\s*/?)>)*", Options)]
-    public static partial Regex FoldTags();
+    public static partial Regex FoldTagsRegex();
 
     /// <summary>Matches a horizontal rule, a lone tag, or a link within the page, such as "Back to top".</summary>
     [GeneratedRegex(
         @"^\s*(---+|\*\*\*+|</?(p|b|br|hr)\s*/?>|[^\w\[]*(\d+\.\s+)?\[.*\]\(#.*\)\W*"
             + @"|(<[^>]*>)*<a href=""#[^>]*>[^<]*(</\w+>)+)\s*$",
         Options)]
-    public static partial Regex Navigation();
+    public static partial Regex NavigationRegex();
 
     [GeneratedRegex(@"^\s*(?<fence>```+|~~~+)[^`]*$", Options)]
-    private static partial Regex Fence();
+    private static partial Regex FenceRegex();
 
     [GeneratedRegex(@"^(#{2,6} Q\.?\s?\d*\.|\d+\.\s+#{2,6} |#{2,6} \d+\..*\?)", Options)]
-    private static partial Regex NumberedHeading();
+    private static partial Regex NumberedHeadingRegex();
 }

@@ -33,7 +33,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
             : new MarkdownList(lines, best.Key, best.Count(marker => marker.Number.Length > 0) * 2 > best.Count());
     }
 
-    public void Read(Intake intake)
+    public void Read(ImportCollector collector)
     {
         (int Index, ListMarker Marker)? current = null;
         foreach (var (index, (line, isCode)) in ListSyntax.MarkCode(lines.AsEnumerable()).Index())
@@ -49,14 +49,14 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
                 Finish(index);
                 if (marker.Style == style || marker.Text.EndsWith('?'))
                 {
-                    intake.Skip(index + 1, marker.Text, "It isn't formatted like the other questions.");
+                    collector.Skip(index + 1, marker.Text, "It isn't formatted like the other questions.");
                 }
             }
             else if (marker?.Style == style && CouldBeQuestion(marker, line, current!.Value.Marker))
             {
-                intake.Note(
+                collector.Note(
                     index + 1,
-                    $"{Intake.QuoteName(marker.Text)} was read as part of the answer above it. "
+                    $"{ImportCollector.QuoteName(marker.Text)} was read as part of the answer above it. "
                     + "If it's a question, end it with a question mark.");
             }
 
@@ -70,19 +70,19 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
 
         void Finish(int end)
         {
-            AddQuestion(intake, current, end);
+            AddQuestion(collector, current, end);
             current = null;
         }
     }
 
-    private void AddQuestion(Intake intake, (int Index, ListMarker Marker)? question, int end)
+    private void AddQuestion(ImportCollector collector, (int Index, ListMarker Marker)? question, int end)
     {
         if (question is var (start, first))
         {
-            intake.Take(start + 1, ListSyntax.FoldTags().Replace(first.Text, " "), () =>
+            collector.Take(start + 1, ListSyntax.FoldTagsRegex().Replace(first.Text, " "), () =>
                 end - start > MaxQuestionLines
                     ? throw new UnreadableException("It's too long.")
-                    : new ListQuestion(start + 1, intake).Read(first, lines[(start + 1)..end]));
+                    : new ListQuestion(start + 1, collector).Read(first, lines[(start + 1)..end]));
         }
     }
 

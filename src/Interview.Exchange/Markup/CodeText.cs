@@ -7,7 +7,7 @@ namespace Interview.Exchange.Markup;
 internal static class CodeText
 {
     /// <summary>The text of an element with its line ends.</summary>
-    public static string Of(IElement code)
+    public static string Extract(IElement code)
     {
         var text = new StringBuilder();
         Write(code, text);

@@ -28,7 +28,7 @@ internal static partial class Emphasis
     public static string Write(string line)
     {
         // In "**Note:**call" nothing is bold, in "**Note**:call" it is.
-        var text = EndBeforeLetter().Replace(Seam().Replace(line, ""), "${end}${sign}${next}");
+        var text = EndBeforeLetterRegex().Replace(SeamRegex().Replace(line, ""), "${end}${sign}${next}");
         var holds = Holding(text);
         var written = new StringBuilder(text.Length);
         foreach (var (place, letter) in text.Index())
@@ -80,10 +80,10 @@ internal static partial class Emphasis
 
     // Merges adjacent runs of the same emphasis.
     [GeneratedRegex(@"\uE111\uE110|\uE113\uE112", RegexOptions.NonBacktracking)]
-    private static partial Regex Seam();
+    private static partial Regex SeamRegex();
 
     [GeneratedRegex(
         @"(?<sign>[:;,.!?：，。！？]+)(?<end>[\uE111\uE113]+)(?<next>[\p{L}\p{N}])",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex EndBeforeLetter();
+    private static partial Regex EndBeforeLetterRegex();
 }

@@ -20,7 +20,7 @@ internal static partial class Escaping
             .Where(letter => !Emphasis.IsMark(letter));
 
     /// <summary>Escapes inline Markdown syntax.</summary>
-    public static string Words(string text)
+    public static string EscapeWords(string text)
     {
         var escaped = new StringBuilder();
         for (var i = 0; i < text.Length; i++)
@@ -57,34 +57,34 @@ internal static partial class Escaping
     }
 
     /// <summary>Percent-encodes the characters that would end a link's URL.</summary>
-    public static string Address(string address) => string.Concat(address.Trim().Select(letter =>
+    public static string EscapeAddress(string address) => string.Concat(address.Trim().Select(letter =>
         letter is '<' or '>' or '\\' ? Uri.HexEscape(letter)
         : char.IsWhiteSpace(letter) ? "%20"
         : letter.ToString()));
 
-    /// <summary>Reverses the escaping of <see cref="Words"/>.</summary>
-    public static string Undo(string escaped) => Escapes().Replace(escaped, "${letter}");
+    /// <summary>Reverses the escaping of <see cref="EscapeWords"/>.</summary>
+    public static string Unescape(string escaped) => EscapesRegex().Replace(escaped, "${letter}");
 
     /// <summary>Escapes a line that would start a list, heading, quote, table, or horizontal rule.</summary>
-    public static string LineStart(string line) =>
-        Numbered().Replace(LooksLikeBlock().IsMatch(line) ? $"\\{line}" : line, @"${number}\${end}");
+    public static string EscapeLineStart(string line) =>
+        NumberedRegex().Replace(LooksLikeBlockRegex().IsMatch(line) ? $"\\{line}" : line, @"${number}\${end}");
 
     /// <summary>Returns a backtick fence longer than any run of backticks in the text.</summary>
-    public static string Fence(string text, int least)
+    public static string Fence(string text, int minLength)
     {
         var longest = text.Split([.. text.Where(letter => letter != '`').Distinct()]).Max(run => run.Length);
-        return new string('`', Math.Max(least, longest + 1));
+        return new string('`', Math.Max(minLength, longest + 1));
     }
 
     [GeneratedRegex(
         @"^(#{1,6}(\s|$)|[-+](\s|$|[-|:])|[>=|:]|~~~)",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex LooksLikeBlock();
+    private static partial Regex LooksLikeBlockRegex();
 
     [GeneratedRegex(@"\\(?<letter>[\\*`\[_<&^~])", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Escapes();
+    private static partial Regex EscapesRegex();
 
     [GeneratedRegex(
         @"^(?<number>[0-9]+)(?<end>[.)](\s|$))", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Numbered();
+    private static partial Regex NumberedRegex();
 }

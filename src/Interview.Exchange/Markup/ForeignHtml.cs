@@ -71,7 +71,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
                 ScriptElement.Adapt(element);
                 break;
             case "msup" or "msub" or "mfrac" or "msqrt" or "annotation" or "annotation-xml":
-                element.TextContent = FormulaText.Of(element);
+                element.TextContent = FormulaText.Extract(element);
                 break;
             default:
                 break;
@@ -87,7 +87,7 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
     private bool IsFormula(IElement image)
     {
         if (image.GetAttribute("data-equation-content") is not { } tex
-            || TexText.Of(tex, tex, lose) is not { Length: > 0 } words)
+            || TexText.Convert(tex, tex, lose) is not { Length: > 0 } words)
         {
             return false;
         }

@@ -22,12 +22,12 @@ internal static partial class ForeignMarkdown
         }
 
         var document = Parse(text);
-        foreach (var html in document.Descendants<HtmlInline>().Where(html => !Formatting().IsMatch(html.Tag)))
+        foreach (var html in document.Descendants<HtmlInline>().Where(html => !FormattingRegex().IsMatch(html.Tag)))
         {
             html.Tag = WebUtility.HtmlEncode(html.Tag);
         }
 
-        return Markdown.OfHtml(GuardDepth(() => document.ToHtml(Pipeline)), lose);
+        return Markdown.FromHtml(GuardDepth(() => document.ToHtml(Pipeline)), lose);
     }
 
     /// <summary>Converts a spreadsheet cell, and keeps its line breaks and indentation.</summary>
@@ -46,7 +46,7 @@ internal static partial class ForeignMarkdown
             {
                 result.Append(text.AsSpan(end..span.Start));
                 end = span.End + 1;
-                result.Append(LineBreak().Replace(text[span.Start..end], ToHardBreak));
+                result.Append(LineBreakRegex().Replace(text[span.Start..end], ToHardBreak));
             }
         }
 
@@ -55,7 +55,7 @@ internal static partial class ForeignMarkdown
 
     private static string ToHardBreak(Match match) => "\\\n" + match.Groups["indent"].Value
         .Replace("\t", "    ", StringComparison.Ordinal)
-        .Replace(' ', InlineWriter.HardBlank);
+        .Replace(' ', InlineWriter.NonBreakingSpace);
 
     private static MarkdownDocument Parse(string text) => text.Length > 2 * Markdown.MaxLength
         ? throw new UnreadableException(Markdown.TooLargeMessage)
@@ -81,10 +81,10 @@ internal static partial class ForeignMarkdown
     }
 
     [GeneratedRegex(@"\\?\n(?<indent>[ \t]*)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex LineBreak();
+    private static partial Regex LineBreakRegex();
 
     [GeneratedRegex(
         @"^<(!--|(a|img)\s|/a>|/?(b|i|em|strong|code|kbd|pre|br|p|div|su[bp]|[ou]l|li|table|thead|tbody|t[rdh])[\s/>])",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Formatting();
+    private static partial Regex FormattingRegex();
 }

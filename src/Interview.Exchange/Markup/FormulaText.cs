@@ -7,19 +7,19 @@ namespace Interview.Exchange.Markup;
 internal static class FormulaText
 {
     /// <summary>Formats an exponent, subscript, fraction, or root. Annotations become empty.</summary>
-    public static string Of(IElement part)
+    public static string Extract(IElement part)
     {
         var words = part.Children.Select(child => child.TextContent.Trim()).ToList();
         return (part.LocalName, words) switch
         {
             ("msup", [var basis, var power]) => basis + ScriptText.Raised(power),
             ("msub", [var basis, var index]) => basis + ScriptText.Lowered(index),
-            ("mfrac", [var above, var below]) => $"{Grouped(above)}/{Grouped(below)}",
-            ("msqrt", _) => $"√{Grouped(string.Concat(words))}",
+            ("mfrac", [var above, var below]) => $"{Parenthesize(above)}/{Parenthesize(below)}",
+            ("msqrt", _) => $"√{Parenthesize(string.Concat(words))}",
             ("annotation" or "annotation-xml", _) => "",
             _ => part.TextContent,
         };
     }
 
-    private static string Grouped(string words) => words.All(char.IsLetterOrDigit) ? words : $"({words})";
+    private static string Parenthesize(string words) => words.All(char.IsLetterOrDigit) ? words : $"({words})";
 }

@@ -36,7 +36,7 @@ internal static partial class Markdown
     /// <param name="lose">Receives a warning for each piece of skipped content.</param>
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
-    public static string OfHtml(string html, Action<string>? lose = null, Func<string, string?>? keep = null)
+    public static string FromHtml(string html, Action<string>? lose = null, Func<string, string?>? keep = null)
     {
         if (IsSimple(html))
         {
@@ -65,7 +65,7 @@ internal static partial class Markdown
         }
 
         // The bank renders no link into a folder or a script of another program.
-        if (lose is not null && Links(body) is > 0 and var links && Links(Parse(ToHtml(text))) < links)
+        if (lose is not null && CountLinks(body) is > 0 and var links && CountLinks(Parse(ToHtml(text))) < links)
         {
             lose("A link was skipped.");
         }
@@ -75,10 +75,10 @@ internal static partial class Markdown
 
     /// <summary>Normalizes untrusted Markdown.</summary>
     /// <exception cref="UnreadableException">The text is too long or nested too deeply.</exception>
-    public static string Of(string markdown) => IsSimple(markdown) ? markdown : OfHtml(ToHtml(markdown));
+    public static string Of(string markdown) => IsSimple(markdown) ? markdown : FromHtml(ToHtml(markdown));
 
     /// <summary>Converts plain text to Markdown, preserving line breaks and paragraphs.</summary>
-    public static string OfPlain(string words) => IsSimple(words) ? words : OfHtml(string.Concat(
+    public static string FromPlain(string words) => IsSimple(words) ? words : FromHtml(string.Concat(
         words.ReplaceLineEndings("\n").Split("\n\n").Select(part =>
             $"<p>{Encode(part.Trim('\n'))}</p>")));
 
@@ -88,11 +88,11 @@ internal static partial class Markdown
         const int Tab = 4;
         var text = line.TrimStart(' ', '\t');
         var indent = line[..^text.Length].Sum(blank => blank == '\t' ? Tab : 1);
-        return new string(InlineWriter.HardBlank, indent) + WebUtility.HtmlEncode(text);
+        return new string(InlineWriter.NonBreakingSpace, indent) + WebUtility.HtmlEncode(text);
     }));
 
     /// <summary>Strips tags from HTML of any size or validity, accurately enough to name a question.</summary>
-    public static string WithoutTags(string html) => WebUtility.HtmlDecode(Tag().Replace(html, " ")).Trim();
+    public static string WithoutTags(string html) => WebUtility.HtmlDecode(TagRegex().Replace(html, " ")).Trim();
 
     /// <summary>Safe HTML; a single paragraph has no <c>p</c>.</summary>
     public static string ToHtml(string markdown) => Render(markdown).Html;
@@ -142,12 +142,12 @@ internal static partial class Markdown
         return parser.ParseDocument(html).Body!;
     }
 
-    private static int Links(IElement body) => body.QuerySelectorAll("a[href]")
+    private static int CountLinks(IElement body) => body.QuerySelectorAll("a[href]")
         .Count(link => !string.IsNullOrWhiteSpace(link.TextContent));
 
     private static string Words(IElement body) => string.Concat(
         Escaping.Readable(body.TextContent).Where(letter => !char.IsWhiteSpace(letter)));
 
     [GeneratedRegex("<[^>]*>", RegexOptions.NonBacktracking)]
-    private static partial Regex Tag();
+    private static partial Regex TagRegex();
 }

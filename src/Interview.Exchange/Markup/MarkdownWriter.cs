@@ -20,9 +20,9 @@ internal sealed class MarkdownWriter
     /// <summary>The Markdown of everything in an element.</summary>
     /// <param name="marks">The inline formatting to keep.</param>
     public static string Write(IElement body, Marks marks) =>
-        string.Join(Blank, new MarkdownWriter(marks).Blocks(body)).TrimStart();
+        string.Join(Blank, new MarkdownWriter(marks).WriteBlocks(body)).TrimStart();
 
-    private List<string> Blocks(INode parent)
+    private List<string> WriteBlocks(INode parent)
     {
         var blocks = new List<string>();
         var run = new List<INode>();
@@ -44,7 +44,7 @@ internal sealed class MarkdownWriter
 
         void EndParagraph()
         {
-            if (_inline.Paragraph(run) is { Length: > 0 } paragraph)
+            if (_inline.WriteParagraph(run) is { Length: > 0 } paragraph)
             {
                 blocks.Add(paragraph);
             }
@@ -57,13 +57,13 @@ internal sealed class MarkdownWriter
     {
         "ul" => () => List(element, _ => "* "),
         "ol" => () => List(element, place => $"{place}) "),
-        "blockquote" => () => Quote(element),
-        "pre" => () => Code(element),
-        "table" => () => Table(element),
+        "blockquote" => () => WriteQuote(element),
+        "pre" => () => WriteCode(element),
+        "table" => () => WriteTable(element),
         "hr" => () => ["***"],
-        "h1" or "h2" or "h3" or "h4" or "h5" or "h6" => () => Heading(element),
+        "h1" or "h2" or "h3" or "h4" or "h5" or "h6" => () => WriteHeading(element),
         _ when element.LocalName is "p" || element.Children.Any(child => Block(child) is not null) || IsBox(element) =>
-            () => Blocks(element),
+            () => WriteBlocks(element),
         _ => null,
     };
 
@@ -73,12 +73,12 @@ internal sealed class MarkdownWriter
         or "option";
 
     // A heading of its own would end the prompt of a question.
-    private IEnumerable<string> Heading(IElement element) =>
-        _inline.Paragraph([element]).TrimStart() is { Length: > 0 } words ? [InlineWriter.Strong(words)] : [];
+    private IEnumerable<string> WriteHeading(IElement element) =>
+        _inline.WriteParagraph([element]).TrimStart() is { Length: > 0 } words ? [InlineWriter.Strong(words)] : [];
 
     private IEnumerable<string> List(IElement list, Func<int, string> mark)
     {
-        var items = list.Children.Select(Blocks)
+        var items = list.Children.Select(WriteBlocks)
             .Where(blocks => blocks.Count > 0)
             .Select((blocks, place) => Indented(mark(place + 1), string.Join(Blank, blocks)))
             .ToList();
@@ -97,12 +97,12 @@ internal sealed class MarkdownWriter
     public static string Quoted(string text) =>
         string.Join('\n', text.Split('\n').Select(line => line.Length > 0 ? $"> {line}" : ">"));
 
-    private IEnumerable<string> Quote(IElement element) =>
-        Blocks(element) is { Count: > 0 } blocks ? [Quoted(string.Join(Blank, blocks))] : [];
+    private IEnumerable<string> WriteQuote(IElement element) =>
+        WriteBlocks(element) is { Count: > 0 } blocks ? [Quoted(string.Join(Blank, blocks))] : [];
 
-    private static IEnumerable<string> Code(IElement element)
+    private static IEnumerable<string> WriteCode(IElement element)
     {
-        var text = string.Concat(Escaping.ReadableCode(CodeText.Of(element))).TrimEnd();
+        var text = string.Concat(Escaping.ReadableCode(CodeText.Extract(element))).TrimEnd();
         if (text.Length == 0)
         {
             return [];
@@ -111,10 +111,10 @@ internal sealed class MarkdownWriter
         const string Language = "language-";
         var name = element.QuerySelector("code")?.ClassList
             .FirstOrDefault(name => name.StartsWith(Language, StringComparison.Ordinal))?[Language.Length..];
-        var fence = Escaping.Fence(text, least: 3);
+        var fence = Escaping.Fence(text, minLength: 3);
         return [$"{fence}{(name is not null && name.All(char.IsLetterOrDigit) ? name : "")}\n{text}\n{fence}"];
     }
 
-    private IEnumerable<string> Table(IElement table) =>
-        TableWriter.Write(table, _inline.Cell) is { Length: > 0 } rows ? [rows] : [];
+    private IEnumerable<string> WriteTable(IElement table) =>
+        TableWriter.Write(table, _inline.WriteCell) is { Length: > 0 } rows ? [rows] : [];
 }

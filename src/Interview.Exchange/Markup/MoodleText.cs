@@ -12,15 +12,15 @@ internal static partial class MoodleText
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     public static string Read(string text, string? form, Action<string> lose, Func<string, string?> keep) => form switch
     {
-        "markdown" => Markdown.OfHtml(Markdown.ToHtml(WithPictures(text, lose, keep)), lose),
-        "plain" or "plain_text" => Markdown.OfPlain(text),
-        "moodle" or "moodle_auto_format" => Markdown.OfHtml(WithBreaks(text.Trim()), lose, keep),
-        _ => Markdown.OfHtml(text, lose, keep),
+        "markdown" => Markdown.FromHtml(Markdown.ToHtml(WithPictures(text, lose, keep)), lose),
+        "plain" or "plain_text" => Markdown.FromPlain(text),
+        "moodle" or "moodle_auto_format" => Markdown.FromHtml(WithBreaks(text.Trim()), lose, keep),
+        _ => Markdown.FromHtml(text, lose, keep),
     };
 
     // The bank's Markdown shows pictures of its own only.
     private static string WithPictures(string text, Action<string> lose, Func<string, string?> keep) =>
-        Picture().Replace(text, picture =>
+        PictureRegex().Replace(text, picture =>
         {
             var (words, address) = (picture.Groups["words"].Value, picture.Groups["address"].Value);
             if (address.StartsWith('/'))
@@ -62,5 +62,5 @@ internal static partial class MoodleText
     [GeneratedRegex(
         @"!\[(?<words>[^\]]*)\]\(\s*(?<address>[^\s)]+)[^)]*\)",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Picture();
+    private static partial Regex PictureRegex();
 }

@@ -22,7 +22,7 @@ internal sealed class TexFormula
         .ToFrozenDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
 
     private readonly string _tex;
-    private int _place;
+    private int _position;
     private bool _isUnknown;
 
     private TexFormula(string tex)
@@ -30,7 +30,7 @@ internal sealed class TexFormula
         _tex = tex;
     }
 
-    private char Next => _place < _tex.Length ? _tex[_place] : '\0';
+    private char Next => _position < _tex.Length ? _tex[_position] : '\0';
 
     // Whether what follows would run into the last part of a fraction, a root, or a power.
     private bool IsFollowed => char.IsLetterOrDigit(Next) || Next is '(' or '^';
@@ -44,55 +44,55 @@ internal sealed class TexFormula
         }
 
         var formula = new TexFormula(tex);
-        var text = formula.Sequence();
-        return formula._isUnknown || formula._place < tex.Length ? null : text;
+        var text = formula.ReadSequence();
+        return formula._isUnknown || formula._position < tex.Length ? null : text;
     }
 
-    private string Sequence()
+    private string ReadSequence()
     {
         var text = new StringBuilder();
         while (Next is not ('\0' or '}'))
         {
-            text.Append(Part(text.Length > 0 ? text[^1] : ' '));
+            text.Append(ReadPart(text.Length > 0 ? text[^1] : ' '));
         }
 
         return text.ToString().Trim();
     }
 
-    private string Part(char before) => _tex[_place++] switch
+    private string ReadPart(char before) => _tex[_position++] switch
     {
-        '{' => Group(),
-        '^' => Apart(ScriptText.Raised(Argument())),
-        '_' => Apart(ScriptText.Lowered(Argument())),
-        '\\' => Command(before),
+        '{' => ReadGroup(),
+        '^' => Apart(ScriptText.Raised(ReadArgument())),
+        '_' => Apart(ScriptText.Lowered(ReadArgument())),
+        '\\' => ReadCommand(before),
         '~' => " ",
         '&' or '$' => Unknown(),
         var letter => letter.ToString(),
     };
 
-    private string Group()
+    private string ReadGroup()
     {
-        var text = Sequence();
+        var text = ReadSequence();
         _isUnknown |= Next != '}';
-        _place++;
+        _position++;
         return text;
     }
 
-    private string Argument()
+    private string ReadArgument()
     {
         while (Next == ' ')
         {
-            _place++;
+            _position++;
         }
 
-        return Next is '\0' or '}' ? Unknown() : Part(' ');
+        return Next is '\0' or '}' ? Unknown() : ReadPart(' ');
     }
 
-    private string Command(char before) => Name() switch
+    private string ReadCommand(char before) => ReadName() switch
     {
-        "frac" or "dfrac" or "tfrac" => Fraction(before),
-        "sqrt" when Next != '[' => Apart($"√{Grouped(Argument())}"),
-        "text" or "textrm" or "mathrm" or "mathit" or "mathbf" or "mathcal" or "operatorname" => Words(),
+        "frac" or "dfrac" or "tfrac" => ReadFraction(before),
+        "sqrt" when Next != '[' => Apart($"√{Parenthesize(ReadArgument())}"),
+        "text" or "textrm" or "mathrm" or "mathit" or "mathbf" or "mathcal" or "operatorname" => ReadWords(),
         "," or ";" or ":" or " " or "quad" or "qquad" => " ",
         "bmod" or "mod" => " mod ",
         ("log" or "ln" or "exp" or "min" or "max" or "sin" or "cos" or "tan" or "lim") and var name =>
@@ -101,35 +101,35 @@ internal sealed class TexFormula
     };
 
     // Leading and trailing spaces are significant.
-    private string Words()
+    private string ReadWords()
     {
-        var (start, words) = (_place, Argument());
-        var written = _tex[start..Math.Min(_place, _tex.Length)];
+        var (start, words) = (_position, ReadArgument());
+        var written = _tex[start..Math.Min(_position, _tex.Length)];
         return (written.StartsWith("{ ", StringComparison.Ordinal) ? " " : "") + words
             + (written.EndsWith(" }", StringComparison.Ordinal) ? " " : "");
     }
 
-    private string Name()
+    private string ReadName()
     {
-        var start = _place;
+        var start = _position;
         while (char.IsAsciiLetter(Next))
         {
-            _place++;
+            _position++;
         }
 
-        _place += _place == start && Next != '\0' ? 1 : 0;
-        return _tex[start.._place];
+        _position += _position == start && Next != '\0' ? 1 : 0;
+        return _tex[start.._position];
     }
 
-    private string Fraction(char before)
+    private string ReadFraction(char before)
     {
-        var text = $"{Grouped(Argument())}/{Grouped(Argument())}";
+        var text = $"{Parenthesize(ReadArgument())}/{Parenthesize(ReadArgument())}";
         return IsFollowed || Next == '\\' || char.IsLetterOrDigit(before) || before is '/' or ')' ? $"({text})" : text;
     }
 
     private string Apart(string text) => char.IsLetterOrDigit(Next) ? $"{text} " : text;
 
-    private static string Grouped(string text) => text.Length == 1 || text.All(char.IsDigit) ? text : $"({text})";
+    private static string Parenthesize(string text) => text.Length == 1 || text.All(char.IsDigit) ? text : $"({text})";
 
     private string Unknown()
     {

@@ -10,18 +10,18 @@ internal static partial class TexText
     /// <param name="lose">Receives a warning for each unsupported formula.</param>
     public static void Adapt(IElement body, Action<string> lose)
     {
-        foreach (var text in body.Descendants<IText>().Where(text => Formula().IsMatch(text.Data)).ToList())
+        foreach (var text in body.Descendants<IText>().Where(text => FormulaRegex().IsMatch(text.Data)).ToList())
         {
             if (text.ParentElement?.Closest("code, pre, kbd, samp, tt, script, style") is null)
             {
-                text.Data = Formula().Replace(
-                    text.Data, formula => Of(formula.Groups["tex"].Value, formula.Value, lose));
+                text.Data = FormulaRegex().Replace(
+                    text.Data, formula => Convert(formula.Groups["tex"].Value, formula.Value, lose));
             }
         }
     }
 
     /// <summary>Converts a formula to text, or warns and returns the original if it's unsupported.</summary>
-    public static string Of(string tex, string written, Action<string> lose)
+    public static string Convert(string tex, string written, Action<string> lose)
     {
         var words = TexFormula.Read(tex);
         if (words is null)
@@ -37,5 +37,5 @@ internal static partial class TexText
         @"\\\((?<tex>(\\[^(]|[^\\])+?)\\\)|\\\[(?<tex>(\\[^\[]|[^\\])+?)\\\]|\[\$\$?\](?<tex>[^$]+)\[/\$\$?\]"
             + @"|\$\$(?<tex>[^$]+)\$\$|\[latex\](?<tex>[^\[]+)\[/latex\]",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Formula();
+    private static partial Regex FormulaRegex();
 }

@@ -9,7 +9,7 @@ internal static partial class Yaml
     /// <summary>A value, in quotes where it could be read as something else.</summary>
     public static string Text(string value)
     {
-        if (Plain().IsMatch(value) && !value.Contains(": ", StringComparison.Ordinal) && value != "null")
+        if (PlainRegex().IsMatch(value) && !value.Contains(": ", StringComparison.Ordinal) && value != "null")
         {
             return value;
         }
@@ -33,5 +33,5 @@ internal static partial class Yaml
     [GeneratedRegex(
         @"^[\p{L}0-9]([\p{L}0-9 ""'(),./<=>%+;?!:\-]*[\p{L}0-9""'()./<=>%+;?!])?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Plain();
+    private static partial Regex PlainRegex();
 }

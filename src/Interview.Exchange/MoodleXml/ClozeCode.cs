@@ -30,19 +30,19 @@ internal static partial class ClozeCode
     public static (string Html, ImmutableArray<string> Words) Read(string html, Action<string> lose)
     {
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
-        var text = Code().Replace(html, code =>
+        var text = CodeRegex().Replace(html, code =>
         {
             var type = code.Groups["type"].Value;
-            var isChosen = Chosen().IsMatch(type);
-            if (!isChosen && !Typed().IsMatch(type))
+            var isChosen = ChosenRegex().IsMatch(type);
+            if (!isChosen && !TypedRegex().IsMatch(type))
             {
                 throw new UnreadableException($"The bank doesn't support the gap {code.Value}.");
             }
 
             var answers = Answers(code.Groups["answers"].Value, isChosen).ToList();
             words.UnionWith(isChosen ? answers.Select(answer => answer.Words) : []);
-            var right = isChosen ? Picked(answers, lose) : WrittenAnswers.Right(answers, lose);
-            return WebUtility.HtmlEncode(Gaps.Of(right));
+            var right = isChosen ? Picked(answers, lose) : WrittenAnswers.ListCorrect(answers, lose);
+            return WebUtility.HtmlEncode(Gaps.Format(right));
         });
         return (text, [.. words]);
     }
@@ -59,9 +59,9 @@ internal static partial class ClozeCode
     }
 
     private static IEnumerable<(string Words, decimal Worth, string Feedback)> Answers(string code, bool isChosen) =>
-        from Match answer in Answer().Matches(code)
+        from Match answer in AnswerRegex().Matches(code)
         let weight = answer.Groups["weight"]
-        let text = WebUtility.HtmlDecode(Escaped().Replace(answer.Groups["text"].Value, "${letter}")).Trim()
+        let text = WebUtility.HtmlDecode(EscapedRegex().Replace(answer.Groups["text"].Value, "${letter}")).Trim()
         select (
             isChosen ? WebUtility.HtmlDecode(text) : text,
             weight.Success ? decimal.Parse(weight.Value, CultureInfo.InvariantCulture)
@@ -88,21 +88,21 @@ internal static partial class ClozeCode
 
     // Older files of this program escape more letters. A star keeps its escape: see WrittenAnswers.
     [GeneratedRegex(@"\\(?<letter>[\\}#~/""]|&quot;)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Escaped();
+    private static partial Regex EscapedRegex();
 
     [GeneratedRegex("^(MULTICHOICE|MC)(_?[VHS]{1,2})?$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Chosen();
+    private static partial Regex ChosenRegex();
 
     [GeneratedRegex("^(SHORTANSWER|SA|MW)(_?C)?$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Typed();
+    private static partial Regex TypedRegex();
 
     [GeneratedRegex(
         @"\{\d*:(?<type>[A-Z_]+):(?<answers>(\\.|[^\\}])*)\}",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Code();
+    private static partial Regex CodeRegex();
 
     [GeneratedRegex(
         @"(?<right>=)?(%(?<weight>-?[0-9]{1,3})%)?(?<text>(\\.|&(amp;)?#|[^\\~#])+)(#(?<feedback>(\\.|[^\\~])*))?",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Answer();
+    private static partial Regex AnswerRegex();
 }

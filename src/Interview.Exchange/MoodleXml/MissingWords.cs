@@ -19,15 +19,15 @@ internal static partial class MissingWords
         }
 
         var words = choices.ConvertAll(choice => WebUtility.HtmlDecode(choice.Element("text")?.Value ?? "").Trim());
-        var text = Placeholder().Replace(html, gap =>
+        var text = PlaceholderRegex().Replace(html, gap =>
         {
             var word = words.ElementAtOrDefault(int.Parse(gap.ValueSpan[2..^2], CultureInfo.InvariantCulture) - 1)
                 ?? throw new UnreadableException($"The gap {gap.Value} has no choice.");
-            return WebUtility.HtmlEncode(Gaps.Of(word));
+            return WebUtility.HtmlEncode(Gaps.Format(word));
         });
         return (text, [.. new SortedSet<string>(words.Where(word => word != ""), StringComparer.OrdinalIgnoreCase)]);
     }
 
     [GeneratedRegex(@"\[\[[0-9]+\]\]", RegexOptions.NonBacktracking)]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderRegex();
 }

@@ -4,7 +4,7 @@ using Interview.Exchange.Items;
 namespace Interview.Exchange.MoodleXml;
 
 /// <summary>The files that Moodle writes beside a text, such as its pictures.</summary>
-internal sealed class MoodleFiles(Album album)
+internal sealed class MoodleFiles(ImportedPictures pictures)
 {
     /// <summary>The URL prefix of attached files.</summary>
     public const string Folder = "@@PLUGINFILE@@/";
@@ -43,7 +43,7 @@ internal sealed class MoodleFiles(Album album)
     public Func<string, string?> CreateImporter(XElement? text)
     {
         var files = (text?.Elements("file") ?? []).ToLookup(PathOf, StringComparer.Ordinal);
-        return album.CreateImporter(address =>
+        return pictures.CreateImporter(address =>
         {
             var path = address.StartsWith(Folder, StringComparison.Ordinal) ? address[Folder.Length..] : "";
             var file = files[Uri.UnescapeDataString(path.Split('?')[0])].FirstOrDefault();
@@ -52,7 +52,7 @@ internal sealed class MoodleFiles(Album album)
                 _shown.Add(file);
             }
 
-            return file is null ? null : Album.OfBase64(file.Value);
+            return file is null ? null : ImportedPictures.DecodeBase64(file.Value);
         });
     }
 

@@ -38,16 +38,16 @@ internal sealed class MoodleFormat : IExchangeFormat
         new XDocument(new XElement("quiz", items.Select(MoodleWriter.Write))).Save(writer);
     }
 
-    public void Read(Stream input, Intake intake)
+    public void Read(Stream input, ImportCollector collector)
     {
-        var bytes = Capped.Bytes(input);
-        using var quiz = SafeXml.Open(bytes, intake.Note, keptDepth: 1);
+        var bytes = LimitedReader.Bytes(input);
+        using var quiz = SafeXml.Open(bytes, collector.Note, keptDepth: 1);
         quiz.MoveToContent();
 
         // QTI files have the same extension.
         if (quiz.LocalName is "assessmentItem" or "qti-assessment-item" or Qti1Quiz.Root)
         {
-            new QtiFormat().Read(Capped.AsStream(bytes), intake);
+            new QtiFormat().Read(LimitedReader.AsStream(bytes), collector);
             return;
         }
 
@@ -63,7 +63,7 @@ internal sealed class MoodleFormat : IExchangeFormat
             if (quiz is { NodeType: XmlNodeType.Element, Depth: 1, Name: "question" })
             {
                 using var question = quiz.ReadSubtree();
-                new MoodleReader(XElement.Load(question, LoadOptions.SetLineInfo), intake).Read();
+                new MoodleReader(XElement.Load(question, LoadOptions.SetLineInfo), collector).Read();
             }
         }
     }

@@ -7,10 +7,10 @@ using Interview.Exchange.Markup;
 namespace Interview.Exchange.MoodleXml;
 
 /// <summary>Reads an element of Moodle XML.</summary>
-internal sealed class MoodleReader(XElement question, Intake intake)
+internal sealed class MoodleReader(XElement question, ImportCollector collector)
 {
     private readonly int _line = SafeXml.LineOf(question);
-    private readonly MoodleFiles _files = new(intake.Album);
+    private readonly MoodleFiles _files = new(collector.Album);
 
     /// <summary>Imports the question, or reports why it was skipped.</summary>
     public void Read()
@@ -19,15 +19,15 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         var title = question.Element("name")?.Element("text")?.Value.Trim() ?? "";
         if (type == "category")
         {
-            intake.Note(_line, $"The category \"{question.Element("category")?.Value.Trim()}\" was skipped.");
+            collector.Note(_line, $"The category \"{question.Element("category")?.Value.Trim()}\" was skipped.");
         }
-        else if (KindOf(type) is { } kind)
+        else if (GetKind(type) is { } kind)
         {
-            intake.Take(_line, title, () => ReadItem(kind, title));
+            collector.Take(_line, title, () => ReadItem(kind, title));
         }
         else
         {
-            intake.Skip(_line, title, $"The bank doesn't support the type \"{type}\".");
+            collector.Skip(_line, title, $"The bank doesn't support the type \"{type}\".");
         }
     }
 
@@ -35,7 +35,7 @@ internal sealed class MoodleReader(XElement question, Intake intake)
     {
         foreach (var hint in question.Elements("hint").Where(hint => hint.Value.Trim().Length > 0))
         {
-            intake.Note(SafeXml.LineOf(hint), "A hint was skipped.");
+            collector.Note(SafeXml.LineOf(hint), "A hint was skipped.");
         }
 
         var item = WithAnswers(new Item
@@ -44,19 +44,19 @@ internal sealed class MoodleReader(XElement question, Intake intake)
             Line = _line,
             Id = question.Element("idnumber")?.Value.Trim() ?? "",
             Title = title,
-            Prompt = kind == ItemKind.Cloze ? "" : Text(question.Element("questiontext")),
-            Explanation = Text(question.Element("generalfeedback")),
+            Prompt = kind == ItemKind.Cloze ? "" : ReadText(question.Element("questiontext")),
+            Explanation = ReadText(question.Element("generalfeedback")),
             Tags = [.. question.Elements("tags").Elements("tag").Select(tag => tag.Value.Trim())],
         });
         foreach (var file in question.Descendants("file").Where(file => !_files.IsShown(file)))
         {
-            intake.Note(SafeXml.LineOf(file), $"The file \"{file.Attribute("name")?.Value}\" was skipped.");
+            collector.Note(SafeXml.LineOf(file), $"The file \"{file.Attribute("name")?.Value}\" was skipped.");
         }
 
         return item;
     }
 
-    private string? KindOf(string type) => type switch
+    private string? GetKind(string type) => type switch
     {
         "multichoice" => question.Element("single")?.Value.Trim() is "false" or "0"
             ? ItemKind.MultipleChoice
@@ -69,9 +69,9 @@ internal sealed class MoodleReader(XElement question, Intake intake)
     // A short answer becomes a gap after the text.
     private Item Word(Item item)
     {
-        var answers = Answers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
-        var right = WrittenAnswers.Right(answers, Warn).Select(Escaping.Words);
-        return item with { Prompt = $"{Text(question.Element("questiontext"))}\n\n{Gaps.Of(right)}" };
+        var answers = ReadAnswers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
+        var right = WrittenAnswers.ListCorrect(answers, Warn).Select(Escaping.EscapeWords);
+        return item with { Prompt = $"{ReadText(question.Element("questiontext"))}\n\n{Gaps.Format(right)}" };
     }
 
     private Item ReadCloze(Item item)
@@ -81,31 +81,33 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         var (html, words) = question.Attribute("type")!.Value is "gapselect" or "ddwtos"
             ? MissingWords.Read(source, question, Warn)
             : ClozeCode.Read(source, Warn);
-        return item with { Prompt = Markdown.OfHtml(html, Warn, _files.CreateImporter(text)), Words = words };
+        return item with { Prompt = Markdown.FromHtml(html, Warn, _files.CreateImporter(text)), Words = words };
     }
 
     private Item WithAnswers(Item item) => item.Kind switch
     {
         ItemKind.TrueFalse => item with { Parts = [Judgement("True", 0), Judgement("False", 1)] },
-        ItemKind.Numeric => Number(item),
+        ItemKind.Numeric => ReadNumber(item),
         ItemKind.Cloze => question.Attribute("type")!.Value == "shortanswer" ? Word(item) : ReadCloze(item),
         ItemKind.Match => item with
         {
             Parts = [.. question.Elements("subquestion").Select(pair => new ItemPart(
-                Text(pair), Partner: Markdown.OfHtml(pair.Element("answer")?.Element("text")?.Value ?? "", Warn)))],
+                ReadText(pair),
+                Partner: Markdown.FromHtml(pair.Element("answer")?.Element("text")?.Value ?? "", Warn)))],
         },
-        ItemKind.Order => item with { Parts = [.. Answers().Select(answer => new ItemPart(Text(answer.Element)))] },
+        ItemKind.Order =>
+            item with { Parts = [.. ReadAnswers().Select(answer => new ItemPart(ReadText(answer.Element)))] },
         ItemKind.Open => item with
         {
-            Explanation = Sections.WithRubric(item.Explanation, Text(question.Element("graderinfo"))),
+            Explanation = Sections.WithRubric(item.Explanation, ReadText(question.Element("graderinfo"))),
         },
-        _ => Choice(item),
+        _ => ReadChoice(item),
     };
 
     // Where the answers are in another language, Moodle takes the first for "true".
     private ItemPart Judgement(string word, int place)
     {
-        var answers = Answers().ToList();
+        var answers = ReadAnswers().ToList();
         var answer = answers.Find(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
         if (answer is null && answers.ElementAtOrDefault(place) is { } local
             && local.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
@@ -117,39 +119,39 @@ internal sealed class MoodleReader(XElement question, Intake intake)
         return new ItemPart(word, answer?.Fraction == 100, answer?.Feedback ?? "");
     }
 
-    private Item Choice(Item item)
+    private Item ReadChoice(Item item)
     {
-        var answers = Answers().ToList();
+        var answers = ReadAnswers().ToList();
         var isSingle = item.Kind == ItemKind.SingleChoice;
         if (isSingle && answers.Exists(answer => answer.Fraction is > 0 and < 100))
         {
-            intake.Note(_line, "An option with partial credit counts as wrong here.");
+            collector.Note(_line, "An option with partial credit counts as wrong here.");
         }
 
         var parts = answers.Select(answer => new ItemPart(
-            Text(answer.Element), isSingle ? answer.Fraction == 100 : answer.Fraction > 0, answer.Feedback));
+            ReadText(answer.Element), isSingle ? answer.Fraction == 100 : answer.Fraction > 0, answer.Feedback));
         return item with { Parts = [.. parts] };
     }
 
-    private Item Number(Item item)
+    private Item ReadNumber(Item item)
     {
-        var answers = Answers().ToList();
+        var answers = ReadAnswers().ToList();
         if (answers.RemoveAll(answer => answer.Words is "" or "*" && answer.Fraction <= 0) > 0)
         {
-            intake.Note(_line, "Feedback for all other numbers was skipped.");
+            collector.Note(_line, "Feedback for all other numbers was skipped.");
         }
 
         var right = answers.Find(answer => answer.Fraction == 100)
             ?? throw new UnreadableException("None of its numbers is marked correct.");
         if (answers.Exists(answer => answer != right && answer.Fraction > 0))
         {
-            intake.Note(_line, "Another number that earns credit was skipped.");
+            collector.Note(_line, "Another number that earns credit was skipped.");
         }
 
         var units = question.Elements("units").Elements("unit").ToList();
         if (units.Count > 1)
         {
-            intake.Note(SafeXml.LineOf(units[1]), "Only the first unit was kept.");
+            collector.Note(SafeXml.LineOf(units[1]), "Only the first unit was kept.");
         }
 
         var tolerance = right.Element.Element("tolerance");
@@ -165,31 +167,31 @@ internal sealed class MoodleReader(XElement question, Intake intake)
             ],
         };
 
-        static string Value(MoodleAnswer answer) => BankItem.Number(Decimal(answer.Words, answer.Element));
+        static string Value(MoodleAnswer answer) => BankItem.FormatNumber(ParseDecimal(answer.Words, answer.Element));
     }
 
-    private IEnumerable<MoodleAnswer> Answers() =>
+    private IEnumerable<MoodleAnswer> ReadAnswers() =>
         from answer in question.Elements("answer")
         select new MoodleAnswer(
             answer,
             DecimalOrZero(answer.Attribute("fraction")?.Value, answer),
             answer.Element("text")?.Value.Trim() ?? "",
-            Text(answer.Element("feedback")));
+            ReadText(answer.Element("feedback")));
 
     /// <summary>Converts an element's text to Markdown from its declared format.</summary>
-    private string Text(XElement? element) =>
+    private string ReadText(XElement? element) =>
         MoodleText.Read(
             element?.Element("text")?.Value ?? "",
             element?.Attribute("format")?.Value,
             Warn,
             _files.CreateImporter(element));
 
-    private void Warn(string what) => intake.Note(_line, what);
+    private void Warn(string what) => collector.Note(_line, what);
 
     private static decimal DecimalOrZero(string? text, XElement element) =>
-        string.IsNullOrWhiteSpace(text) ? 0 : Decimal(text, element);
+        string.IsNullOrWhiteSpace(text) ? 0 : ParseDecimal(text, element);
 
-    private static decimal Decimal(string text, XElement element) =>
+    private static decimal ParseDecimal(string text, XElement element) =>
         decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new UnreadableException($"\"{text.Trim()}\" isn't a number.", SafeXml.LineOf(element));

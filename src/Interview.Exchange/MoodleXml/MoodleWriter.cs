@@ -29,12 +29,12 @@ internal static class MoodleWriter
         var question = new XElement(
             "question",
             new XAttribute("type", Types[item.Kind]),
-            new XElement("name", new XElement("text", BankText.TitleOf(item))),
+            new XElement("name", new XElement("text", BankText.GetTitle(item))),
             Html("questiontext", item.Kind == ItemKind.Cloze ? ClozeCode.Write(prompt, item.Words) : prompt),
             Html("generalfeedback", Markdown.ToHtml(item.Explanation)),
             new XElement("defaultgrade", 1),
             new XElement("idnumber", item.Id),
-            Answers(item),
+            WriteAnswers(item),
             item.Tags.IsEmpty
                 ? null
                 : new XElement("tags", item.Tags.Select(tag => new XElement("tag", new XElement("text", tag)))));
@@ -42,18 +42,18 @@ internal static class MoodleWriter
         return question;
     }
 
-    private static IEnumerable<XElement> Answers(Item item) => item.Kind switch
+    private static IEnumerable<XElement> WriteAnswers(Item item) => item.Kind switch
     {
         ItemKind.SingleChoice or ItemKind.MultipleChoice =>
         [
             new XElement("single", item.Kind == ItemKind.SingleChoice),
             new XElement("shuffleanswers", true),
             new XElement("answernumbering", "none"),
-            .. item.Parts.Select(part => Answer(part, Share(item, part), "html", Markdown.ToHtml(part.Text))),
+            .. item.Parts.Select(part => WriteAnswer(part, Share(item, part), "html", Markdown.ToHtml(part.Text))),
         ],
         ItemKind.TrueFalse => item.Parts.Select(part =>
-            Answer(part, part.IsRight ? 100 : 0, "moodle_auto_format", part.Text.ToLowerInvariant())),
-        ItemKind.Numeric => Numbers(item),
+            WriteAnswer(part, part.IsRight ? 100 : 0, "moodle_auto_format", part.Text.ToLowerInvariant())),
+        ItemKind.Numeric => WriteNumbers(item),
         ItemKind.Match =>
         [
             new XElement("shuffleanswers", true),
@@ -69,18 +69,18 @@ internal static class MoodleWriter
             new XElement("layouttype", "VERTICAL"),
             new XElement("selecttype", "ALL"),
             new XElement("gradingtype", "RELATIVE_ALL_PREVIOUS_AND_NEXT"),
-            .. item.Parts.Select((part, place) => Answer(part, place + 1, "html", Markdown.ToHtml(part.Text))),
+            .. item.Parts.Select((part, place) => WriteAnswer(part, place + 1, "html", Markdown.ToHtml(part.Text))),
         ],
         ItemKind.Open => [new XElement("responseformat", "editor"), new XElement("responserequired", 1)],
         _ => [],
     };
 
-    private static IEnumerable<XElement> Numbers(Item item)
+    private static IEnumerable<XElement> WriteNumbers(Item item)
     {
         foreach (var part in item.Parts)
         {
-            var answer = Answer(part, part.IsRight ? 100 : 0, "moodle_auto_format", part.Text);
-            answer.Add(new XElement("tolerance", BankItem.Number(item.Tolerance)));
+            var answer = WriteAnswer(part, part.IsRight ? 100 : 0, "moodle_auto_format", part.Text);
+            answer.Add(new XElement("tolerance", BankItem.FormatNumber(item.Tolerance)));
             yield return answer;
         }
 
@@ -101,7 +101,7 @@ internal static class MoodleWriter
         return part.IsRight ? share : item.Kind == ItemKind.SingleChoice ? 0 : -share;
     }
 
-    private static XElement Answer(ItemPart part, decimal fraction, string format, string text) => new(
+    private static XElement WriteAnswer(ItemPart part, decimal fraction, string format, string text) => new(
         "answer",
         new XAttribute("fraction", fraction.ToString("0.#####", CultureInfo.InvariantCulture)),
         new XAttribute("format", format),

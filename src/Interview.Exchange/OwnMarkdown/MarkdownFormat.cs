@@ -32,48 +32,48 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         Archive.AddPictures(archive, items);
     }
 
-    public void Read(Stream input, Intake intake)
+    public void Read(Stream input, ImportCollector collector)
     {
-        var bytes = Capped.Bytes(input);
+        var bytes = LimitedReader.Bytes(input);
         if (!bytes.AsSpan().StartsWith("PK"u8))
         {
-            ReadDocument(Capped.Text(bytes, intake), intake);
+            ReadDocument(LimitedReader.ReadText(bytes, collector), collector);
             return;
         }
 
-        var entries = Capped.Entries(Capped.AsStream(bytes));
+        var entries = LimitedReader.ReadEntries(LimitedReader.AsStream(bytes));
         var pictures = entries.Where(entry => PictureFile.MediaTypeOf(entry.Name) is not null)
             .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
             .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal);
-        var keep = intake.Album.CreateImporter(address => pictures.GetValueOrDefault(address.TrimStart('/')));
+        var keep = collector.Album.CreateImporter(address => pictures.GetValueOrDefault(address.TrimStart('/')));
         foreach (var (name, entry) in entries)
         {
             if (name.EndsWith(FileEnding, StringComparison.Ordinal))
             {
-                intake.Take(1, name, () => Question(name, Capped.Text(entry, intake), keep));
+                collector.Take(1, name, () => ReadQuestion(name, LimitedReader.ReadText(entry, collector), keep));
             }
             else if (!pictures.ContainsKey(name))
             {
-                intake.Note(1, $"\"{name}\" isn't a question and was skipped.");
+                collector.Note(1, $"\"{name}\" isn't a question and was skipped.");
             }
         }
     }
 
     /// <summary>Replaces the ID in a question file.</summary>
-    public static string Renamed(string file, string id) => Id().Replace(file, $"id: {id}", count: 1);
+    public static string Rename(string file, string id) => IdRegex().Replace(file, $"id: {id}", count: 1);
 
     // Site generators use front matter too, but theirs has no kind.
-    private static void ReadDocument(string text, Intake intake)
+    private static void ReadDocument(string text, ImportCollector collector)
     {
         var hasFrontMatter = text.AsSpan().TrimStart().StartsWith("---", StringComparison.Ordinal);
         var isOwn = hasFrontMatter && text.Contains("\nkind:", StringComparison.Ordinal);
         if (!isOwn && MarkdownList.Detect(text) is { } list)
         {
-            list.Read(intake);
+            list.Read(collector);
         }
         else if (hasFrontMatter)
         {
-            intake.Take(1, "", () => Question("the file", text, _ => null));
+            collector.Take(1, "", () => ReadQuestion("the file", text, _ => null));
         }
         else
         {
@@ -82,7 +82,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         }
     }
 
-    private static Item Question(string name, string source, Func<string, string?> keep)
+    private static Item ReadQuestion(string name, string source, Func<string, string?> keep)
     {
         var text = PictureLinks.Replace(source, address => keep(address) ?? address).TrimStart();
         if (text.Split('\n', 2) is not [var first, var rest] || first.TrimEnd() != "---")
@@ -92,12 +92,12 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
 
         // A team's editor shows a question without its ID. It's named after its title then.
         var keys = rest.Split("\n---", 2)[0];
-        return Id().Match(keys) is { Success: true } id
+        return IdRegex().Match(keys) is { Success: true } id
             ? new Item { Kind = "", Id = id.Groups["id"].Value, Prompt = text, File = text }
             : new Item
             {
                 Kind = "",
-                Title = TitleLine().Match(keys).Groups["title"].Value,
+                Title = TitleLineRegex().Match(keys).Groups["title"].Value,
                 Prompt = text,
                 File = $"---\nid: unnamed\n{rest}",
             };
@@ -106,10 +106,10 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     [GeneratedRegex(
         "^title: *(?<title>.*)$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex TitleLine();
+    private static partial Regex TitleLineRegex();
 
     [GeneratedRegex(
         "^id: *(?<id>[^ \n]+) *$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Id();
+    private static partial Regex IdRegex();
 }

@@ -18,9 +18,9 @@ internal static partial class CanvasFiles
     public static string Whole(string identifier) => $"non_cc_assessments/{identifier}{Ending}";
 
     /// <summary>Removes the file base placeholder from a URL.</summary>
-    public static string WithoutBase(string address) => FileBase().Replace(address, "");
+    public static string WithoutBase(string address) => FileBaseRegex().Replace(address, "");
 
     [GeneratedRegex(
         @"^(\$|%24)IMS[-_]CC[-_]FILE_?BASE(\$|%24)/?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex FileBase();
+    private static partial Regex FileBaseRegex();
 }

@@ -42,7 +42,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         var text = Fill(html, name =>
         {
             missing.Remove(name);
-            return byName[name].Select(blank => WebUtility.HtmlEncode(Gaps.Of(blank.Right))).FirstOrDefault();
+            return byName[name].Select(blank => WebUtility.HtmlEncode(Gaps.Format(blank.Right))).FirstOrDefault();
         });
         if (missing.Count > 0)
         {
@@ -75,7 +75,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         }
 
         var isChosen = type == Chosen || labels.Attributes("answer_type").Any(way => way.Value != "openEntry");
-        var best = rules.Best(response).ToHashSet(StringComparer.Ordinal);
+        var best = rules.ListBest(response).ToHashSet(StringComparer.Ordinal);
         var name = Qti1Quiz.NameOf(response);
         return new Blank(
             name.StartsWith(Prefix, StringComparison.Ordinal) ? name[Prefix.Length..] : Words(response),
@@ -84,7 +84,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
             [.. labels.Where(label => !isChosen || best.Contains(Qti1Quiz.NameOf(label))).Select(Words)]);
     }
 
-    private string Words(XElement element) => Markdown.ToPlain(Markdown.OfHtml(Qti1Text.Html(element), lose));
+    private string Words(XElement element) => Markdown.ToPlain(Markdown.FromHtml(Qti1Text.Html(element), lose));
 
     [GeneratedRegex(
         @"\[(?<name>[^\[\]]+)\]|`(?<name>\w+)`", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

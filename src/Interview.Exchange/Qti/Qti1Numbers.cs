@@ -13,7 +13,7 @@ internal static class Qti1Numbers
             .Any(type => type.Value is "Decimal" or "Integer" or "Scientific");
 
     /// <summary>Builds a numeric question from scoring rules that accept a value or a range.</summary>
-    public static Item OfRules(Item item, Qti1Rules rules, Action<string> lose)
+    public static Item FromRules(Item item, Qti1Rules rules, Action<string> lose)
     {
         // Canvas saves a row that its author left empty as the number 0.
         var rule = rules.Scoring.OrderByDescending(each => each.Score).ThenBy(IsZero).FirstOrDefault()
@@ -31,7 +31,7 @@ internal static class Qti1Numbers
         };
 
         decimal? First(params string[] names) =>
-            rule.Tests(names).FirstOrDefault() is { } test ? QtiAnswers.Decimal(test.Value) : null;
+            rule.Tests(names).FirstOrDefault() is { } test ? QtiAnswers.ParseDecimal(test.Value) : null;
     }
 
     /// <summary>A formula question of Canvas with the first set of numbers that was drawn for it.</summary>
@@ -39,7 +39,7 @@ internal static class Qti1Numbers
     /// <param name="formula">The element with its variables.</param>
     /// <param name="html">Its text, with the names of the variables in brackets.</param>
     /// <param name="read">Turns HTML into Markdown.</param>
-    public static Item OfFormula(Item item, XElement formula, string html, Func<string, string> read)
+    public static Item FromFormula(Item item, XElement formula, string html, Func<string, string> read)
     {
         if (formula.Descendants("var_set").FirstOrDefault() is not { } set || set.Element("answer") is not { } answer)
         {
@@ -49,10 +49,10 @@ internal static class Qti1Numbers
         var values = set.Elements("var").ToLookup(
             variable => variable.Attribute("name")?.Value ?? "", variable => variable.Value, StringComparer.Ordinal);
         var text = Qti1Blanks.Fill(html, name => WebUtility.HtmlEncode(values[name].FirstOrDefault()));
-        var right = QtiAnswers.Decimal(answer.Value);
+        var right = QtiAnswers.ParseDecimal(answer.Value);
         var margin = formula.Element("answer_tolerance");
         var written = margin?.Value.Trim() ?? "";
-        var size = written.Length == 0 ? 0 : QtiAnswers.Decimal(written.TrimEnd('%'));
+        var size = written.Length == 0 ? 0 : QtiAnswers.ParseDecimal(written.TrimEnd('%'));
         var isShare = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
         return With(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
     }
@@ -64,6 +64,6 @@ internal static class Qti1Numbers
     {
         Kind = ItemKind.Numeric,
         Tolerance = Math.Abs(tolerance),
-        Parts = [new ItemPart(BankItem.Number(right))],
+        Parts = [new ItemPart(BankItem.FormatNumber(right))],
     };
 }

@@ -5,7 +5,7 @@ namespace Interview.Exchange.Qti;
 
 /// <summary>Reads quizzes and question banks of QTI 1.2, which Canvas exports.</summary>
 /// <param name="hasBank">Says whether the package has the bank of an identifier.</param>
-internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
+internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> hasBank)
 {
     /// <summary>The name of the root element.</summary>
     public const string Root = "questestinterop";
@@ -42,7 +42,7 @@ internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
         foreach (var item in items.Where(item => !passages.Contains(NameOf(item)) && IsNew(item)))
         {
             var passage = Field(item, Passage) is { Length: > 0 } name ? byName[name].FirstOrDefault() : null;
-            new Qti1Reader(item, passage, intake, keep).Read();
+            new Qti1Reader(item, passage, collector, keep).Read();
         }
 
         NoteMissingBanks(root);
@@ -57,15 +57,15 @@ internal sealed class Qti1Quiz(Intake intake, Func<string, bool> hasBank)
 
     private void NoteMissingBanks(XElement root)
     {
-        var here = root.Descendants("objectbank").Select(NameOf).ToHashSet(StringComparer.Ordinal);
+        var includedBanks = root.Descendants("objectbank").Select(NameOf).ToHashSet(StringComparer.Ordinal);
         var draws =
             from element in root.Descendants()
             let bank = element.Name == "sourcebank_ref" ? element.Value : element.Attribute("sourcebank_ref")?.Value
-            where bank is not null && !here.Contains(bank.Trim()) && !hasBank(bank.Trim())
+            where bank is not null && !includedBanks.Contains(bank.Trim()) && !hasBank(bank.Trim())
             select element;
         foreach (var draw in draws)
         {
-            intake.Skip(
+            collector.Skip(
                 SafeXml.LineOf(draw),
                 "The quiz draws from a question bank that isn't in this file. Export the whole course to get it.");
         }

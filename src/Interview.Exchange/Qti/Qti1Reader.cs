@@ -12,7 +12,8 @@ namespace Interview.Exchange.Qti;
 /// <param name="root">The item, without namespaces.</param>
 /// <param name="passage">The item with the text that this one asks about, or null.</param>
 /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
-internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intake intake, Func<string, string?> keep)
+internal sealed partial class Qti1Reader(
+    XElement root, XElement? passage, ImportCollector collector, Func<string, string?> keep)
 {
     // Rules and answers are compared with each other, and options can share their feedback.
     private const int MaxElements = 10_000;
@@ -29,14 +30,14 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     private string? _name;
 
     // Canvas calls each question "Question" until its author renames it.
-    private string Title => root.Attribute("title")?.Value.Trim() is { } title && !Untitled().IsMatch(title)
+    private string Title => root.Attribute("title")?.Value.Trim() is { } title && !UntitledRegex().IsMatch(title)
         ? title
         : "";
 
     private string Name => _name ??= Title.Length > 0 ? Title : Markdown.WithoutTags(Html());
 
     /// <summary>Imports the question, or reports why it was skipped.</summary>
-    public void Read() => intake.Take(_line, Name, () =>
+    public void Read() => collector.Take(_line, Name, () =>
     {
         var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
         var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = JoinFeedback(why) };
@@ -57,15 +58,15 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         _ when _type == "hot_spot_question" || root.Descendants("render_hotspot").Any() =>
             throw new UnreadableException("It asks for a spot in a picture."),
         (_, []) => throw new UnreadableException("It's text without a question."),
-        _ when root.Descendants("calculated").FirstOrDefault() is { } formula => Formula(item, formula),
-        (Qti1Blanks.Typed or Qti1Blanks.Chosen, _) when responses.TrueForAll(IsPicked) => Blanks(item, responses),
+        _ when root.Descendants("calculated").FirstOrDefault() is { } formula => ReadFormula(item, formula),
+        (Qti1Blanks.Typed or Qti1Blanks.Chosen, _) when responses.TrueForAll(IsPicked) => ReadBlanks(item, responses),
         (not ("matching_question" or "categorization_question"), [var only]) when IsPicked(only) => Picked(item, only),
         _ when responses.TrueForAll(each => IsPicked(each) && each.Elements("material").Any()) =>
-            Match(item, responses),
+            ReadMatch(item, responses),
         (_, [var only]) when Qti1Numbers.IsNumber(only) =>
-            Qti1Numbers.OfRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Warn),
-        (_, [var only]) when IsWritten(only) && IsEssay(only) => Open(item),
-        _ when responses.TrueForAll(IsWritten) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(Gap)) },
+            Qti1Numbers.FromRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Warn),
+        (_, [var only]) when IsWritten(only) && IsEssay(only) => ReadOpen(item),
+        _ when responses.TrueForAll(IsWritten) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(ReadGap)) },
         (_, [var only]) => throw new UnreadableException($"The bank doesn't support {only.Name}."),
         _ => throw new UnreadableException(
             $"It has {responses.Count} questions in one. Split them into separate items."),
@@ -76,10 +77,10 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
     private static bool IsWritten(XElement response) => response.Name.LocalName is "response_str" or "response_num";
 
     private bool IsEssay(XElement response) =>
-        _type == "essay_question" || (_type.Length == 0 && _rules.Earning(response).IsEmpty);
+        _type == "essay_question" || (_type.Length == 0 && _rules.ListScoring(response).IsEmpty);
 
     // Canvas has no place for a model answer but the feedback.
-    private Item Open(Item item) => item with
+    private Item ReadOpen(Item item) => item with
     {
         Kind = ItemKind.Open,
         Prompt = Text(Html()),
@@ -88,27 +89,27 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
             : Sections.Join((Sections.ModelAnswer, item.Explanation)),
     };
 
-    private Item Formula(Item item, XElement formula)
+    private Item ReadFormula(Item item, XElement formula)
     {
-        var question = Qti1Numbers.OfFormula(item, formula, Html(), Text);
+        var question = Qti1Numbers.FromFormula(item, formula, Html(), Text);
         Warn("Its numbers varied. Now they stay the same.");
         return question;
     }
 
-    private Item Blanks(Item item, List<XElement> responses)
+    private Item ReadBlanks(Item item, List<XElement> responses)
     {
         var (html, words) = new Qti1Blanks(_rules, Warn).Read(Html(), responses, _type);
         return item with { Kind = ItemKind.Cloze, Prompt = Text(html), Words = [.. words] };
     }
 
-    private string Gap(XElement response)
+    private string ReadGap(XElement response)
     {
         if (_rules.Scoring.Any(rule => rule.Tests("vargte", "vargt", "varlte", "varlt", "varsubstring").Any()))
         {
             Warn("A gap also accepted similar answers. That isn't supported: words and numbers must match exactly.");
         }
 
-        return Gaps.Of(Best(response));
+        return Gaps.Format(Best(response));
     }
 
     private Item Picked(Item item, XElement response)
@@ -118,7 +119,7 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
             .Select(end => $"<p>{(end.Attribute("position")?.Value == "bottom" ? "Last" : "First")}: "
                 + $"{Qti1Text.Html(end)}</p>");
         var asked = item with { Prompt = Text($"{Html()}<div>{Qti1Text.Html(response)}</div>{string.Concat(ends)}") };
-        var options = Options([response]);
+        var options = ReadOptions([response]);
         return response.Attribute("rcardinality")?.Value switch
         {
             "Ordered" => asked with
@@ -126,13 +127,14 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
                 Kind = ItemKind.Order,
                 Parts = [.. Best(response).Where(options.ContainsKey).Select(name => options[name])],
             },
-            "Multiple" => Choice(asked with { Kind = ItemKind.MultipleChoice }, options, _rules.Earning(response)),
-            _ => Claim(Choice(asked with { Kind = ItemKind.SingleChoice }, options, Best(response))),
+            "Multiple" =>
+                ReadChoice(asked with { Kind = ItemKind.MultipleChoice }, options, _rules.ListScoring(response)),
+            _ => ReadTrueFalse(ReadChoice(asked with { Kind = ItemKind.SingleChoice }, options, Best(response))),
         };
     }
 
     // Here and in a match, Canvas exports the rows that its editor offered and the author left empty.
-    private Item Choice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
+    private Item ReadChoice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
     {
         var (right, feedback) = (answers.ToHashSet(StringComparer.Ordinal), _rules.Feedback());
         var parts =
@@ -147,37 +149,37 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
             : throw new UnreadableException("It doesn't specify a correct answer.");
     }
 
-    private static Item Claim(Item item) =>
+    private static Item ReadTrueFalse(Item item) =>
         item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList()
             is ["FALSE", "TRUE"]
             ? item with { Kind = ItemKind.TrueFalse }
             : item;
 
-    private Item Match(Item item, List<XElement> responses)
+    private Item ReadMatch(Item item, List<XElement> responses)
     {
         var rows = responses.DistinctBy(NameOf, StringComparer.Ordinal).ToDictionary(
             NameOf,
             row => new ItemPart(Text(Qti1Text.Html(row)), Feedback: JoinFeedback($"{NameOf(row).Split('_')[^1]}_fb")),
             StringComparer.Ordinal);
-        var right = responses.SelectMany(row => _rules.Earning(row).Select(partner => (NameOf(row), partner)));
+        var right = responses.SelectMany(row => _rules.ListScoring(row).Select(partner => (NameOf(row), partner)));
         return item with
         {
             Kind = ItemKind.Match,
             Prompt = Text(Html()),
-            Parts = [.. Pairs.Of(rows, Options(responses), right, Warn)
+            Parts = [.. Pairs.Of(rows, ReadOptions(responses), right, Warn)
                 .Where(row => row.Text.Length + row.Partner.Length > 0)],
         };
     }
 
-    private Dictionary<string, ItemPart> Options(IEnumerable<XElement> responses) => responses
+    private Dictionary<string, ItemPart> ReadOptions(IEnumerable<XElement> responses) => responses
         .Descendants("response_label")
         .DistinctBy(NameOf, StringComparer.Ordinal)
         .ToDictionary(NameOf, label => new ItemPart(Text(Qti1Text.Html(label))), StringComparer.Ordinal);
 
     private ImmutableArray<string> Best(XElement response)
     {
-        var best = _rules.Best(response);
-        if (_rules.Earning(response).Length > best.Length)
+        var best = _rules.ListBest(response);
+        if (_rules.ListScoring(response).Length > best.Length)
         {
             Warn("An answer with partial credit counts as wrong here.");
         }
@@ -203,12 +205,12 @@ internal sealed partial class Qti1Reader(XElement root, XElement? passage, Intak
         (passage is null ? "" : $"<div>{Qti1Text.Html(passage.Element("presentation"))}</div>")
         + Qti1Text.Html(root.Element("presentation"), gap);
 
-    private string Text(string html) => Markdown.OfHtml(html.Trim(), Warn, keep);
+    private string Text(string html) => Markdown.FromHtml(html.Trim(), Warn, keep);
 
     // Line numbers restart in each file of a package, so the warning names the question.
-    private void Warn(string what) => intake.Note(_line, $"{Intake.QuoteName(Name)}: {what}");
+    private void Warn(string what) => collector.Note(_line, $"{ImportCollector.QuoteName(Name)}: {what}");
 
     [GeneratedRegex(
         @"^((Unnamed )?Question( [0-9]+)?)?$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Untitled();
+    private static partial Regex UntitledRegex();
 }

@@ -13,7 +13,7 @@ internal sealed class Qti1Rules
     /// <summary>Reads the rules of an item.</summary>
     public Qti1Rules(XElement item)
     {
-        _all = [.. item.Descendants("respcondition").Select(rule => new Qti1Rule(rule, ScoreOf(rule)))];
+        _all = [.. item.Descendants("respcondition").Select(rule => new Qti1Rule(rule, GetScore(rule)))];
         _answers = _all
             .SelectMany(rule => rule.Tests("varequal").Select(test => (Rule: rule, Test: test)))
             .ToLookup(
@@ -26,10 +26,10 @@ internal sealed class Qti1Rules
     public IEnumerable<Qti1Rule> Scoring => _all.Where(rule => rule.Score > 0).OrderByDescending(rule => rule.Score);
 
     /// <summary>The answers to a response that earn anything, in the order of the rules.</summary>
-    public ImmutableArray<string> Earning(XElement response) => Worth(response, least: 0);
+    public ImmutableArray<string> ListScoring(XElement response) => ListByMinScore(response, minScore: 0);
 
     /// <summary>Returns a response's highest-scoring answers.</summary>
-    public ImmutableArray<string> Best(XElement response) => Worth(
+    public ImmutableArray<string> ListBest(XElement response) => ListByMinScore(
         response, _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max());
 
     /// <summary>Returns the feedback IDs of non-scoring rules that test one answer, keyed by that answer.</summary>
@@ -38,16 +38,16 @@ internal sealed class Qti1Rules
         .SelectMany(rule => rule.Feedback.Select(name => (Answer: rule.Tests("varequal").First().Value, Name: name)))
         .ToLookup(each => each.Answer.Trim(), each => each.Name, StringComparer.Ordinal);
 
-    private ImmutableArray<string> Worth(XElement response, decimal least) =>
+    private ImmutableArray<string> ListByMinScore(XElement response, decimal minScore) =>
     [
         .. _answers[Qti1Quiz.NameOf(response)]
-            .Where(answer => answer.Rule.Score > 0 && answer.Rule.Score >= least && answer.Value.Length > 0)
+            .Where(answer => answer.Rule.Score > 0 && answer.Rule.Score >= minScore && answer.Value.Length > 0)
             .Select(answer => answer.Value)
             .Distinct(StringComparer.Ordinal),
     ];
 
     // Some programs count the wrong answers, too.
-    private static decimal ScoreOf(XElement rule) => rule.Elements("setvar")
+    private static decimal GetScore(XElement rule) => rule.Elements("setvar")
         .Where(change => change.Attribute("action")?.Value is null or "Set" or "Add")
         .Where(change =>
             !(change.Attribute("varname")?.Value ?? "").Contains("incorrect", StringComparison.OrdinalIgnoreCase))

@@ -19,7 +19,7 @@ internal sealed class QtiAnswers(XElement root)
         .ToLookup(rule => Find(rule, "variable") is { } answer ? NameOf(answer) : "", StringComparer.Ordinal);
 
     /// <summary>A number as XML has it.</summary>
-    public static decimal Decimal(string text) =>
+    public static decimal ParseDecimal(string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number
             : throw new UnreadableException($"\"{text}\" isn't a number.");
@@ -34,51 +34,51 @@ internal sealed class QtiAnswers(XElement root)
     /// <exception cref="UnreadableException">No correct answer is declared or mapped.</exception>
     public ImmutableArray<string> RequireAnswers(XElement interaction)
     {
-        var right = Correct(interaction).ToImmutableArray();
+        var right = ListCorrect(interaction).ToImmutableArray();
         var answers = !right.IsEmpty ? right
-            : IsSingle(interaction) ? [.. Best(interaction)]
-            : [.. Mapped(interaction).Select(entry => entry.Key)];
+            : IsSingle(interaction) ? [.. ListBest(interaction)]
+            : [.. ListMapped(interaction).Select(entry => entry.Key)];
         return answers.IsEmpty ? throw new UnreadableException("It doesn't specify a correct answer.") : answers;
     }
 
     /// <summary>Determines whether a single-answer interaction has answers that earn partial credit.</summary>
     public bool HasPartialCredit(XElement interaction) => IsSingle(interaction)
-        && Mapped(interaction).Select(entry => entry.Key)
-            .Except(Correct(interaction).Concat(Best(interaction)), StringComparer.Ordinal).Any();
+        && ListMapped(interaction).Select(entry => entry.Key)
+            .Except(ListCorrect(interaction).Concat(ListBest(interaction)), StringComparer.Ordinal).Any();
 
     /// <summary>Returns a gap's accepted answers, including numbers without trailing zeros.</summary>
     public IEnumerable<string> GetGapAnswers(XElement gap)
     {
-        var answers = Correct(gap).Concat(Best(gap));
+        var answers = ListCorrect(gap).Concat(ListBest(gap));
         return (IsNumber(gap)
-            ? answers.SelectMany(answer => new[] { BankItem.Number(Tolerance(gap, answer).Right), answer })
+            ? answers.SelectMany(answer => new[] { BankItem.FormatNumber(ReadTolerance(gap, answer).Right), answer })
             : answers).Distinct(StringComparer.Ordinal);
     }
 
     /// <summary>Returns the accepted range around a correct number.</summary>
-    public QtiTolerance Tolerance(XElement gap, string right) =>
-        QtiTolerance.Of(_comparisons[ResponseOf(gap)].Concat(_comparisons[""]), Decimal(right));
+    public QtiTolerance ReadTolerance(XElement gap, string right) =>
+        QtiTolerance.Read(_comparisons[ResponseOf(gap)].Concat(_comparisons[""]), ParseDecimal(right));
 
     private static string ResponseOf(XElement interaction) => interaction.Attribute("response-identifier")?.Value ?? "";
 
     private string? Declared(XElement interaction, string attribute) =>
-        Declaration(interaction)?.Attribute(attribute)?.Value;
+        FindDeclaration(interaction)?.Attribute(attribute)?.Value;
 
-    private XElement? Declaration(XElement interaction) =>
+    private XElement? FindDeclaration(XElement interaction) =>
         _declarations[ResponseOf(interaction)].FirstOrDefault();
 
-    private IEnumerable<string> Correct(XElement interaction) =>
-        Declaration(interaction) is { } declaration && Find(declaration, "correct-response") is { } right
+    private IEnumerable<string> ListCorrect(XElement interaction) =>
+        FindDeclaration(interaction) is { } declaration && Find(declaration, "correct-response") is { } right
             ? All(right, "value").Select(value => value.Value.Trim())
             : [];
 
-    private IEnumerable<string> Best(XElement interaction) => Mapped(interaction)
+    private IEnumerable<string> ListBest(XElement interaction) => ListMapped(interaction)
         .GroupBy(entry => entry.Worth, entry => entry.Key)
         .MaxBy(entries => entries.Key) ?? Enumerable.Empty<string>();
 
-    private IEnumerable<(string Key, decimal Worth)> Mapped(XElement interaction) =>
-        from entry in All(Declaration(interaction) ?? interaction, "map-entry")
-        let worth = Decimal(entry.Attribute("mapped-value")?.Value ?? "0")
+    private IEnumerable<(string Key, decimal Worth)> ListMapped(XElement interaction) =>
+        from entry in All(FindDeclaration(interaction) ?? interaction, "map-entry")
+        let worth = ParseDecimal(entry.Attribute("mapped-value")?.Value ?? "0")
         where worth > 0
         select (entry.Attribute("map-key")?.Value ?? "", worth);
 }

@@ -4,22 +4,22 @@ namespace Interview.Exchange.Qti;
 
 /// <summary>Reads the files with questions that a manifest lists, each as its version of QTI needs it.</summary>
 /// <param name="manifest">The path of the manifest in it.</param>
-internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intake)
+internal sealed class QtiFiles(QtiPackage package, string manifest, ImportCollector collector)
 {
     private readonly Qti1Quiz _quizzes = new(
-        intake, bank => package.Locate(manifest, CanvasFiles.Whole(bank)) is not null);
+        collector, bank => package.Locate(manifest, CanvasFiles.Whole(bank)) is not null);
 
     /// <summary>Reads every resource in the manifest, and reports those that aren't questions.</summary>
     public void ReadAll()
     {
-        var resources = QtiManifest.Read(SafeXml.Read(package[manifest], intake.Note)).ToList();
+        var resources = QtiManifest.Read(SafeXml.Read(package[manifest], collector.Note)).ToList();
         foreach (var resource in resources.Where(resource => resource.HasQuestions))
         {
             var path = package.Locate(manifest, CanvasFiles.Whole(resource.Identifier))
                 ?? package.Locate(manifest, resource.File);
             if (path is null)
             {
-                intake.Skip(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
+                collector.Skip(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
             }
             else if (package.Use(path))
             {
@@ -29,14 +29,14 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intak
 
         foreach (var other in resources.Where(resource => !resource.HasQuestions && !IsUsed(resource.File)))
         {
-            intake.Note(other.Line, $"\"{other.File}\" isn't a question and was skipped.");
+            collector.Note(other.Line, $"\"{other.File}\" isn't a question and was skipped.");
         }
     }
 
     /// <summary>Reads an item, or a quiz of QTI 1.</summary>
-    public void Read(string path, byte[] bytes, IEnumerable<string> tags) => intake.Try(1, path, () =>
+    public void Read(string path, byte[] bytes, IEnumerable<string> tags) => collector.Try(1, path, () =>
     {
-        var root = SafeXml.Read(bytes, intake.Note).Root!;
+        var root = SafeXml.Read(bytes, collector.Note).Root!;
         var keep = package.Pictures(path, manifest);
         if (root.Name.LocalName == Qti1Quiz.Root)
         {
@@ -44,8 +44,8 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, Intake intak
             return;
         }
 
-        QtiOlder.Rename(root);
-        new QtiReader(root, intake, keep).Read([.. tags]);
+        Qti2Names.Rename(root);
+        new QtiReader(root, collector, keep).Read([.. tags]);
     });
 
     private bool IsUsed(string file) => file.EndsWith(CanvasFiles.Settings, StringComparison.Ordinal)

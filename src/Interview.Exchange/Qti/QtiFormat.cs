@@ -44,16 +44,16 @@ internal sealed class QtiFormat : IExchangeFormat
         Archive.AddPictures(archive, items);
     }
 
-    public void Read(Stream input, Intake intake)
+    public void Read(Stream input, ImportCollector collector)
     {
-        var bytes = Capped.Bytes(input);
+        var bytes = LimitedReader.Bytes(input);
         if (!bytes.AsSpan().StartsWith("PK"u8))
         {
-            new QtiFiles(QtiPackage.Empty(intake.Album), "", intake).Read("the file", bytes, []);
+            new QtiFiles(QtiPackage.Empty(collector.Album), "", collector).Read("the file", bytes, []);
             return;
         }
 
-        var package = QtiPackage.Read(bytes, intake.Album);
+        var package = QtiPackage.Read(bytes, collector.Album);
         if (!package.Manifests.Any())
         {
             throw new UnreadableException($"The zip file has no {QtiPackage.Manifest}.");
@@ -61,7 +61,7 @@ internal sealed class QtiFormat : IExchangeFormat
 
         foreach (var manifest in package.Manifests)
         {
-            new QtiFiles(package, manifest, intake).ReadAll();
+            new QtiFiles(package, manifest, collector).ReadAll();
         }
     }
 

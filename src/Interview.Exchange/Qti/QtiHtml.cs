@@ -8,16 +8,16 @@ namespace Interview.Exchange.Qti;
 /// <summary>Converts between Markdown and QTI content, which is XHTML in QTI's namespace.</summary>
 internal static partial class QtiHtml
 {
-    private const StringComparison Ignoring = StringComparison.OrdinalIgnoreCase;
+    private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
 
     // Elements that HTML closes by itself; any other is open until its end is written.
     private static readonly string[] Void = ["br", "hr", "img", "col"];
 
     /// <summary>Converts Markdown to a QTI block element.</summary>
-    public static XElement Block(string markdown) => ElementOf(Markdown.ToHtml(markdown));
+    public static XElement Block(string markdown) => ToElement(Markdown.ToHtml(markdown));
 
     /// <summary>Converts sanitized HTML to a QTI block element.</summary>
-    public static XElement ElementOf(string html)
+    public static XElement ToElement(string html)
     {
         var block = XElement.Parse($"<div xmlns=\"{QtiNames.Item}\">{html}</div>", LoadOptions.PreserveWhitespace);
 
@@ -32,7 +32,7 @@ internal static partial class QtiHtml
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
     /// <param name="replace">Returns the placeholder for an interaction. If null, interactions are omitted.</param>
     /// <exception cref="UnreadableException">The text uses template variables.</exception>
-    public static string MarkdownOf(
+    public static string ToMarkdown(
         XElement? element, Action<string> lose, Func<string, string?> keep, Func<XElement, string>? replace = null)
     {
         if (element is null)
@@ -56,7 +56,7 @@ internal static partial class QtiHtml
             {
                 part.ReplaceWith(new XText(""));
             }
-            else if (name == "object" && (part.Attribute("type")?.Value ?? "").StartsWith("image/", Ignoring))
+            else if (name == "object" && (part.Attribute("type")?.Value ?? "").StartsWith("image/", IgnoreCase))
             {
                 part.ReplaceWith(Image(part));
             }
@@ -66,11 +66,11 @@ internal static partial class QtiHtml
             }
         }
 
-        return Markdown.OfHtml(HtmlOf(copy), lose, keep);
+        return Markdown.FromHtml(ToHtml(copy), lose, keep);
     }
 
     // HTML has no prefixes.
-    private static string HtmlOf(XElement copy)
+    private static string ToHtml(XElement copy)
     {
         foreach (var part in copy.Descendants())
         {
@@ -78,13 +78,13 @@ internal static partial class QtiHtml
             part.Attributes().Where(attribute => attribute.IsNamespaceDeclaration).Remove();
         }
 
-        return CData().Replace(
+        return CDataRegex().Replace(
             string.Concat(copy.Nodes().Select(node => node.ToString(SaveOptions.DisableFormatting))),
-            data => Unwrapped(data.Groups["text"].Value));
+            data => Unwrap(data.Groups["text"].Value));
     }
 
     // HTML parses CDATA as a comment. Treat it as text, unless it wraps an editor's HTML.
-    private static string Unwrapped(string text) => Paragraphs().IsMatch(text) ? text : WebUtility.HtmlEncode(text);
+    private static string Unwrap(string text) => ParagraphsRegex().IsMatch(text) ? text : WebUtility.HtmlEncode(text);
 
     // Older items have pictures as objects.
     private static XElement Image(XElement picture) => new(
@@ -104,10 +104,10 @@ internal static partial class QtiHtml
     [GeneratedRegex(
         @"<!\[CDATA\[(?<text>.*?)\]\]>",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex CData();
+    private static partial Regex CDataRegex();
 
     [GeneratedRegex(
         @"^\s*<(p|div)[\s>].*</\w+>\s*$",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Paragraphs();
+    private static partial Regex ParagraphsRegex();
 }

@@ -36,7 +36,7 @@ internal sealed record QtiInteraction(
 
     private static QtiInteraction Single(Item item) => new(
         [Declare("single", "identifier", Right(item))],
-        Shown(item, Options(item, most: 1)),
+        Shown(item, Options(item, max: 1)),
         [WhenRight(Element("match", Named("variable", Response), Named("correct", Response)))],
         HasFeedback: true);
 
@@ -46,14 +46,14 @@ internal sealed record QtiInteraction(
         var worth = item.Parts.Select((part, place) => (Choice(place), part.IsRight ? share : -share));
         return new QtiInteraction(
             [Declare("multiple", "identifier", Right(item), Mapping(worth))],
-            Shown(item, Options(item, most: 0)),
+            Shown(item, Options(item, max: 0)),
             [Sum(Response)],
             HasFeedback: true);
     }
 
     private static QtiInteraction Number(Item item)
     {
-        var tolerance = BankItem.Number(item.Tolerance);
+        var tolerance = BankItem.FormatNumber(item.Tolerance);
         var isNear = Element(
             "equal",
             new XAttribute("tolerance-mode", "absolute"),
@@ -107,7 +107,7 @@ internal sealed record QtiInteraction(
             return entry.ToString(SaveOptions.DisableFormatting);
         });
         return new QtiInteraction(
-            gaps, [QtiHtml.ElementOf(html)], [Sum([.. Enumerable.Range(0, count).Select(GapName)])]);
+            gaps, [QtiHtml.ToElement(html)], [Sum([.. Enumerable.Range(0, count).Select(GapName)])]);
     }
 
     private static string GapName(int place) => string.Create(CultureInfo.InvariantCulture, $"{Response}-{place + 1}");
@@ -123,17 +123,17 @@ internal sealed record QtiInteraction(
     private static XElement Interaction(string name, params object[] content) =>
         Element($"{name}-interaction", new XAttribute("response-identifier", Response), content);
 
-    private static XElement Options(Item item, int most) => Interaction(
+    private static XElement Options(Item item, int max) => Interaction(
         "choice",
         new XAttribute("shuffle", "true"),
-        new XAttribute("max-choices", most),
+        new XAttribute("max-choices", max),
         Choices(item));
 
     private static IEnumerable<XElement> Choices(Item item) =>
         item.Parts.Select((part, place) => Named("simple-choice", Choice(place), QtiHtml.Block(part.Text)));
 
-    private static XElement Associable(string name, string text, int most) => Named(
-        "simple-associable-choice", name, new XAttribute("match-max", most), QtiHtml.Block(text));
+    private static XElement Associable(string name, string text, int max) => Named(
+        "simple-associable-choice", name, new XAttribute("match-max", max), QtiHtml.Block(text));
 
     private static XElement Declare(
         string cardinality, string type, IEnumerable<string> right, XElement? mapping = null) =>

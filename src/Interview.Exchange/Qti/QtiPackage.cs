@@ -4,7 +4,7 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>The files of a package by their paths.</summary>
-internal sealed class QtiPackage(Album album)
+internal sealed class QtiPackage(ImportedPictures pictures)
 {
     /// <summary>The manifest's file name.</summary>
     public const string Manifest = "imsmanifest.xml";
@@ -23,15 +23,15 @@ internal sealed class QtiPackage(Album album)
     public byte[] this[string path] => _files[path];
 
     /// <summary>Creates an empty package, for reading a standalone item.</summary>
-    public static QtiPackage Empty(Album album) => new(album);
+    public static QtiPackage Empty(ImportedPictures pictures) => new(pictures);
 
     /// <summary>Opens a zip file.</summary>
-    public static QtiPackage Read(byte[] bytes, Album album)
+    public static QtiPackage Read(byte[] bytes, ImportedPictures pictures)
     {
-        var package = new QtiPackage(album);
-        foreach (var (name, file) in Capped.Entries(Capped.AsStream(bytes)))
+        var package = new QtiPackage(pictures);
+        foreach (var (name, file) in LimitedReader.ReadEntries(LimitedReader.AsStream(bytes)))
         {
-            var path = Joined("", name);
+            var path = CombinePaths("", name);
             package._files.TryAdd(path, file);
             package._paths.TryAdd(path, path);
         }
@@ -44,7 +44,7 @@ internal sealed class QtiPackage(Album album)
     /// <param name="address">The address; not every program encodes it.</param>
     public string? Locate(string from, string address) =>
         new[] { address, Uri.UnescapeDataString(address.Split('?')[0]) }
-            .Select(written => Joined(from, written))
+            .Select(written => CombinePaths(from, written))
             .Select(path => _files.ContainsKey(path) ? path : _paths.GetValueOrDefault(path))
             .FirstOrDefault(path => path is not null);
 
@@ -59,7 +59,7 @@ internal sealed class QtiPackage(Album album)
     /// <param name="manifest">The path of the manifest that lists it.</param>
     public Func<string, string?> Pictures(string item, string manifest) => address =>
     {
-        if (album.ImportEmbedded(address) is { } embedded)
+        if (pictures.ImportEmbedded(address) is { } embedded)
         {
             return embedded;
         }
@@ -72,10 +72,10 @@ internal sealed class QtiPackage(Album album)
         }
 
         Use(path);
-        return (_keep ??= album.CreateImporter(_files.GetValueOrDefault))(path);
+        return (_keep ??= pictures.CreateImporter(_files.GetValueOrDefault))(path);
     };
 
-    private static string Joined(string from, string address)
+    private static string CombinePaths(string from, string address)
     {
         var parts = new List<string>(from.Split('/')[..^1]);
         foreach (var part in address.Split(['/', '\\'], StringSplitOptions.RemoveEmptyEntries))

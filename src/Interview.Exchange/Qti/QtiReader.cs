@@ -10,7 +10,7 @@ namespace Interview.Exchange.Qti;
 /// <summary>Reads an item.</summary>
 /// <param name="root">The item, with the names of QTI 3.</param>
 /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
-internal sealed class QtiReader(XElement root, Intake intake, Func<string, string?> keep)
+internal sealed class QtiReader(XElement root, ImportCollector collector, Func<string, string?> keep)
 {
     private static readonly ImmutableArray<string> Known =
     [
@@ -32,7 +32,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             throw new UnreadableException("This isn't a QTI 2 or 3 item, or a QTI 1.2 quiz.", _line);
         }
 
-        intake.Take(_line, _title, () =>
+        collector.Take(_line, _title, () =>
         {
             var interactions = body.Descendants()
                 .Where(each => each.Name.LocalName.EndsWith("-interaction", StringComparison.Ordinal))
@@ -45,7 +45,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
                 Title = _title,
                 Tags = tags,
                 Explanation = GetFeedback(Explanation),
-                Prompt = Prompt(body),
+                Prompt = ReadPrompt(body),
             };
             var question = WithAnswers(item, interactions) ?? throw new UnreadableException(Reason(interactions));
             NoteLosses(body, question);
@@ -66,13 +66,13 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         _ => $"It has {interactions.Count} questions in one. Split them into separate items.",
     };
 
-    private string Prompt(XElement body) => string.Join(
-        "\n\n", new[] { Text(body), Text(Find(body, "prompt")) }.Where(text => text.Length > 0));
+    private string ReadPrompt(XElement body) => string.Join(
+        "\n\n", new[] { ReadText(body), ReadText(Find(body, "prompt")) }.Where(text => text.Length > 0));
 
-    private string Text(XElement? element) => QtiHtml.MarkdownOf(element, Warn, keep);
+    private string ReadText(XElement? element) => QtiHtml.ToMarkdown(element, Warn, keep);
 
     // Line numbers restart in each file of a package, so the warning names the question.
-    private void Warn(string what) => intake.Note(_line, $"\"{_title}\": {what}");
+    private void Warn(string what) => collector.Note(_line, $"\"{_title}\": {what}");
 
     // Only per-option feedback can be imported. Other feedback depends on rules.
     private void NoteLosses(XElement body, Item item)
@@ -91,9 +91,9 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         }
     }
 
-    private Item Open(Item item)
+    private Item ReadOpen(Item item)
     {
-        var points = root.Descendants().Where(QtiHtml.IsForScorers).Select(Text);
+        var points = root.Descendants().Where(QtiHtml.IsForScorers).Select(ReadText);
         return item with { Kind = ItemKind.Open, Explanation = Sections.WithRubric(item.Explanation, points) };
     }
 
@@ -103,11 +103,11 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
             && _answers.IsNumber(only);
         return interactions switch
         {
-            [{ Name.LocalName: "qti-choice-interaction" } choice] => Choice(item, choice),
-            [{ Name.LocalName: "qti-order-interaction" } order] => Order(item, order),
-            [{ Name.LocalName: "qti-match-interaction" } match] => Match(item, match),
-            [{ Name.LocalName: "qti-extended-text-interaction" }] => Open(item),
-            [{ Name.LocalName: "qti-text-entry-interaction" } entry] when isNumber => Number(item, entry),
+            [{ Name.LocalName: "qti-choice-interaction" } choice] => ReadChoice(item, choice),
+            [{ Name.LocalName: "qti-order-interaction" } order] => ReadOrder(item, order),
+            [{ Name.LocalName: "qti-match-interaction" } match] => ReadMatch(item, match),
+            [{ Name.LocalName: "qti-extended-text-interaction" }] => ReadOpen(item),
+            [{ Name.LocalName: "qti-text-entry-interaction" } entry] when isNumber => ReadNumber(item, entry),
             [_, ..] when interactions.All(each =>
                 each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") =>
                     ReadCloze(item),
@@ -115,15 +115,15 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         };
     }
 
-    private Item Choice(Item item, XElement choice)
+    private Item ReadChoice(Item item, XElement choice)
     {
         var right = _answers.RequireAnswers(choice).ToHashSet(StringComparer.Ordinal);
         var parts = All(choice, "simple-choice").Select(option => new ItemPart(
-            Text(option),
+            ReadText(option),
             right.Contains(NameOf(option)),
             string.Join(
                 "\n\n",
-                option.Descendants().Where(QtiHtml.IsFeedback).Select(Text).Append(GetFeedback(NameOf(option)))
+                option.Descendants().Where(QtiHtml.IsFeedback).Select(ReadText).Append(GetFeedback(NameOf(option)))
                     .Where(text => text.Length > 0))));
         return item with
         {
@@ -132,9 +132,9 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         };
     }
 
-    private Item Order(Item item, XElement order)
+    private Item ReadOrder(Item item, XElement order)
     {
-        var texts = Named(All(order, "simple-choice"), Text);
+        var texts = Named(All(order, "simple-choice"), ReadText);
         return item with
         {
             Kind = ItemKind.Order,
@@ -143,7 +143,7 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         };
     }
 
-    private Item Match(Item item, XElement match)
+    private Item ReadMatch(Item item, XElement match)
     {
         var sets = All(match, "simple-match-set").ToList();
         if (sets.Count != 2)
@@ -160,41 +160,41 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return item with { Kind = ItemKind.Match, Parts = Pairs.Of(rows, partners, right, Warn) };
 
         Dictionary<string, ItemPart> Choices(XElement set) =>
-            Named(All(set, "simple-associable-choice"), choice => new ItemPart(Text(choice)));
+            Named(All(set, "simple-associable-choice"), choice => new ItemPart(ReadText(choice)));
     }
 
-    private Item Number(Item item, XElement entry)
+    private Item ReadNumber(Item item, XElement entry)
     {
-        var (right, below, above) = _answers.Tolerance(entry, _answers.RequireAnswers(entry)[0]);
+        var (right, below, above) = _answers.ReadTolerance(entry, _answers.RequireAnswers(entry)[0]);
         if (below != above)
         {
             Warn("Its tolerance was smaller on one side. Now the larger one applies to both.");
         }
 
         // Within a sentence, the place of the number stays visible.
-        var shown = QtiHtml.MarkdownOf(Find(root, "item-body"), Warn, keep, _ => "…");
+        var shown = QtiHtml.ToMarkdown(Find(root, "item-body"), Warn, keep, _ => "…");
         return item with
         {
             Kind = ItemKind.Numeric,
             Prompt = shown.EndsWith('…') ? item.Prompt : shown,
             Tolerance = Math.Max(below, above),
-            Parts = [new ItemPart(BankItem.Number(right))],
+            Parts = [new ItemPart(BankItem.FormatNumber(right))],
         };
     }
 
     private Item ReadCloze(Item item)
     {
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
-        var prompt = QtiHtml.MarkdownOf(Find(root, "item-body"), Warn, keep, gap =>
+        var prompt = QtiHtml.ToMarkdown(Find(root, "item-body"), Warn, keep, gap =>
         {
-            if (_answers.IsNumber(gap) && _answers.Tolerance(gap, _answers.RequireAnswers(gap)[0]) is not (_, 0, 0))
+            if (_answers.IsNumber(gap) && _answers.ReadTolerance(gap, _answers.RequireAnswers(gap)[0]) is not (_, 0, 0))
             {
                 Warn("The tolerance of a number in a gap was skipped: numbers must match exactly.");
             }
 
             var choices = Named(All(gap, "inline-choice"), choice => choice.Value.Trim());
             words.UnionWith(choices.Values);
-            return Gaps.Of(_answers.GetGapAnswers(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
+            return Gaps.Format(_answers.GetGapAnswers(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
         });
         return item with { Kind = ItemKind.Cloze, Prompt = prompt, Words = [.. words] };
     }
@@ -213,5 +213,5 @@ internal sealed class QtiReader(XElement root, Intake intake, Func<string, strin
         return texts;
     }
 
-    private string GetFeedback(string identifier) => Text(_feedback[identifier].FirstOrDefault());
+    private string GetFeedback(string identifier) => ReadText(_feedback[identifier].FirstOrDefault());
 }

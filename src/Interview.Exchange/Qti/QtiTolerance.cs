@@ -14,7 +14,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
     /// <summary>Reads how an answer is compared with a number.</summary>
     /// <param name="rules">The comparisons that name the answer.</param>
     /// <param name="right">The number that is declared right.</param>
-    public static QtiTolerance Of(IEnumerable<XElement> rules, decimal right)
+    public static QtiTolerance Read(IEnumerable<XElement> rules, decimal right)
     {
         var byName = rules.ToLookup(rule => rule.Name.LocalName, StringComparer.Ordinal);
         var near = byName["qti-equal"]
@@ -27,7 +27,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
 
         decimal? Bound(params string[] names) => names.SelectMany(name => byName[name])
             .Select(rule => Find(rule, "base-value"))
-            .FirstOrDefault() is { } value ? QtiAnswers.Decimal(value.Value) : null;
+            .FirstOrDefault() is { } value ? QtiAnswers.ParseDecimal(value.Value) : null;
     }
 
     // A relative tolerance is in percent.
@@ -35,7 +35,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
     {
         var unit = rule.Attribute("tolerance-mode")?.Value == "relative" ? Math.Abs(right) / 100 : 1;
         var sizes = (rule.Attribute("tolerance")?.Value ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(size => QtiAnswers.Decimal(size) * unit)
+            .Select(size => QtiAnswers.ParseDecimal(size) * unit)
             .DefaultIfEmpty()
             .ToList();
         return new QtiTolerance(right, sizes[0], sizes[^1]);
@@ -43,7 +43,7 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
 
     private static QtiTolerance Rounded(XElement rule, decimal right)
     {
-        var figures = (int)QtiAnswers.Decimal(rule.Attribute("figures")?.Value ?? "");
+        var figures = (int)QtiAnswers.ParseDecimal(rule.Attribute("figures")?.Value ?? "");
         var digits = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0
             ? 0
             : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;

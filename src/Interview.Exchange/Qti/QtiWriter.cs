@@ -16,7 +16,7 @@ internal static partial class QtiWriter
         var root = Element(
             "assessment-item",
             new XAttribute("identifier", item.Id.Length > 0 ? Identifier(item.Id) : $"item-{number}"),
-            new XAttribute("title", BankText.TitleOf(item)),
+            new XAttribute("title", BankText.GetTitle(item)),
             new XAttribute("adaptive", "false"),
             new XAttribute("time-dependent", "false"),
             new XAttribute(XNamespace.Xml + "lang", "en"),
@@ -46,7 +46,7 @@ internal static partial class QtiWriter
     /// <summary>Converts a question ID to a QTI identifier, with periods in place of slashes.</summary>
     private static string Identifier(string id)
     {
-        var name = Others().Replace(id.Replace('/', '.'), "_");
+        var name = OthersRegex().Replace(id.Replace('/', '.'), "_");
         return char.IsAsciiLetter(name[0]) ? name : $"_{name}";
     }
 
@@ -70,5 +70,5 @@ internal static partial class QtiWriter
         Element("content-body", QtiHtml.Block(text)));
 
     [GeneratedRegex("[^A-Za-z0-9.-]", RegexOptions.NonBacktracking)]
-    private static partial Regex Others();
+    private static partial Regex OthersRegex();
 }

@@ -34,7 +34,7 @@ internal static partial class AnswerKey
     /// <summary>Removes "A)", "B)", and so on if every option has its letter, because options get shuffled.</summary>
     public static List<string> RemoveLetters(List<string> options) =>
         options.Index().All(option => option.Item.Length == 0 || GetLetter(option.Item) == option.Index)
-            ? options.ConvertAll(option => Lettered().Replace(option, "${text}"))
+            ? options.ConvertAll(option => LetteredRegex().Replace(option, "${text}"))
             : options;
 
     private static int FindText(string key, List<string> options) => options.IndexOf(key) is >= 0 and var exact
@@ -51,12 +51,12 @@ internal static partial class AnswerKey
         }
 
         // "B) A lease" must neither contradict itself nor go on to a second option.
-        var text = Lettered().Match(key).Groups["text"].Value;
+        var text = LetteredRegex().Match(key).Groups["text"].Value;
         var named = FindText(text, options);
-        return named == GetLetter(key) || (named < 0 && !AnotherLetter().IsMatch(text)) ? [GetLetter(key)] : [];
+        return named == GetLetter(key) || (named < 0 && !AnotherLetterRegex().IsMatch(text)) ? [GetLetter(key)] : [];
     }
 
-    private static int GetLetter(string text) => Lettered().Match(text).Groups["letter"].Value is [var letter]
+    private static int GetLetter(string text) => LetteredRegex().Match(text).Groups["letter"].Value is [var letter]
         ? char.ToUpperInvariant(letter) - 'A'
         : -1;
 
@@ -64,14 +64,14 @@ internal static partial class AnswerKey
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
 
     private static string[] Split(string key) =>
-        Separator().Replace(key, " ").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        SeparatorRegex().Replace(key, " ").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     [GeneratedRegex(@"option|choice|answer|\band\b|\.0*$|[\s,;|&_()\[\]'""`]", Options)]
-    private static partial Regex Separator();
+    private static partial Regex SeparatorRegex();
 
     [GeneratedRegex(@"^\(?(?<letter>[a-i])(\)|[.:]\s|\s[-–—:]\s)\s*(?<text>\S.*)", Options)]
-    private static partial Regex Lettered();
+    private static partial Regex LetteredRegex();
 
     [GeneratedRegex(@"[\s,;]\(?[b-i][.)]\s", Options)]
-    private static partial Regex AnotherLetter();
+    private static partial Regex AnotherLetterRegex();
 }

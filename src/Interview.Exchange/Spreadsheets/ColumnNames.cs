@@ -21,7 +21,7 @@ internal static partial class ColumnNames
 
     /// <summary>The letter or digit in a name such as "Option B", or null.</summary>
     public static char? GetOptionLabel(string name) =>
-        Label().Match(Normalize(name)) is { Success: true } match ? match.Value[^1] : null;
+        LabelRegex().Match(Normalize(name)) is { Success: true } match ? match.Value[^1] : null;
 
     public static ColumnRole[] GetRoles(TableRow header, int columnCount)
     {
@@ -48,21 +48,21 @@ internal static partial class ColumnNames
 
     private static ColumnRole GetRole(string name)
     {
-        var groups = Role().Match(name).Groups;
+        var groups = RoleRegex().Match(name).Groups;
         return Enum.GetValues<ColumnRole>().FirstOrDefault(role => groups[role.ToString()].Success);
     }
 
     // "Answer 1 - max 75 characters" and "answer_1" are both "answer 1".
     private static string Normalize(string name) => name.Length > MaxLength
         ? ""
-        : Noise().Replace(name, " ").Trim().ToLowerInvariant();
+        : NoiseRegex().Replace(name, " ").Trim().ToLowerInvariant();
 
     [GeneratedRegex(
         @"(\s[-–]\s|\(|\n)[\s\S]*|[\s_*:./-]+", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Noise();
+    private static partial Regex NoiseRegex();
 
     [GeneratedRegex($"(^|^{Option}| )[a-i]$|[0-9]$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Label();
+    private static partial Regex LabelRegex();
 
     [GeneratedRegex(
         "^((?<Question>((interview|quiz) )?questions?( ?(text|stem|body))?|q|ques|mcq|prompt|stem|text|front|term"
@@ -77,5 +77,5 @@ internal static partial class ColumnNames
             + "|(?<Tags>tags?|category|topic|subject|domain|skill)"
             + "|(?<Level>level|difficulty( ?level)?))$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Role();
+    private static partial Regex RoleRegex();
 }

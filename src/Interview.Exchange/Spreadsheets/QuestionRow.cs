@@ -29,7 +29,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
     }
 
     public bool IsAmbiguous(KeyStyle first, KeyStyle second) =>
-        FindCorrect(first) is { } one && FindCorrect(second) is { } other && !one.SequenceEqual(other);
+        FindCorrect(first) is { } indexes && FindCorrect(second) is { } other && !indexes.SequenceEqual(other);
 
     public Item ToItem(KeyStyle style, Action<string> lose)
     {
@@ -74,7 +74,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
     private IEnumerable<ItemPart> GetParts(KeyStyle style)
     {
         var wrongCells = GetCells(ColumnRole.Wrong).ToList();
-        var wrong = (wrongCells is [var list] && QuotedList().IsMatch(list) ? SplitOptions(list) : wrongCells)
+        var wrong = (wrongCells is [var list] && QuotedListRegex().IsMatch(list) ? SplitOptions(list) : wrongCells)
             .Select(text => new ItemPart(Convert(text), IsRight: false));
         if (!HasOptions)
         {
@@ -82,7 +82,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         }
 
         var correct = FindCorrect(style) ?? throw new UnreadableException(
-            $"Its answer, {Intake.QuoteName(Answer)}, matches no option. Answers are read as {AnswerKey.Describe(style)}.");
+            $"Its answer, {ImportCollector.QuoteName(Answer)}, matches no option. Answers are read as {AnswerKey.Describe(style)}.");
         return AnswerKey.RemoveLetters(Options)
             .Select((text, index) => new ItemPart(Convert(text), correct.Contains(index)))
             .Concat(wrong);
@@ -103,7 +103,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         };
         if (level is null && text.Length > 0)
         {
-            lose($"The level {Intake.QuoteName(text)} was ignored. Use 1 to 5, or easy, medium, or hard.");
+            lose($"The level {ImportCollector.QuoteName(text)} was ignored. Use 1 to 5, or easy, medium, or hard.");
         }
 
         return level is null ? [] : [Label.Level + level];
@@ -111,10 +111,10 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
 
     // Cells are plain text, so that a*b*c and __init__ survive. Only backticks show that the author meant Markdown.
     private static string Convert(string cell) =>
-        cell.AsSpan().Count('`') > 1 ? ForeignMarkdown.FromCell(cell) : Markdown.OfPlain(cell);
+        cell.AsSpan().Count('`') > 1 ? ForeignMarkdown.FromCell(cell) : Markdown.FromPlain(cell);
 
-    private static IEnumerable<string> SplitOptions(string cell) => QuotedList().Match(cell) is { Success: true }
-        ? Quoted().Matches(cell).Select(item => Escape().Replace(item.Value[1..^1], "${character}"))
+    private static IEnumerable<string> SplitOptions(string cell) => QuotedListRegex().Match(cell) is { Success: true }
+        ? QuotedRegex().Matches(cell).Select(item => EscapeRegex().Replace(item.Value[1..^1], "${character}"))
         : cell.Split(
             "\n|;".FirstOrDefault(cell.Contains, ','),
             StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
@@ -125,12 +125,12 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
     private string GetText(ColumnRole role) => string.Join("\n\n", GetCells(role).Where(cell => cell.Length > 0));
 
     [GeneratedRegex("""^\[\s*["'].*["']\s*\]$""", RegexOptions.Singleline | RegexOptions.NonBacktracking)]
-    private static partial Regex QuotedList();
+    private static partial Regex QuotedListRegex();
 
     [GeneratedRegex(
         """["](\\.|[^"\\])*"|'(\\.|[^'\\])*'""", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Quoted();
+    private static partial Regex QuotedRegex();
 
     [GeneratedRegex("""\\(?<character>["'\\])""", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Escape();
+    private static partial Regex EscapeRegex();
 }

@@ -42,5 +42,5 @@ internal sealed record SheetLayout(
         .Select(group => (group.Key, string.Join(", ", group)));
 
     private string GetName(int column) =>
-        Header?[column] is { Length: > 0 } name ? Intake.QuoteName(name) : $"column {column + 1}";
+        Header?[column] is { Length: > 0 } name ? ImportCollector.QuoteName(name) : $"column {column + 1}";
 }

@@ -7,7 +7,7 @@ namespace Interview.Judge.Reading;
 internal sealed partial class ExpressionParser
 {
     /// <summary>Parses a call's arguments, starting after the opening parenthesis.</summary>
-    public Call Arguments(Expression function)
+    public Call ParseArguments(Expression function)
     {
         var (positional, named) = (new List<Expression>(), new List<(string? Keyword, Expression Value)>());
         while (!tokens.IsNext(")"))
@@ -24,9 +24,9 @@ internal sealed partial class ExpressionParser
             else
             {
                 var item = named.Count == 0 || tokens.IsNext("*")
-                    ? Item()
+                    ? ParseItem()
                     : throw tokens.Refuse("A positional argument can't follow a keyword argument.");
-                positional.Add(tokens.IsNext("for") ? Comprehension(item, collector: null) : item);
+                positional.Add(tokens.IsNext("for") ? ParseComprehension(item, collector: null) : item);
             }
 
             if (!tokens.TryTake(","))
@@ -36,38 +36,41 @@ internal sealed partial class ExpressionParser
         }
 
         return Closed(")", positional.Exists(each => each is Starred) || named.Exists(each => each.Keyword is null)
-            ? Library("vm_apply", function, new Display(DisplayKind.Tuple, positional), Merged(
+            ? CallLibrary("vm_apply", function, new Display(DisplayKind.Tuple, positional), MergeDicts(
                 named.Select(each =>
                     (each.Keyword is null ? null : (Expression)new Literal(each.Keyword), each.Value))))
             : new(function, [.. positional, .. named.Select(each => each.Value)], [.. named.Select(n => n.Keyword!)]));
     }
 
-    private static Call Library(string name, params List<Expression> arguments) =>
+    private static Call CallLibrary(string name, params List<Expression> arguments) =>
         new(new Intrinsic(name), arguments, []);
 
     /// <summary>Builds a dict expression in which entries without a key are unpacked with <c>**</c>.</summary>
-    private static Call Merged(IEnumerable<(Expression? Key, Expression Value)> entries) => Library("vm_merged", [
+    private static Call MergeDicts(
+        IEnumerable<(Expression? Key, Expression Value)> entries) => CallLibrary("vm_merged", [
         .. entries.Select(each =>
             each.Key is null ? each.Value : new Display(DisplayKind.Dict, [each.Key, each.Value])),
     ]);
 
-    private Expression Atom() => tokens.Next switch
+    private Expression ParseAtom() => tokens.Next switch
     {
         { Kind: TokenKind.Name } => new Name(tokens.Take().Text),
-        { Kind: TokenKind.Number } => new Literal(Number(tokens.Take())),
-        { Kind: TokenKind.String } => new StringParser(source, tokens).Adjacent(),
+        { Kind: TokenKind.Number } => new Literal(ParseNumber(tokens.Take())),
+        { Kind: TokenKind.String } => new StringParser(source, tokens).ParseAdjacent(),
         _ when tokens.TryTake("None") => new Literal(null),
         _ when tokens.TryTake("...") => new Intrinsic("Ellipsis"),
         _ when tokens.TryTake("True") => new Literal(true),
         _ when tokens.TryTake("False") => new Literal(false),
-        _ when tokens.TryTake("(") => Closed(")", Parenthesized()),
+        _ when tokens.TryTake("(") => Closed(")", ParseParenthesized()),
         _ when tokens.TryTake("[") =>
-            Closed("]", tokens.IsNext("]") ? new Display(DisplayKind.List, []) : Items(DisplayKind.List, Item(), "]")),
-        _ when tokens.TryTake("{") => Closed("}", Braced()),
+            Closed("]", tokens.IsNext("]")
+                ? new Display(DisplayKind.List, [])
+                : ParseItems(DisplayKind.List, ParseItem(), "]")),
+        _ when tokens.TryTake("{") => Closed("}", ParseBraced()),
         _ => throw tokens.Unexpected("a value"),
     };
 
-    private static object Number(Token token)
+    private static object ParseNumber(Token token)
     {
         var text = token.Text.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant();
         var radix = text switch { ['0', 'x', ..] => 16, ['0', 'o', ..] => 8, ['0', 'b', ..] => 2, _ => 10 };
@@ -83,48 +86,49 @@ internal sealed partial class ExpressionParser
             : throw new RefusedException("The judge can't parse this number.", token.At.Line);
     }
 
-    private Expression Parenthesized()
+    private Expression ParseParenthesized()
     {
         if (tokens.IsNext(")") || tokens.IsNext("yield"))
         {
-            return tokens.IsNext(")") ? new Display(DisplayKind.Tuple, []) : Yielded();
+            return tokens.IsNext(")") ? new Display(DisplayKind.Tuple, []) : ParseYield();
         }
 
-        var first = Item();
-        return tokens.IsNext(",") || tokens.IsNext("for") ? Items(DisplayKind.Tuple, first, ")") : first;
+        var first = ParseItem();
+        return tokens.IsNext(",") || tokens.IsNext("for") ? ParseItems(DisplayKind.Tuple, first, ")") : first;
     }
 
-    private Expression Items(DisplayKind kind, Expression first, string bracket)
+    private Expression ParseItems(DisplayKind kind, Expression first, string bracket)
     {
         if (tokens.IsNext("for"))
         {
-            return Comprehension(first, kind == DisplayKind.Tuple ? null : kind);
+            return ParseComprehension(first, kind == DisplayKind.Tuple ? null : kind);
         }
 
         var items = new List<Expression> { first };
         while (tokens.TryTake(",") && !tokens.IsNext(bracket))
         {
-            items.Add(Item());
+            items.Add(ParseItem());
         }
 
         return new Display(kind, items);
     }
 
-    private Expression Braced()
+    private Expression ParseBraced()
     {
         var entries = new List<(Expression? Key, Expression Value)>();
         while (!tokens.IsNext("}"))
         {
-            var key = tokens.TryTake("**") ? null : Item();
+            var key = tokens.TryTake("**") ? null : ParseItem();
             if (key is not null && entries.Count == 0 && !tokens.IsNext(":"))
             {
-                return Items(DisplayKind.Set, key, "}");
+                return ParseItems(DisplayKind.Set, key, "}");
             }
 
             entries.Add((key, key is null || tokens.TryTake(":") ? ParseExpression() : throw tokens.Unexpected("`:`")));
             if (entries is [({ } only, var value)] && tokens.IsNext("for"))
             {
-                return Comprehension(new Display(DisplayKind.Tuple, [only, value]) { At = only.At }, DisplayKind.Dict);
+                return ParseComprehension(
+                    new Display(DisplayKind.Tuple, [only, value]) { At = only.At }, DisplayKind.Dict);
             }
 
             if (!tokens.TryTake(","))
@@ -134,18 +138,18 @@ internal sealed partial class ExpressionParser
         }
 
         return entries.Exists(each => each.Key is null)
-            ? Merged(entries)
+            ? MergeDicts(entries)
             : new Display(DisplayKind.Dict, [.. entries.SelectMany(each => new[] { each.Key!, each.Value })]);
     }
 
     /// <summary>
     /// Parses a comprehension into a call to a looping function, which is a generator if there's no collector.
     /// </summary>
-    private Call Comprehension(Expression element, DisplayKind? collector)
+    private Call ParseComprehension(Expression element, DisplayKind? collector)
     {
         var (items, result, depth) = (new Name(".items"), new Name(".result"), tokens.Depth);
-        Expression innermost = collector is null ? new Yield(element) : Library("vm_collect", result, element);
-        var loop = (For)Clauses(innermost with { At = element.At });
+        Expression innermost = collector is null ? new Yield(element) : CallLibrary("vm_collect", result, element);
+        var loop = (For)ParseClauses(innermost with { At = element.At });
         tokens.Depth = depth;
         List<Node> body = collector is null
             ? [loop with { Items = items }]
@@ -155,19 +159,19 @@ internal sealed partial class ExpressionParser
         var call = new Call(function, [loop.Items], []);
         return tokens.WithExtent(element.At, collector switch
         {
-            DisplayKind.Set => Library("set", call),
-            DisplayKind.Dict => Library("dict", call),
+            DisplayKind.Set => CallLibrary("set", call),
+            DisplayKind.Dict => CallLibrary("dict", call),
             _ => call,
         });
     }
 
-    private Node Clauses(Node innermost)
+    private Node ParseClauses(Node innermost)
     {
         var start = tokens.Next.At;
         tokens.Descend();
         if (tokens.TryTake("if"))
         {
-            return new If(Climb(OrLevel), [Clauses(innermost)], []) { At = start };
+            return new If(ParseBinary(OrLevel), [ParseClauses(innermost)], []) { At = start };
         }
 
         if (!tokens.TryTake("for"))
@@ -175,8 +179,8 @@ internal sealed partial class ExpressionParser
             return innermost;
         }
 
-        var target = Targets();
+        var target = ParseTargets();
         tokens.Expect("in");
-        return new For(target, Climb(OrLevel), [Clauses(innermost)], []) { At = start };
+        return new For(target, ParseBinary(OrLevel), [ParseClauses(innermost)], []) { At = start };
     }
 }

@@ -11,7 +11,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private const int SignLevel = 11;
 
     /// <summary>Returns a symbol's arithmetic operator and precedence, or null if it has none.</summary>
-    public static (Operator Operator, int Level)? Arithmetic(string symbol) => symbol switch
+    public static (Operator Operator, int Level)? FindOperator(string symbol) => symbol switch
     {
         "|" => (Operator.Or, BitsLevel),
         "^" => (Operator.Xor, 6),
@@ -29,27 +29,27 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     };
 
     /// <summary>Parses one expression, or a comma-separated list as a tuple.</summary>
-    public Expression ParseExpressionList() => tokens.IsNext("yield") ? Yielded() : Commas(Item);
+    public Expression ParseExpressionList() => tokens.IsNext("yield") ? ParseYield() : ParseCommaList(ParseItem);
 
     /// <summary>Parses the loop targets between <c>for</c> and <c>in</c>.</summary>
-    public Expression Targets() => Commas(() => tokens.IsNext("*") ? Item() : Climb(BitsLevel));
+    public Expression ParseTargets() => ParseCommaList(() => tokens.IsNext("*") ? ParseItem() : ParseBinary(BitsLevel));
 
     /// <summary>Parses an atom with an optional sign.</summary>
-    public Expression Signed() => Climb(SignLevel);
+    public Expression ParseSigned() => ParseBinary(SignLevel);
 
     /// <summary>Parses a single expression.</summary>
     public Expression ParseExpression()
     {
         var (start, depth) = (tokens.Next.At, tokens.Depth);
         tokens.Descend();
-        var value = tokens.TryTake("lambda") ? Lambda(start) : Climb(OrLevel);
+        var value = tokens.TryTake("lambda") ? ParseLambda(start) : ParseBinary(OrLevel);
         if (value is Name name && tokens.TryTake(":="))
         {
             value = tokens.WithExtent(start, new Walrus(name, ParseExpression()));
         }
         else if (tokens.TryTake("if"))
         {
-            var test = Climb(OrLevel);
+            var test = ParseBinary(OrLevel);
             tokens.Expect("else");
             value = tokens.WithExtent(start, new Conditional(test, value, ParseExpression()));
         }
@@ -59,7 +59,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     }
 
     /// <summary>Parses a function's parameters up to ")", or a lambda's up to ":".</summary>
-    public List<Parameter> Parameters(string end)
+    public List<Parameter> ParseParameters(string end)
     {
         var (parameters, kind) = (new List<Parameter>(), ParameterKind.Positional);
         while (!tokens.IsNext(end))
@@ -73,7 +73,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             else if (own != ParameterKind.Rest || !tokens.IsNext(","))
             {
                 var name = tokens.TakeName();
-                _ = end == ")" && tokens.TryTake(":") ? Item() : null;
+                _ = end == ")" && tokens.TryTake(":") ? ParseItem() : null;
                 parameters.Add(new(name, own, tokens.TryTake("=") ? ParseExpression() : null));
                 RequireOrder(parameters);
             }
@@ -102,7 +102,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         }
     }
 
-    private Expression Commas(Func<Expression> item)
+    private Expression ParseCommaList(Func<Expression> item)
     {
         var start = tokens.Next.At;
         var items = new List<Expression> { item() };
@@ -124,32 +124,32 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             is "(" or "[" or "{" or "-" or "+" or "~" or "*" or "not" or "lambda" or "None" or "True" or "False"
             or "..." or "await" or "yield");
 
-    private Expression Item() =>
+    private Expression ParseItem() =>
         tokens.Next.At is var start && tokens.TryTake("*")
-            ? tokens.WithExtent(start, new Starred(Climb(BitsLevel)))
+            ? tokens.WithExtent(start, new Starred(ParseBinary(BitsLevel)))
             : ParseExpression();
 
-    private Yield Yielded()
+    private Yield ParseYield()
     {
         var start = tokens.Take().At;
         return tokens.IsNext("from")
             ? throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.")
-            : tokens.WithExtent(start, new Yield(BeginsExpression() ? Commas(Item) : new Literal(null)));
+            : tokens.WithExtent(start, new Yield(BeginsExpression() ? ParseCommaList(ParseItem) : new Literal(null)));
     }
 
-    private Routine Lambda(Extent start)
+    private Routine ParseLambda(Extent start)
     {
-        var parameters = Parameters(":");
+        var parameters = ParseParameters(":");
         var body = ParseExpression();
         return tokens.WithExtent(
             start, new Routine(RoutineKind.Function, "<lambda>", parameters, [new Return(body) { At = body.At }]));
     }
 
-    private Expression Climb(int level)
+    private Expression ParseBinary(int level)
     {
         var (start, depth) = (tokens.Next.At, tokens.Depth);
-        var left = Prefixed(level);
-        while (Infix(left, level) is { } longer)
+        var left = ParsePrefix(level);
+        while (ParseInfix(left, level) is { } longer)
         {
             left = tokens.WithExtent(start, longer);
             tokens.Descend();
@@ -159,30 +159,30 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         return left;
     }
 
-    private Expression Prefixed(int level)
+    private Expression ParsePrefix(int level)
     {
         var start = tokens.Next.At;
         if (level <= NotLevel && tokens.TryTake("not"))
         {
             tokens.Descend();
-            return tokens.WithExtent(start, new Not(Climb(NotLevel)));
+            return tokens.WithExtent(start, new Not(ParseBinary(NotLevel)));
         }
 
         if (!tokens.IsNext("-") && !tokens.IsNext("+") && !tokens.IsNext("~"))
         {
-            return Postfixed();
+            return ParsePostfix();
         }
 
         var sign = tokens.Take().Text;
         tokens.Descend();
-        return tokens.WithExtent<Expression>(start, (sign, Climb(SignLevel)) switch
+        return tokens.WithExtent<Expression>(start, (sign, ParseBinary(SignLevel)) switch
         {
             ("-", Literal { Value: System.Numerics.BigInteger whole }) => new Literal(-whole),
             (_, var operand) => new Call(new Intrinsic("vm_signed"), [new Literal(sign), operand], []),
         });
     }
 
-    private Expression? Infix(Expression left, int level)
+    private Expression? ParseInfix(Expression left, int level)
     {
         if (tokens.Next.Text is "@" or "@=" || (left is Literal && tokens.Next.Text is "j" or "J"))
         {
@@ -194,29 +194,29 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             return null;
         }
 
-        if (Arithmetic(tokens.Next.Text) is var (op, own) && own >= level)
+        if (FindOperator(tokens.Next.Text) is var (op, own) && own >= level)
         {
             tokens.Take();
             tokens.Descend();
-            var right = Climb(op == Operator.Power ? SignLevel : own + 1);
+            var right = ParseBinary(op == Operator.Power ? SignLevel : own + 1);
             tokens.Depth--;
             return new Binary(op, left, right);
         }
 
         var links = new List<(Operator, Expression)>();
-        while (level <= CompareLevel && Comparison() is { } comparison)
+        while (level <= CompareLevel && ParseComparison() is { } comparison)
         {
-            links.Add((comparison, Climb(BitsLevel)));
+            links.Add((comparison, ParseBinary(BitsLevel)));
         }
 
         return links is [var (only, operand)] ? new Binary(only, left, operand)
             : links.Count > 0 ? new Chain(left, links)
-            : level <= AndLevel && tokens.TryTake("and") ? new Logical(IsOr: false, left, Climb(NotLevel))
-            : level <= OrLevel && tokens.TryTake("or") ? new Logical(IsOr: true, left, Climb(AndLevel))
+            : level <= AndLevel && tokens.TryTake("and") ? new Logical(IsOr: false, left, ParseBinary(NotLevel))
+            : level <= OrLevel && tokens.TryTake("or") ? new Logical(IsOr: true, left, ParseBinary(AndLevel))
             : null;
     }
 
-    private Operator? Comparison()
+    private Operator? ParseComparison()
     {
         if (tokens.IsNext("not") && tokens.Peek(1).Text == "in")
         {
@@ -235,25 +235,25 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             : tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
     }
 
-    private Expression Postfixed()
+    private Expression ParsePostfix()
     {
         var start = tokens.Next.At;
-        var value = tokens.WithExtent(start, Atom());
+        var value = tokens.WithExtent(start, ParseAtom());
         while (tokens.IsNext(".") || tokens.IsNext("(") || tokens.IsNext("["))
         {
             tokens.Descend();
             value = tokens.WithExtent<Expression>(start, tokens.Take().Text switch
             {
                 "." => new Member(value, tokens.TakeName()),
-                "(" => Arguments(value),
-                _ => new Subscript(value, Closed("]", Commas(Slice))),
+                "(" => ParseArguments(value),
+                _ => new Subscript(value, Closed("]", ParseCommaList(ParseSlice))),
             });
         }
 
         return value;
     }
 
-    private Expression Slice()
+    private Expression ParseSlice()
     {
         var start = tokens.Next.At;
         Expression Bound() => BeginsExpression() ? ParseExpression() : new Literal(null);

@@ -16,25 +16,25 @@ internal sealed partial class Lexer(string source, Extent within)
     private readonly List<Token> _tokens = [];
     private readonly Stack<int> _brackets = new();
     private readonly Indentation _indentation = new();
-    private int _at = within.Start;
+    private int _position = within.Start;
     private int _line = within.Line;
 
     /// <summary>Tokenizes a sequence of statements.</summary>
     public List<Token> ReadLines()
     {
-        while (_at < within.End)
+        while (_position < within.End)
         {
-            var start = _at;
-            _at = within.End - source.AsSpan(_at..within.End).TrimStart(" \t\f").Length;
-            if (_at < within.End && source[_at] is not ('#' or '\n'))
+            var start = _position;
+            _position = within.End - source.AsSpan(_position..within.End).TrimStart(" \t\f").Length;
+            if (_position < within.End && source[_position] is not ('#' or '\n'))
             {
-                _tokens.AddRange(_indentation.Enter(source[start.._at], new(start, _at, _line)));
+                _tokens.AddRange(_indentation.Enter(source[start.._position], new(start, _position, _line)));
             }
 
             ReadLine();
         }
 
-        _tokens.AddRange(_indentation.Enter("", new(_at, _at, _line)));
+        _tokens.AddRange(_indentation.Enter("", new(_position, _position, _line)));
         Add(TokenKind.End, 0);
         return _tokens;
     }
@@ -42,7 +42,7 @@ internal sealed partial class Lexer(string source, Extent within)
     /// <summary>Tokenizes an expression in an f-string.</summary>
     public List<Token> ReadExpression()
     {
-        while (_at < within.End)
+        while (_position < within.End)
         {
             ReadToken();
         }
@@ -64,7 +64,7 @@ internal sealed partial class Lexer(string source, Extent within)
     private void ReadLine()
     {
         var before = _tokens.Count;
-        while (_at < within.End && (source[_at] != '\n' || _brackets.Count > 0))
+        while (_position < within.End && (source[_position] != '\n' || _brackets.Count > 0))
         {
             ReadToken();
         }
@@ -80,15 +80,15 @@ internal sealed partial class Lexer(string source, Extent within)
             Add(TokenKind.Newline, 0);
         }
 
-        Skip(Math.Min(1, within.End - _at));
+        Skip(Math.Min(1, within.End - _position));
     }
 
     private void ReadToken()
     {
-        var word = Word.Match(source, _at, within.End - _at);
+        var word = Word.Match(source, _position, within.End - _position);
         if (!word.Success)
         {
-            Fault(Advice.OnCharacter(source.AsSpan(_at)));
+            EmitError(SyntaxAdvice.OnCharacter(source.AsSpan(_position)));
         }
         else if (word.Groups["skip"].Success)
         {
@@ -111,11 +111,11 @@ internal sealed partial class Lexer(string source, Extent within)
 
     private void ReadString(int prefix)
     {
-        var isFormatted = source.AsSpan(_at, prefix).ContainsAny('f', 'F');
-        var length = Strings.Length(source.AsSpan((_at + prefix)..within.End), isFormatted);
+        var isFormatted = source.AsSpan(_position, prefix).ContainsAny('f', 'F');
+        var length = Strings.MeasureLiteral(source.AsSpan((_position + prefix)..within.End), isFormatted);
         if (length < 0)
         {
-            Fault("The string on this line is never closed.");
+            EmitError("The string on this line is never closed.");
             return;
         }
 
@@ -133,7 +133,7 @@ internal sealed partial class Lexer(string source, Extent within)
             var opening = symbol == ")" ? "(" : symbol == "]" ? "[" : "{";
             if (!_brackets.TryPop(out var open) || _tokens[open].Text != opening)
             {
-                Fault($"This `{symbol}` has no matching `{opening}`.");
+                EmitError($"This `{symbol}` has no matching `{opening}`.");
                 return;
             }
         }
@@ -142,23 +142,23 @@ internal sealed partial class Lexer(string source, Extent within)
     }
 
     /// <summary>Emits an error token and skips the rest of the line.</summary>
-    private void Fault(string message)
+    private void EmitError(string message)
     {
-        _tokens.Add(new(TokenKind.Fault, message, new(_at, _at, _line)));
+        _tokens.Add(new(TokenKind.Fault, message, new(_position, _position, _line)));
         _brackets.Clear();
-        var end = source.IndexOf('\n', _at + 1, within.End - _at - 1);
-        Skip((end < 0 ? within.End : end) - _at);
+        var end = source.IndexOf('\n', _position + 1, within.End - _position - 1);
+        Skip((end < 0 ? within.End : end) - _position);
     }
 
     private void Add(TokenKind kind, int length)
     {
-        _tokens.Add(new(kind, source.Substring(_at, length), new(_at, _at + length, _line)));
+        _tokens.Add(new(kind, source.Substring(_position, length), new(_position, _position + length, _line)));
         Skip(length);
     }
 
     private void Skip(int length)
     {
-        _line += source.AsSpan(_at, length).Count('\n');
-        _at += length;
+        _line += source.AsSpan(_position, length).Count('\n');
+        _position += length;
     }
 }

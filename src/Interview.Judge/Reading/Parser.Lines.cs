@@ -3,13 +3,13 @@ namespace Interview.Judge.Reading;
 // The statements that fit on one line.
 internal sealed partial class Parser
 {
-    private List<Node> Line()
+    private List<Node> ParseLine()
     {
         var statements = new List<Node>();
         do
         {
             var start = _tokens.Next.At;
-            statements.AddRange(Simple().Select(statement => statement is Expression
+            statements.AddRange(ParseSimple().Select(statement => statement is Expression
                 ? statement
                 : _tokens.WithExtent(start, statement)));
         }
@@ -21,29 +21,29 @@ internal sealed partial class Parser
     private void EndLine() =>
         _ = _tokens.TryTake(TokenKind.Newline) ? 0 : throw _tokens.Unexpected("the end of the line");
 
-    private List<Node> Simple() =>
+    private List<Node> ParseSimple() =>
         _tokens.TryTake("pass") ? []
         : _tokens.TryTake("break") ? [new Break()]
         : _tokens.TryTake("continue") ? [new Continue()]
         : _tokens.TryTake(
             "return") ? [new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None)]
-        : _tokens.TryTake("raise") ? [Raise()]
+        : _tokens.TryTake("raise") ? [ParseRaise()]
         : _tokens.TryTake("assert") ? [new Assert(
             _expressions.ParseExpression(), _tokens.TryTake(",") ? _expressions.ParseExpression() : None)]
         : _tokens.TryTake("del") ? [new Delete(_expressions.ParseExpressionList())]
-        : _tokens.TryTake("global") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: true))
-        : _tokens.TryTake("nonlocal") ? Each(() => new Declare(_tokens.TakeName(), IsGlobal: false))
-        : _tokens.TryTake("import") ? Each(Import)
-        : _tokens.TryTake("from") ? ImportFrom()
-        : _tokens.IsNext("yield") && _tokens.Peek(1).Text == "from" ? [YieldFrom()]
-        : Assignment(_expressions.ParseExpressionList());
+        : _tokens.TryTake("global") ? ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: true))
+        : _tokens.TryTake("nonlocal") ? ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: false))
+        : _tokens.TryTake("import") ? ParseEach(ParseImport)
+        : _tokens.TryTake("from") ? ParseImportFrom()
+        : _tokens.IsNext("yield") && _tokens.Peek(1).Text == "from" ? [ParseYieldFrom()]
+        : ParseAssignment(_expressions.ParseExpressionList());
 
     private static Literal None => new(null);
 
-    private static Call Library(string name, params string[] arguments) =>
+    private static Call CallLibrary(string name, params string[] arguments) =>
         new(new Intrinsic(name), [.. arguments.Select(argument => new Literal(argument))], []);
 
-    private List<Node> Each(Func<Node> item)
+    private List<Node> ParseEach(Func<Node> item)
     {
         var items = new List<Node> { item() };
         while (_tokens.TryTake(",") && !_tokens.IsNext(")"))
@@ -54,7 +54,7 @@ internal sealed partial class Parser
         return items;
     }
 
-    private Raise Raise()
+    private Raise ParseRaise()
     {
         var error = _expressions.BeginsExpression() ? _expressions.ParseExpression() : null;
         return new(error is not null && _tokens.TryTake("from")
@@ -62,13 +62,13 @@ internal sealed partial class Parser
             : error);
     }
 
-    private For YieldFrom()
+    private For ParseYieldFrom()
     {
         _tokens.Position += 2;
         return new(new Name(".item"), _expressions.ParseExpression(), [new Yield(new Name(".item"))], []);
     }
 
-    private string Dotted()
+    private string ParseDottedName()
     {
         var name = _tokens.TakeName();
         while (_tokens.TryTake("."))
@@ -79,27 +79,27 @@ internal sealed partial class Parser
         return name;
     }
 
-    private Assign Import()
+    private Assign ParseImport()
     {
-        var module = Dotted();
+        var module = ParseDottedName();
         var alias = _tokens.TryTake("as") ? _tokens.TakeName() : null;
         module = alias is null ? module.Split('.')[0] : module;
-        return new([new Name(alias ?? module)], Library("vm_import", module));
+        return new([new Name(alias ?? module)], CallLibrary("vm_import", module));
     }
 
-    private List<Node> ImportFrom()
+    private List<Node> ParseImportFrom()
     {
-        var (at, module) = (_tokens.Next.At, Dotted());
+        var (at, module) = (_tokens.Next.At, ParseDottedName());
         _tokens.Expect("import");
         if (_tokens.TryTake("*"))
         {
-            return [Library("vm_import_all", module) with { At = at }];
+            return [CallLibrary("vm_import_all", module) with { At = at }];
         }
 
         var isParenthesized = _tokens.TryTake("(");
-        var imports = Each(() => _tokens.TakeName() is var name && _tokens.TryTake("as")
-            ? new Assign([new Name(_tokens.TakeName())], Library("vm_import", module, name))
-            : new Assign([new Name(name)], Library("vm_import", module, name)));
+        var imports = ParseEach(() => _tokens.TakeName() is var name && _tokens.TryTake("as")
+            ? new Assign([new Name(_tokens.TakeName())], CallLibrary("vm_import", module, name))
+            : new Assign([new Name(name)], CallLibrary("vm_import", module, name)));
         if (isParenthesized)
         {
             _tokens.Expect(")");
@@ -108,15 +108,15 @@ internal sealed partial class Parser
         return imports;
     }
 
-    private List<Node> Assignment(Expression first)
+    private List<Node> ParseAssignment(Expression first)
     {
         if (_tokens.TryTake(":"))
         {
-            return Annotation(first);
+            return ParseAnnotation(first);
         }
 
         if (_tokens.Next is { Kind: TokenKind.Symbol, Text: [.. var symbol, '='] }
-            && ExpressionParser.Arithmetic(symbol) is var (op, _))
+            && ExpressionParser.FindOperator(symbol) is var (op, _))
         {
             _tokens.Take();
             return [new AugmentedAssign(first, op, _expressions.ParseExpressionList())];
@@ -131,7 +131,7 @@ internal sealed partial class Parser
         return [all.Count == 1 ? first : new Assign(all[..^1], all[^1])];
     }
 
-    private List<Node> Annotation(Expression target)
+    private List<Node> ParseAnnotation(Expression target)
     {
         var annotation = _expressions.ParseExpression();
         var kind = annotation is Subscript(var generic, _) ? generic : annotation;

@@ -18,16 +18,16 @@ internal sealed partial class Parser
     {
         try
         {
-            var body = new Parser(source).Statements(until: TokenKind.End);
+            var body = new Parser(source).ParseStatements(until: TokenKind.End);
             return new(RoutineKind.Module, "<module>", [], body) { At = new(0, source.Length, 1) };
         }
         catch (RefusedException refusal) when (refusal is not UnsupportedException)
         {
-            throw Advice.Improve(refusal, source);
+            throw SyntaxAdvice.Improve(refusal, source);
         }
     }
 
-    private List<Node> Statements(TokenKind until)
+    private List<Node> ParseStatements(TokenKind until)
     {
         var statements = new List<Node>();
         while (!_tokens.TryTake(until) && !_tokens.TryTake(TokenKind.End))
@@ -35,7 +35,9 @@ internal sealed partial class Parser
             var (start, depth) = (_tokens.Next.At, _tokens.Depth);
             _tokens.Descend();
             statements.AddRange(
-                SkipsDemo() ? [] : Compound() is { } compound ? [compound with { At = start }] : Line());
+                TrySkipMainGuard()
+                    ? []
+                    : ParseCompound() is { } compound ? [compound with { At = start }] : ParseLine());
             _tokens.Depth = depth;
         }
 
@@ -43,7 +45,7 @@ internal sealed partial class Parser
     }
 
     /// <summary>Skips <c>if __name__ == "__main__":</c> and its block, whatever that contains.</summary>
-    private bool SkipsDemo()
+    private bool TrySkipMainGuard()
     {
         if (!_tokens.IsNext("if") || _tokens.Peek(1).Text != "__name__" || _tokens.Peek(2).Text != "=="
             || _tokens.Peek(3).Text is not ("\"__main__\"" or "'__main__'"))
@@ -71,35 +73,35 @@ internal sealed partial class Parser
         }
     }
 
-    private List<Node> Block()
+    private List<Node> ParseBlock()
     {
         _tokens.Expect(":");
         if (!_tokens.TryTake(TokenKind.Newline))
         {
-            return Line();
+            return ParseLine();
         }
 
         return _tokens.TryTake(TokenKind.Indent)
-            ? Statements(until: TokenKind.Dedent)
+            ? ParseStatements(until: TokenKind.Dedent)
             : throw new RefusedException(
                 "This line needs an indented block below it. Write `pass` if there's nothing to do.",
                 _tokens.Peek(-1).At.Line);
     }
 
-    private List<Node> Else() => _tokens.TryTake("else") ? Block() : [];
+    private List<Node> ParseElse() => _tokens.TryTake("else") ? ParseBlock() : [];
 
-    private Node? Compound() =>
-        _tokens.TryTake("if") ? If()
-        : _tokens.TryTake("while") ? new While(_expressions.ParseExpression(), Block(), Else())
-        : _tokens.TryTake("for") ? For()
+    private Node? ParseCompound() =>
+        _tokens.TryTake("if") ? ParseIf()
+        : _tokens.TryTake("while") ? new While(_expressions.ParseExpression(), ParseBlock(), ParseElse())
+        : _tokens.TryTake("for") ? ParseFor()
         : _tokens.TryTake("try") ? Try()
-        : _tokens.TryTake("with") ? With(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("))
-        : _tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || SeesAsyncDef() ? Definition()
-        : SeesMatch() ? Match()
+        : _tokens.TryTake("with") ? ParseWith(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("))
+        : _tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || IsAtAsyncDef() ? ParseDefinition()
+        : IsAtMatch() ? ParseMatch()
         : null;
 
     /// <summary>Whether <c>match</c> is the keyword here: only then does its line end with a colon.</summary>
-    private bool SeesMatch()
+    private bool IsAtMatch()
     {
         var ahead = 0;
         while (_tokens.Next.Text == "match"
@@ -112,43 +114,43 @@ internal sealed partial class Parser
     }
 
     /// <summary>Parses a <c>match</c> into an assignment to a hidden variable and an <c>if</c> for each case.</summary>
-    private If Match()
+    private If ParseMatch()
     {
         var subject = new Name($".match{_tokens.Take().At.Start}");
         var assignment = new Assign([subject], _expressions.ParseExpressionList());
         _tokens.Expect(":");
         EndLine();
         _ = _tokens.TryTake(TokenKind.Indent) ? 0 : throw _tokens.Unexpected("an indented `case`");
-        return new(new Literal(true), [assignment, Case(subject)], []);
+        return new(new Literal(true), [assignment, ParseCase(subject)], []);
     }
 
-    private If Case(Name subject)
+    private If ParseCase(Name subject)
     {
         var (start, depth) = (_tokens.Next.At, _tokens.Depth);
         _ = _tokens.Next.Text == "case" ? _tokens.Take() : throw _tokens.Unexpected("`case`");
-        var test = _tokens.WithExtent(start, new PatternParser(_tokens, _expressions).Case(subject));
+        var test = _tokens.WithExtent(start, new PatternParser(_tokens, _expressions).ParseCase(subject));
         _tokens.Depth = depth;
         _tokens.Descend();
-        return new(test, Block(), _tokens.TryTake(TokenKind.Dedent) ? [] : [Case(subject)]) { At = start };
+        return new(test, ParseBlock(), _tokens.TryTake(TokenKind.Dedent) ? [] : [ParseCase(subject)]) { At = start };
     }
 
-    private If If()
+    private If ParseIf()
     {
         _tokens.Descend();
         var (start, test) = (_tokens.Next.At, _expressions.ParseExpression());
-        return new(test, Block(), _tokens.TryTake("elif") ? [If()] : Else()) { At = start };
+        return new(test, ParseBlock(), _tokens.TryTake("elif") ? [ParseIf()] : ParseElse()) { At = start };
     }
 
-    private For For()
+    private For ParseFor()
     {
-        var target = _expressions.Targets();
+        var target = _expressions.ParseTargets();
         _tokens.Expect("in");
-        return new(target, _expressions.ParseExpressionList(), Block(), Else());
+        return new(target, _expressions.ParseExpressionList(), ParseBlock(), ParseElse());
     }
 
     private Node Try()
     {
-        var (at, body, handlers) = (_tokens.Next.At, Block(), new List<Handler>());
+        var (at, body, handlers) = (_tokens.Next.At, ParseBlock(), new List<Handler>());
         while (_tokens.Next.At is var start && _tokens.TryTake("except"))
         {
             if (_tokens.IsNext("*"))
@@ -158,11 +160,11 @@ internal sealed partial class Parser
 
             var caught = _tokens.IsNext(":") ? null : _expressions.ParseExpression();
             var target = _tokens.TryTake("as") ? new Name(_tokens.TakeName()) : null;
-            handlers.Add(new(caught, target, Block()) { At = start });
+            handlers.Add(new(caught, target, ParseBlock()) { At = start });
         }
 
-        var guarded = handlers.Count > 0 ? [new TryExcept(body, handlers, Else()) { At = at }] : body;
-        return _tokens.TryTake("finally") ? new TryFinally(guarded, Block())
+        var guarded = handlers.Count > 0 ? [new TryExcept(body, handlers, ParseElse()) { At = at }] : body;
+        return _tokens.TryTake("finally") ? new TryFinally(guarded, ParseBlock())
             : handlers.Count > 0 ? guarded[0]
             : throw new RefusedException("This `try` needs an `except` or a `finally`.", at.Line);
     }
@@ -179,14 +181,14 @@ internal sealed partial class Parser
         return _tokens.Peek(ahead).Text == ":";
     }
 
-    private With With(bool isParenthesized)
+    private With ParseWith(bool isParenthesized)
     {
         _tokens.Descend();
         var manager = _expressions.ParseExpression();
         var target = _tokens.TryTake("as") ? _expressions.ParseExpression() : null;
         if (_tokens.TryTake(",") && !_tokens.IsNext(")"))
         {
-            return new(manager, target, [With(isParenthesized)]) { At = manager.At };
+            return new(manager, target, [ParseWith(isParenthesized)]) { At = manager.At };
         }
 
         if (isParenthesized)
@@ -194,10 +196,10 @@ internal sealed partial class Parser
             _tokens.Expect(")");
         }
 
-        return new(manager, target, Block()) { At = manager.At };
+        return new(manager, target, ParseBlock()) { At = manager.At };
     }
 
-    private Assign Definition()
+    private Assign ParseDefinition()
     {
         var start = _tokens.Next.At;
         if (_tokens.TryTake("@"))
@@ -205,33 +207,33 @@ internal sealed partial class Parser
             _tokens.Descend();
             var decorator = _expressions.ParseExpression();
             EndLine();
-            var inner = Definition();
+            var inner = ParseDefinition();
             decorator = decorator is Call factory ? factory with { IsDecorator = true } : decorator;
             var decorated = new Call(decorator, [inner.Value], []) { At = decorator.At, IsDecorator = true };
             return inner with { Value = decorated };
         }
 
         var position = _tokens.Position;
-        var name = _tokens.Peek(SeesAsyncDef() ? 2 : 1).Text;
+        var name = _tokens.Peek(IsAtAsyncDef() ? 2 : 1).Text;
         try
         {
-            return FunctionOrClass(start);
+            return ParseFunctionOrClass(start);
         }
         catch (UnsupportedException gap)
         {
             // It's refused only if it's used.
             _tokens.Position = position;
             SkipBlock();
-            var placeholder = Library("vm_unavailable", name, gap.Message);
+            var placeholder = CallLibrary("vm_unavailable", name, gap.Message);
             return new([new Name(name)], placeholder with { At = start with { Line = gap.Line } }) { At = start };
         }
     }
 
-    private bool SeesAsyncDef() => _tokens.IsNext("async") && _tokens.Peek(1).Text == "def";
+    private bool IsAtAsyncDef() => _tokens.IsNext("async") && _tokens.Peek(1).Text == "def";
 
-    private Assign FunctionOrClass(Extent start)
+    private Assign ParseFunctionOrClass(Extent start)
     {
-        if (SeesAsyncDef())
+        if (IsAtAsyncDef())
         {
             throw _tokens.Unsupported("The judge doesn't support `async` or `await`. Use threads.");
         }
@@ -246,22 +248,22 @@ internal sealed partial class Parser
             _ = _tokens.TryTake(",") || _tokens.TryTake("]") ? 0 : throw _tokens.Unexpected("`]`");
         }
 
-        Expression value = isClass ? Class(name, start) : Function(name);
+        Expression value = isClass ? ParseClass(name, start) : ParseFunction(name);
         return new([new Name(name)], value with { At = start }) { At = start };
     }
 
-    private Routine Function(string name)
+    private Routine ParseFunction(string name)
     {
         _tokens.Expect("(");
-        var parameters = _expressions.Parameters(")");
+        var parameters = _expressions.ParseParameters(")");
         _ = _tokens.TryTake("->") ? _expressions.ParseExpression() : null;
-        return new(RoutineKind.Function, name, parameters, Block());
+        return new(RoutineKind.Function, name, parameters, ParseBlock());
     }
 
     /// <summary>Parses a class definition into a call to its body with its base classes.</summary>
-    private Call Class(string name, Extent start)
+    private Call ParseClass(string name, Extent start)
     {
-        var head = _tokens.TryTake("(") ? _expressions.Arguments(new Name(name)) : new(new Name(name), [], []);
+        var head = _tokens.TryTake("(") ? _expressions.ParseArguments(new Name(name)) : new(new Name(name), [], []);
         var bases = head.Arguments[..^head.Keywords.Count];
         var isAbstract = head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or Member(_, "ABCMeta")] };
         if (head.Function is Intrinsic || (head.Keywords is not ([] or ["total"]) && !isAbstract))
@@ -270,7 +272,7 @@ internal sealed partial class Parser
                 "The judge doesn't support metaclasses. Name only the base classes.", start.Line);
         }
 
-        var body = new Routine(RoutineKind.Class, name, [new(".bases")], Block()) { At = start };
+        var body = new Routine(RoutineKind.Class, name, [new(".bases")], ParseBlock()) { At = start };
         foreach (var member in body.Body.OfType<Assign>())
         {
             if (member.Targets is [Name("__new__" or "__init_subclass__" or "__getattribute__" or "__delete__") hook])

@@ -9,14 +9,14 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private delegate Expression Pattern(Name subject);
 
     /// <summary>Parses the pattern and guard after <c>case</c>.</summary>
-    public Expression Case(Name subject)
+    public Expression ParseCase(Name subject)
     {
-        var first = Item();
-        var test = (tokens.IsNext(",") || first.IsStarred ? Sequence(first, end: null) : first.Pattern)(subject);
-        return Library("bool", tokens.TryTake("if") ? All(test, expressions.ParseExpression()) : test);
+        var first = ParseItem();
+        var test = (tokens.IsNext(",") || first.IsStarred ? ParseSequence(first, end: null) : first.Pattern)(subject);
+        return CallLibrary("bool", tokens.TryTake("if") ? All(test, expressions.ParseExpression()) : test);
     }
 
-    private static Call Library(string name, params List<Expression> arguments) =>
+    private static Call CallLibrary(string name, params List<Expression> arguments) =>
         new(new Intrinsic(name), arguments, []);
 
     private static Literal Number(int number) => new(new System.Numerics.BigInteger(number));
@@ -29,19 +29,19 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         IsOr: true, new Binary(Operator.Is, new Walrus(name, value), True), True);
 
     /// <summary>Applies a pattern to a part of the subject.</summary>
-    private static Expression Inside(Name subject, Pattern pattern, Expression part) =>
+    private static Expression MatchPart(Name subject, Pattern pattern, Expression part) =>
         new Name(subject.Id + "'") is var inner ? All(Bind(inner, part), pattern(inner)) : True;
 
-    private (Pattern Pattern, bool IsStarred) Item() =>
-        tokens.TryTake("*") ? (Simple(), true) : (Alternatives(), false);
+    private (Pattern Pattern, bool IsStarred) ParseItem() =>
+        tokens.TryTake("*") ? (ParseSimple(), true) : (ParseAlternatives(), false);
 
-    private Pattern Alternatives() => Named(Either());
+    private Pattern ParseAlternatives() => ParseAs(ParseOr());
 
-    private Pattern Either()
+    private Pattern ParseOr()
     {
         tokens.Descend();
-        var first = Simple();
-        if (tokens.TryTake("|") && Either() is var rest)
+        var first = ParseSimple();
+        if (tokens.TryTake("|") && ParseOr() is var rest)
         {
             return subject => new Logical(IsOr: true, first(subject), rest(subject));
         }
@@ -49,37 +49,37 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         return first;
     }
 
-    private Pattern Named(Pattern pattern) => tokens.TryTake("as") && new Name(tokens.TakeName()) is var name
+    private Pattern ParseAs(Pattern pattern) => tokens.TryTake("as") && new Name(tokens.TakeName()) is var name
         ? subject => All(pattern(subject), Bind(name, subject))
         : pattern;
 
-    private Pattern Simple()
+    private Pattern ParseSimple()
     {
         if (tokens.TryTake("[") || tokens.TryTake("("))
         {
             var end = tokens.Peek(-1).Text == "[" ? "]" : ")";
-            var first = tokens.IsNext(end) ? default : Item();
+            var first = tokens.IsNext(end) ? default : ParseItem();
             return end == ")" && first is { Pattern: not null, IsStarred: false } && tokens.TryTake(")")
                 ? first.Pattern
-                : Sequence(first, end);
+                : ParseSequence(first, end);
         }
 
         if (tokens.TryTake("{"))
         {
-            return Mapping();
+            return ParseMapping();
         }
 
-        var value = tokens.Next.Kind == TokenKind.Name ? Dotted() : expressions.Signed();
+        var value = tokens.Next.Kind == TokenKind.Name ? ParseDottedName() : expressions.ParseSigned();
         return value switch
         {
-            _ when tokens.TryTake("(") => Instance(value),
+            _ when tokens.TryTake("(") => ParseInstance(value),
             Name("_") => _ => True,
             Name name => subject => Bind(name, subject),
             _ => subject => new Binary(value is Literal(null or bool) ? Operator.Is : Operator.Equal, subject, value),
         };
     }
 
-    private Expression Dotted()
+    private Expression ParseDottedName()
     {
         Expression value = new Name(tokens.TakeName());
         while (tokens.TryTake("."))
@@ -91,12 +91,12 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         return value;
     }
 
-    private Pattern Sequence((Pattern Pattern, bool IsStarred) first, string? end)
+    private Pattern ParseSequence((Pattern Pattern, bool IsStarred) first, string? end)
     {
         List<(Pattern Pattern, bool IsStarred)> items = first.Pattern is null ? [] : [first];
         while (tokens.TryTake(",") && !tokens.IsNext(end ?? ":") && !tokens.IsNext("if"))
         {
-            items.Add(Item());
+            items.Add(ParseItem());
         }
 
         if (end is not null)
@@ -108,12 +108,12 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         return subject => new Name(subject.Id + "*") is var parts
             ? All([
                 new Binary(
-                    Operator.IsNot, new Walrus(parts, Library("_parts", subject, count, star)), new Literal(null)),
-                .. items.Select((item, at) => Inside(subject, item.Pattern, new Subscript(parts, Number(at))))])
+                    Operator.IsNot, new Walrus(parts, CallLibrary("_parts", subject, count, star)), new Literal(null)),
+                .. items.Select((item, at) => MatchPart(subject, item.Pattern, new Subscript(parts, Number(at))))])
             : True;
     }
 
-    private Pattern Mapping()
+    private Pattern ParseMapping()
     {
         var entries = new List<(Expression Key, Pattern Pattern)>();
         while (!tokens.TryTake("}"))
@@ -121,32 +121,32 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
             var key = tokens.IsNext("**")
                 ? throw tokens.Unsupported(
                     "The judge doesn't support `**` in a pattern. Read other keys below the `case`.")
-                : expressions.Signed();
+                : expressions.ParseSigned();
             tokens.Expect(":");
-            entries.Add((key, Alternatives()));
+            entries.Add((key, ParseAlternatives()));
             _ = tokens.TryTake(",") || tokens.IsNext("}") ? 0 : throw tokens.Unexpected("`,` or `}`");
         }
 
         return subject => All([
-            Library("isinstance", subject, new Intrinsic("dict")),
+            CallLibrary("isinstance", subject, new Intrinsic("dict")),
             .. entries.Select(entry => All(
                 new Binary(Operator.In, entry.Key, subject),
-                Inside(subject, entry.Pattern, new Subscript(subject, entry.Key))))]);
+                MatchPart(subject, entry.Pattern, new Subscript(subject, entry.Key))))]);
     }
 
-    private Pattern Instance(Expression owner)
+    private Pattern ParseInstance(Expression owner)
     {
-        var tests = new List<Pattern> { subject => Library("isinstance", subject, owner) };
+        var tests = new List<Pattern> { subject => CallLibrary("isinstance", subject, owner) };
         while (!tokens.TryTake(")"))
         {
             var keyword = tokens.Peek(1).Text == "=" ? new Literal(tokens.TakeName()) : null;
             var (at, pattern) =
-                (Number(tests.Count - 1), keyword is null || tokens.TryTake("=") ? Alternatives() : null);
+                (Number(tests.Count - 1), keyword is null || tokens.TryTake("=") ? ParseAlternatives() : null);
             tests.Add(subject => keyword is null
-                ? Inside(subject, pattern!, Library("_argument", subject, owner, at))
+                ? MatchPart(subject, pattern!, CallLibrary("_argument", subject, owner, at))
                 : All(
-                    Library("hasattr", subject, keyword),
-                    Inside(subject, pattern!, Library("getattr", subject, keyword))));
+                    CallLibrary("hasattr", subject, keyword),
+                    MatchPart(subject, pattern!, CallLibrary("getattr", subject, keyword))));
             _ = tokens.TryTake(",") || tokens.IsNext(")") ? 0 : throw tokens.Unexpected("`,` or `)`");
         }
 

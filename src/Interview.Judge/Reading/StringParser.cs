@@ -10,29 +10,29 @@ internal sealed class StringParser(string source, TokenReader tokens)
     private int _line;
     private bool _isRaw;
 
-    public Expression Adjacent()
+    public Expression ParseAdjacent()
     {
         var parts = new List<Expression>();
         while (tokens.Next.Kind == TokenKind.String)
         {
             var token = tokens.Take();
             var prefix = token.Text[..token.Text.AsSpan().IndexOfAny('"', '\'')].ToLowerInvariant();
-            var quotes = Strings.Quote(token.Text.AsSpan(prefix.Length)).Length;
+            var quotes = Strings.GetQuote(token.Text.AsSpan(prefix.Length)).Length;
             (_at, _end, _line) = (token.At.Start + prefix.Length + quotes, token.At.End - quotes, token.At.Line);
             _isRaw = prefix.Contains('r', StringComparison.Ordinal);
             parts.AddRange(
                 prefix.Contains('b', StringComparison.Ordinal)
                     ? [new Call(new Intrinsic("_bytes"), [Text(source[_at.._end])], [])]
-                : prefix.Contains('f', StringComparison.Ordinal) ? Parts(isSpec: false)
+                : prefix.Contains('f', StringComparison.Ordinal) ? ParseParts(isSpec: false)
                 : [Text(source[_at.._end])]);
         }
 
         return parts.Count > 1 && parts.Exists(part => part is Call { Function: Intrinsic("_bytes") })
             ? new Call(new Intrinsic("_join_bytes"), parts, [])
-            : Joined(parts);
+            : Concatenate(parts);
     }
 
-    private static Expression Joined(List<Expression> parts) => parts is [Call only] ? only
+    private static Expression Concatenate(List<Expression> parts) => parts is [Call only] ? only
         : parts.TrueForAll(part => part is Literal)
             ? new Literal(string.Concat(parts.Select(part => ((Literal)part).Value)))
         : new Call(new Intrinsic("vm_concatenated"), parts, []);
@@ -42,13 +42,13 @@ internal sealed class StringParser(string source, TokenReader tokens)
             "The judge doesn't support named Unicode escapes. Write the character itself.", _line)
         : new(_isRaw ? text : Strings.Unescape(text, _line));
 
-    private List<Expression> Parts(bool isSpec)
+    private List<Expression> ParseParts(bool isSpec)
     {
         var (parts, text) = (new List<Expression>(), new StringBuilder());
         while (_at < _end && !(isSpec && source[_at] == '}'))
         {
             var next = source[_at++];
-            if (next is not ('{' or '}') || (!isSpec && Takes(next)))
+            if (next is not ('{' or '}') || (!isSpec && TryTake(next)))
             {
                 text.Append(next);
                 continue;
@@ -56,14 +56,14 @@ internal sealed class StringParser(string source, TokenReader tokens)
 
             parts.Add(Text(text.ToString()));
             text.Clear();
-            parts.AddRange(next == '{' ? Field() : throw Refusal("A single `}` isn't allowed. Write `}}`."));
+            parts.AddRange(next == '{' ? ParseField() : throw Refuse("A single `}` isn't allowed. Write `}}`."));
         }
 
         parts.Add(Text(text.ToString()));
         return [.. parts.Where(part => part is not Literal { Value: "" })];
     }
 
-    private List<Expression> Field()
+    private List<Expression> ParseField()
     {
         tokens.Descend();
         var start = _at;
@@ -71,17 +71,17 @@ internal sealed class StringParser(string source, TokenReader tokens)
         var inner = new TokenReader(new Lexer(source, new(start, _at, _line)).ReadExpression(), tokens.Depth);
         var value = new ExpressionParser(source, inner).ParseExpressionList();
         _ = inner.TryTake(TokenKind.End) ? 0 : throw inner.Unexpected("`}`");
-        var label = Takes('=') ? source[start.._at] : "";
-        while (Takes(' '))
+        var label = TryTake('=') ? source[start.._at] : "";
+        while (TryTake(' '))
         {
             label += " ";
         }
 
-        var conversion = Takes('!') && _at < _end ? source[_at++].ToString() : "";
-        var spec = Takes(':') ? Joined(Parts(isSpec: true)) : null;
-        if (!Takes('}') || conversion is not ("" or "r" or "s" or "a"))
+        var conversion = TryTake('!') && _at < _end ? source[_at++].ToString() : "";
+        var spec = TryTake(':') ? Concatenate(ParseParts(isSpec: true)) : null;
+        if (!TryTake('}') || conversion is not ("" or "r" or "s" or "a"))
         {
-            throw Refusal("A placeholder in this f-string isn't closed properly.");
+            throw Refuse("A placeholder in this f-string isn't closed properly.");
         }
 
         tokens.Depth--;
@@ -107,7 +107,7 @@ internal sealed class StringParser(string source, TokenReader tokens)
             }
             else if (rest[0] is '"' or '\'')
             {
-                _at += Math.Max(0, Strings.Length(rest, isFormatted: false) - 1);
+                _at += Math.Max(0, Strings.MeasureLiteral(rest, isFormatted: false) - 1);
             }
             else
             {
@@ -116,12 +116,12 @@ internal sealed class StringParser(string source, TokenReader tokens)
         }
     }
 
-    private bool Takes(char expected)
+    private bool TryTake(char expected)
     {
         var isNext = _at < _end && source[_at] == expected;
         _at += isNext ? 1 : 0;
         return isNext;
     }
 
-    private RefusedException Refusal(string message) => new(message, _line);
+    private RefusedException Refuse(string message) => new(message, _line);
 }

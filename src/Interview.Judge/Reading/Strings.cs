@@ -10,13 +10,14 @@ internal static class Strings
     /// Returns the length of the leading string literal, including quotes. Negative if it's unterminated.
     /// </summary>
     /// <remarks>As in Python 3.12, a field of an f-string may use the same quotes again.</remarks>
-    public static int Length(ReadOnlySpan<char> text, bool isFormatted)
+    public static int MeasureLiteral(ReadOnlySpan<char> text, bool isFormatted)
     {
-        var quote = Quote(text);
+        var quote = GetQuote(text);
         var (at, braces) = (quote.Length, 0);
         while (at < text.Length && (text[at] != '\n' || quote.Length == 3))
         {
-            if (braces > 0 && text[at] is '"' or '\'' && Length(text[at..], isFormatted: false) is > 0 and var inner)
+            if (braces > 0 && text[at] is '"' or '\''
+                && MeasureLiteral(text[at..], isFormatted: false) is > 0 and var inner)
             {
                 at += inner;
             }
@@ -39,7 +40,7 @@ internal static class Strings
     }
 
     /// <summary>The one or three quotes that a literal begins with.</summary>
-    public static ReadOnlySpan<char> Quote(ReadOnlySpan<char> text) =>
+    public static ReadOnlySpan<char> GetQuote(ReadOnlySpan<char> text) =>
         text[..(text.Length >= 3 && text[1] == text[0] && text[2] == text[0] ? 3 : 1)];
 
     /// <summary>Decodes the escape sequences in a string literal's content.</summary>
@@ -54,7 +55,7 @@ internal static class Strings
             }
             else if (text[++at] switch { 'x' => 2, 'u' => 4, 'U' => 8, _ => 0 } is > 0 and var digits)
             {
-                result.Append(Character(text.AsSpan(at + 1), digits, line));
+                result.Append(DecodeCharacter(text.AsSpan(at + 1), digits, line));
                 at += digits;
             }
             else if (text[at] is >= '0' and <= '7')
@@ -73,7 +74,7 @@ internal static class Strings
         return result.ToString();
     }
 
-    private static string Character(ReadOnlySpan<char> text, int digits, int line) =>
+    private static string DecodeCharacter(ReadOnlySpan<char> text, int digits, int line) =>
         text.Length >= digits
         && int.TryParse(text[..digits], NumberStyles.AllowHexSpecifier, null, out var code) && Rune.IsValid(code)
             ? char.ConvertFromUtf32(code)

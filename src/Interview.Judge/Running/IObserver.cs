@@ -8,42 +8,42 @@ namespace Interview.Judge.Running;
 internal interface IObserver
 {
     /// <summary>Called when the running instruction reads shared data.</summary>
-    void Read(Value value);
+    void OnRead(Value value);
 
     /// <summary>Called when a shared attribute, item, or variable is written or deleted.</summary>
-    void Wrote(Value value);
+    void OnWrite(Value value);
 
     /// <summary>Called when a local variable is assigned.</summary>
-    void AssignedLocal();
+    void OnLocalAssigned();
 
     /// <summary>Called before the item with this key is read, written, or deleted.</summary>
-    void Indexed(Value key);
+    void OnIndex(Value key);
 
     /// <summary>Called when the code calls <c>print</c>.</summary>
-    void Printed(Value[] items, Value separator);
+    void OnPrint(Value[] items, Value separator);
 
     /// <summary>Called when an <c>if</c> or <c>while</c> condition is evaluated.</summary>
-    void Tested(bool outcome);
+    void OnTest(bool outcome);
 
     /// <summary>Called when an object is created or one of its methods is called.</summary>
-    void Used(Value instance);
+    void OnUse(Value instance);
 
     /// <summary>Called after a built-in method runs on a shared container.</summary>
-    void Called(string method, Value result);
+    void OnCall(string method, Value result);
 
     /// <summary>Called when a Python function is entered.</summary>
-    void Entered(Code code, ReadOnlySpan<Value> arguments);
+    void OnEnter(Code code, ReadOnlySpan<Value> arguments);
 
     /// <summary>Called when a Python function returns to the running instruction.</summary>
-    void Returned(Position from, Value result);
+    void OnReturn(Position from, Value result);
 
     /// <summary>Called when an exception is first raised, before any handler sees it.</summary>
-    void Raised(Value error);
+    void OnRaise(Value error);
 
-    void Said(string text);
+    void OnSay(string text);
 
     /// <summary>Called when the running thread crashes.</summary>
-    void Crashed();
+    void OnCrash();
 }
 
 /// <summary>A call in progress, and the instruction that it's at.</summary>

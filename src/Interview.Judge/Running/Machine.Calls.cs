@@ -18,9 +18,9 @@ internal sealed partial class Machine
     public bool SkipsFinalizer { get; private set; }
 
     /// <summary>The exception that the running thread is handling, or None.</summary>
-    public Value HandledError()
+    public Value GetHandledError()
     {
-        foreach (var (code, index, frame) in Calls())
+        foreach (var (code, index, frame) in GetCallStack())
         {
             if (code.HandledErrors.Length > 0 && code.HandledErrors[index] is >= 0 and var variable)
             {
@@ -35,16 +35,16 @@ internal sealed partial class Machine
     public Value CallQuietly(Value function, params ReadOnlySpan<Value> arguments)
     {
         using var nested = Nest();
-        var floor = _floor;
-        (_floor, _atomicAuthor) = (_depth, _atomic++ == 0 ? Author.Library : _atomicAuthor);
+        var floor = _stopDepth;
+        (_stopDepth, _atomicAuthor) = (_depth, _atomic++ == 0 ? Author.Library : _atomicAuthor);
         try
         {
-            Call(function, new(Value.Unset, arguments), Then.Hand);
+            Call(function, new(Value.Unset, arguments), ReturnAction.Hand);
             Run();
         }
         finally
         {
-            (_floor, _atomic) = (floor, _atomic - 1);
+            (_stopDepth, _atomic) = (floor, _atomic - 1);
         }
 
         (var error, _uncaught) = (_uncaught, Value.Unset);
@@ -64,19 +64,19 @@ internal sealed partial class Machine
     }
 
     /// <summary>The code of a function that is written in Python, or null.</summary>
-    public Code? CodeOfFunction(Value function) =>
-        Pool.DefinitionOf(Heap.KindOf(function) == Kind.Function ? Heap[function, 0] : function) as Code;
+    public Code? FindFunctionCode(Value function) =>
+        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, 0] : function) as Code;
 
-    private bool Call(Value function, in Arguments arguments, Then then, Value result = default)
+    private bool Call(Value function, in Arguments arguments, ReturnAction then, Value result = default)
     {
-        var kind = Heap.KindOf(function);
+        var kind = Heap.GetKind(function);
         if (kind == Kind.Method)
         {
-            Observer?.Used(Heap[function, 1]);
+            Observer?.OnUse(Heap[function, 1]);
             return CallNested(Heap[function, 0], arguments.Prepend(Heap[function, 1]), then, result);
         }
 
-        return Pool.DefinitionOf(kind == Kind.Function ? Heap[function, 0] : function) switch
+        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, 0] : function) switch
         {
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),
@@ -85,21 +85,21 @@ internal sealed partial class Machine
             Unavailable missing => throw missing.Refusal,
             _ => this.FindHook(function, "__call__") is { IsSet: true } hook
                 ? CallNested(hook, arguments.Prepend(function), then, result)
-                : throw this.TypeError($"'{this.ClassOf(function).Name}' object is not callable"),
+                : throw this.TypeError($"'{this.GetClass(function).Name}' object is not callable"),
         };
     }
 
     /// <summary>Forwards a call under the recursion limit, because forwarding can be circular.</summary>
-    private bool CallNested(Value function, in Arguments arguments, Then then, Value result)
+    private bool CallNested(Value function, in Arguments arguments, ReturnAction then, Value result)
     {
         using var nested = Nest();
         return Call(function, arguments, then, result);
     }
 
-    private bool CallLibrary(string name, Then then, params ReadOnlySpan<Value> arguments) =>
-        Call(Modules.Intrinsic(Pool.Text(name)), new(Value.Unset, arguments), then);
+    private bool CallLibrary(string name, ReturnAction then, params ReadOnlySpan<Value> arguments) =>
+        Call(Modules.GetIntrinsic(Pool.Text(name)), new(Value.Unset, arguments), then);
 
-    private bool CallCode(Value function, Code code, in Arguments arguments, Then then, Value result)
+    private bool CallCode(Value function, Code code, in Arguments arguments, ReturnAction then, Value result)
     {
         if (code is { IsAtomic: true, Author: Author.Check })
         {
@@ -122,9 +122,9 @@ internal sealed partial class Machine
         Budget.Spend(6);
         var frame = Heap.Allocate(Kind.Record, code.FrameLength);
         Heap[frame, Frame.Code] = code.Value;
-        var slots = Heap.FieldsOf(frame)[Frame.Count..];
+        var slots = Heap.GetFields(frame)[Frame.Count..];
         code.Signature.Bind(this, code, arguments, slots);
-        var closure = function.Tag == Tag.Object ? Heap.FieldsOf(function)[1..] : [];
+        var closure = function.Tag == Tag.Object ? Heap.GetFields(function)[1..] : [];
         for (var i = 0; i < code.Signature.Count; i++)
         {
             slots[i] = slots[i].IsSet ? slots[i]
@@ -146,7 +146,7 @@ internal sealed partial class Machine
         return frame;
     }
 
-    private bool CallNative(Native native, in Arguments arguments, Then then, Value result)
+    private bool CallNative(Native native, in Arguments arguments, ReturnAction then, Value result)
     {
         if (native.Hook is { } name && arguments.Count == 1
             && this.FindHook(arguments[0], name) is { IsSet: true } hook)
@@ -170,7 +170,7 @@ internal sealed partial class Machine
         var value = native.Body(this, slots);
         if (isVisible && native.Owner is not null)
         {
-            Observer?.Called(native.Name, value);
+            Observer?.OnCall(native.Name, value);
         }
 
         return Deliver(result.Or(value), then);
@@ -179,7 +179,7 @@ internal sealed partial class Machine
     /// <summary>
     /// Collects a generator's items before calling a built-in function, so that other threads can interleave.
     /// </summary>
-    private bool Drain(Native native, in Arguments arguments, Then then, Value result)
+    private bool Drain(Native native, in Arguments arguments, ReturnAction then, Value result)
     {
         var (all, named) = (arguments.All(), this.NewDict());
         for (var i = 0; i < arguments.Keywords.Length; i++)
@@ -189,10 +189,10 @@ internal sealed partial class Machine
 
         var positional = this.NewTuple(all.AsSpan(0, arguments.Count));
         Value[] call = [native.Value, positional, named, Value.Small(native.Iterable)];
-        return Call(Modules.Intrinsic(Pool.Text("_drain")), new(Value.Unset, call), then, result);
+        return Call(Modules.GetIntrinsic(Pool.Text("_drain")), new(Value.Unset, call), then, result);
     }
 
-    private bool Instantiate(Class made, in Arguments arguments, Then then)
+    private bool Instantiate(Class made, in Arguments arguments, ReturnAction then)
     {
         if (made.Constructor.IsSet)
         {
@@ -209,18 +209,18 @@ internal sealed partial class Machine
         }
 
         SkipsFinalizer |= made.Author == Author.Learner && this.FindHook(instance, "__del__").IsSet;
-        Observer?.Used(instance);
+        Observer?.OnUse(instance);
         return CallNested(Find(made, Names.Init), arguments.Prepend(instance), then, instance);
     }
 
     private bool Apply()
     {
         var (named, positional, function) = (Pop(), Pop(), Pop());
-        var entries = this.Items(named).ToArray();
+        var entries = this.GetItems(named).ToArray();
         Value[] keywords = [.. entries.Where((_, at) => at % 2 == 0)];
-        Value[] values = [.. Heap.FieldsOf(positional), .. entries.Where((_, at) => at % 2 == 1)];
+        Value[] values = [.. Heap.GetFields(positional), .. entries.Where((_, at) => at % 2 == 1)];
         Budget.Spend(10 + values.Length);
-        return Call(function, new(Value.Unset, values, keywords), Then.Push);
+        return Call(function, new(Value.Unset, values, keywords), ReturnAction.Push);
     }
 
     public readonly ref struct Nested(Machine machine)

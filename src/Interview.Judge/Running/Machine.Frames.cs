@@ -24,12 +24,12 @@ internal sealed partial class Machine
     private int _depth;
 
     /// <summary>The depth at which to stop, because built-in code waits there for a result or an exception.</summary>
-    private int _floor;
+    private int _stopDepth;
     private Value _handed;
     private Value _uncaught;
 
     /// <summary>How a call's result is handled.</summary>
-    private enum Then
+    private enum ReturnAction
     {
         Push,
         Drop,
@@ -47,7 +47,7 @@ internal sealed partial class Machine
     }
 
     /// <summary>The calls of the running thread, innermost first.</summary>
-    public IEnumerable<Position> Calls()
+    public IEnumerable<Position> GetCallStack()
     {
         if (!_frame.IsSet)
         {
@@ -55,25 +55,25 @@ internal sealed partial class Machine
         }
 
         Save();
-        return Calls(_frame, lag: 1);
+        return GetCallStack(_frame, lag: 1);
     }
 
-    private IEnumerable<Position> Calls(Value frame, int lag)
+    private IEnumerable<Position> GetCallStack(Value frame, int lag)
     {
         for (; frame.IsSet; (frame, lag) = (Heap[frame, Frame.Caller], 1))
         {
-            yield return new(CodeOf(frame), Math.Max(0, Heap[frame, Frame.Next].Payload - lag), frame);
+            yield return new(GetCode(frame), Math.Max(0, Heap[frame, Frame.Next].Payload - lag), frame);
         }
     }
 
-    private Code CodeOf(Value frame) => (Code)Pool[Heap[frame, Frame.Code]];
+    private Code GetCode(Value frame) => (Code)Pool[Heap[frame, Frame.Code]];
 
     private void Resume(Value frame)
     {
         _frame = frame;
         if (frame.IsSet)
         {
-            _code = CodeOf(frame);
+            _code = GetCode(frame);
             (_instructions, _next) = (_code.Instructions, Heap[frame, Frame.Next].Payload);
             _variables = frame.Payload + 1 + Frame.Count;
             _top = _variables + _code.Variables.Length + Heap[frame, Frame.Operands].Payload;
@@ -98,8 +98,8 @@ internal sealed partial class Machine
 
     private void Tidy(Value frame, int lag)
     {
-        var code = CodeOf(frame);
-        var slots = Heap.FieldsOf(frame)[Frame.Count..];
+        var code = GetCode(frame);
+        var slots = Heap.GetFields(frame)[Frame.Count..];
         var keepsLocals = Observer is not null && code.Author != Author.Check && Heap.Top < MaxHeapWithDeadLocals;
         var live = keepsLocals ? ulong.MaxValue : code.Live[Heap[frame, Frame.Next].Payload - lag];
         for (var i = 0; i < code.Variables.Length && i < 64; i++)
@@ -111,7 +111,7 @@ internal sealed partial class Machine
         Budget.Spend(2 + (slots.Length / 8));
     }
 
-    private bool Enter(Value frame, Then then, Value result)
+    private bool Enter(Value frame, ReturnAction then, Value result)
     {
         if (_depth == MaxDepth)
         {
@@ -129,15 +129,17 @@ internal sealed partial class Machine
         Resume(frame);
         _atomicAuthor = _atomic == 0 ? _code.Author : _atomicAuthor;
         _atomic += _code.IsAtomic ? 1 : 0;
-        (then == Then.EndLoop ? null : Observer)?.Entered(_code, _cells.AsSpan(_variables, _code.Signature.Count));
+        (then == ReturnAction.EndLoop
+            ? null
+            : Observer)?.OnEnter(_code, _cells.AsSpan(_variables, _code.Signature.Count));
         return true;
     }
 
     /// <summary>Pops the current frame permanently and resumes the caller.</summary>
-    private (Then Then, Value Result) Exit()
+    private (ReturnAction Then, Value Result) Exit()
     {
-        var (then, result) = ((Then)Heap[_frame, Frame.Then].Payload, Heap[_frame, Frame.Result]);
-        if (then == Then.EndLoop)
+        var (then, result) = ((ReturnAction)Heap[_frame, Frame.Then].Payload, Heap[_frame, Frame.Result]);
+        if (then == ReturnAction.EndLoop)
         {
             Heap[result, 0] = Value.Unset;
         }
@@ -152,15 +154,17 @@ internal sealed partial class Machine
     {
         var from = new Position(_code, _next - 1, _frame);
         var (then, result) = Exit();
-        Observer?.Returned(from, value);
+        Observer?.OnReturn(from, value);
         return Deliver(result.Or(value), then);
     }
 
-    private bool Deliver(Value result, Then then)
+    private bool Deliver(Value result, ReturnAction then)
     {
         _handed = result;
-        _next = then == Then.Retry ? _next - 1 : then == Then.EndLoop ? _instructions[_next - 1].Argument : _next;
-        return then is not (Then.Push or Then.Retry) || Push(result);
+        _next = then == ReturnAction.Retry
+            ? _next - 1
+            : then == ReturnAction.EndLoop ? _instructions[_next - 1].Argument : _next;
+        return then is not (ReturnAction.Push or ReturnAction.Retry) || Push(result);
     }
 
     private bool Yield(Value value)
@@ -186,7 +190,7 @@ internal sealed partial class Machine
 
         Enter(
             Heap[frame, Frame.Caller].IsSet ? throw this.Error("ValueError", "generator already executing") : frame,
-            Then.EndLoop,
+            ReturnAction.EndLoop,
             generator);
         Heap[generator, 1] = Value.Unset;
         return !error.IsSet || Unwind(error);
@@ -194,20 +198,20 @@ internal sealed partial class Machine
 
     private bool Raise(Value error)
     {
-        error = Pool.DefinitionOf(error) is Class or Unavailable ? CallQuietly(error) : error;
-        return this.ClassOf(error).IsError
+        error = Pool.FindDefinition(error) is Class or Unavailable ? CallQuietly(error) : error;
+        return this.GetClass(error).IsError
             ? Unwind(error)
             : throw this.TypeError("exceptions must derive from BaseException");
     }
 
     private bool Unwind(Value error)
     {
-        if (this.NotePlace(error))
+        if (this.RecordPlace(error))
         {
-            Observer?.Raised(error);
+            Observer?.OnRaise(error);
         }
 
-        while (_depth > _floor)
+        while (_depth > _stopDepth)
         {
             if (_next > 0 && _instructions[_next - 1].Handler is >= 0 and var handler)
             {
@@ -224,7 +228,7 @@ internal sealed partial class Machine
 
     private bool Fail(Value message)
     {
-        Failure = new("", message == Value.None ? "" : this.Str(message), this.CurrentPlace());
+        Failure = new("", message == Value.None ? "" : this.Str(message), this.GetCurrentPlace());
         _halt = Halt.Failed;
         return true;
     }

@@ -10,7 +10,7 @@ internal sealed partial class Machine
 {
     private void Run()
     {
-        while (_depth > _floor && _halt == Halt.None)
+        while (_depth > _stopDepth && _halt == Halt.None)
         {
             try
             {
@@ -26,7 +26,7 @@ internal sealed partial class Machine
 
     private void RunUntilException()
     {
-        while (_depth > _floor && _halt == Halt.None)
+        while (_depth > _stopDepth && _halt == Halt.None)
         {
             var top = _top;
             Budget.Spend(1);
@@ -43,13 +43,14 @@ internal sealed partial class Machine
         Op.Pop => --_top > 0,
         Op.Copy => Push(_cells[_top - i.Argument]),
         Op.Sink => Sink(i.Argument),
-        Op.LoadLocal => Push(_cells[_variables + i.Argument] is { IsSet: true } value ? value : Unbound(i.Argument)),
+        Op.LoadLocal =>
+            Push(_cells[_variables + i.Argument] is { IsSet: true } value ? value : LoadUnbound(i.Argument)),
         Op.StoreLocal => StoreLocal(i.Argument),
         Op.LoadCell => LoadCell(i.Argument),
         Op.StoreCell => StoreCell(i.Argument),
         Op.LoadGlobal => LoadGlobal(new(i.Argument)),
         Op.StoreGlobal => StoreMember(_code.Module, new(i.Argument), Pop()),
-        Op.LoadIntrinsic => Push(Modules.Intrinsic(new(i.Argument))),
+        Op.LoadIntrinsic => Push(Modules.GetIntrinsic(new(i.Argument))),
         Op.LoadAttribute => LoadAttribute(new(i.Argument)),
         Op.StoreAttribute => StoreAttribute(new(i.Argument), bypassesHook: i.Extra == 1),
         Op.LoadItem => LoadItem(),
@@ -62,14 +63,14 @@ internal sealed partial class Machine
         Op.Iterate => Iterate(Pop()),
         Op.Next => Next(Pop(), i.Argument),
         Op.Call => Call(
-            Pop(i.Argument + 1)[0], new(default, Popped(1, i.Argument), _code.Keywords[i.Extra]), Then.Push),
+            Pop(i.Argument + 1)[0], new(default, Popped(1, i.Argument), _code.Keywords[i.Extra]), ReturnAction.Push),
         Op.Apply => Apply(),
         Op.MakeFunction => MakeFunction((Code)Pool[new(i.Argument)]),
         Op.MakeClass => MakeClass(),
         Op.Return => Return(Pop()),
         Op.Yield => Yield(Pop()),
         Op.Raise => Raise(Pop()),
-        Op.Matches => Push(this.IsSubclass(this.ClassOf(Pop(2)[0]), Popped(1, 1)[0])),
+        Op.Matches => Push(this.IsSubclass(this.GetClass(Pop(2)[0]), Popped(1, 1)[0])),
         _ => Fail(Pop()),
     };
 
@@ -100,10 +101,10 @@ internal sealed partial class Machine
         var test = Pop();
         if (test.Tag == Tag.Object && (this.FindHook(test, "__bool__").IsSet || this.FindHook(test, "__len__").IsSet))
         {
-            return CallLibrary("_truth", Then.Retry, test);
+            return CallLibrary("_truth", ReturnAction.Retry, test);
         }
 
-        if (Heap.KindOf(test) != Kind.Instance && IsShared(test) && !Touch())
+        if (Heap.GetKind(test) != Kind.Instance && IsShared(test) && !Touch())
         {
             return false;
         }
@@ -111,7 +112,7 @@ internal sealed partial class Machine
         var truth = test == Value.True || (test != Value.False && this.IsTrue(test));
         if (instruction.Extra != (int)TestNarration.Silently)
         {
-            Observer?.Tested(truth == (instruction.Extra == (int)TestNarration.AsItIs));
+            Observer?.OnTest(truth == (instruction.Extra == (int)TestNarration.AsItIs));
         }
 
         return truth != (instruction.Op == Op.JumpIfTrue) || JumpTo(instruction.Argument);
@@ -127,7 +128,7 @@ internal sealed partial class Machine
 
         if (op is Operator.In or Operator.NotIn && (this.IsLazy(right) || this.FindHook(right, "__contains__").IsSet))
         {
-            return CallLibrary("_contains", Then.Push, right, left, op == Operator.In);
+            return CallLibrary("_contains", ReturnAction.Push, right, left, op == Operator.In);
         }
 
         return (!(HoldsShared(left) || HoldsShared(right)) || Touch())
@@ -137,10 +138,10 @@ internal sealed partial class Machine
     private bool LoadItem()
     {
         var (key, of) = (Pop(), Pop());
-        Observer?.Indexed(key);
+        Observer?.OnIndex(key);
         if (this.FindHook(of, "__getitem__") is { IsSet: true } hook)
         {
-            return Call(hook, new(of, [key]), Then.Push);
+            return Call(hook, new(of, [key]), ReturnAction.Push);
         }
 
         var isShared = IsShared(of);
@@ -155,17 +156,17 @@ internal sealed partial class Machine
         }
 
         return this.FindHook(of, "__missing__") is { IsSet: true } missing
-            ? Call(missing, new(of, [key]), Then.Push)
+            ? Call(missing, new(of, [key]), ReturnAction.Push)
             : Unwind(this.NewError("KeyError", key));
     }
 
     private bool StoreItem()
     {
         var (key, of, value) = (Pop(), Pop(), Pop());
-        Observer?.Indexed(key);
+        Observer?.OnIndex(key);
         if (this.FindHook(of, value.IsSet ? "__setitem__" : "__delitem__") is { IsSet: true } hook)
         {
-            return Call(hook, new(of, value.IsSet ? [key, value] : [key]), Then.Drop);
+            return Call(hook, new(of, value.IsSet ? [key, value] : [key]), ReturnAction.Drop);
         }
 
         if (!Writes(of, key, isAgain: false))
@@ -182,7 +183,7 @@ internal sealed partial class Machine
         var source = Pop();
         if (this.IsLazy(source))
         {
-            return CallLibrary("_collect", Then.Retry, source);
+            return CallLibrary("_collect", ReturnAction.Retry, source);
         }
 
         if (IsShared(source) && !Touch())
@@ -190,24 +191,24 @@ internal sealed partial class Machine
             return false;
         }
 
-        var items = this.Unpacked(source, targets, starred);
+        var items = this.UnpackItems(source, targets, starred);
         items.AsSpan().Reverse();
         return Array.TrueForAll(items, Push);
     }
 
     private bool Iterate(Value source)
     {
-        if (Heap.KindOf(source) is Kind.Iterator or Kind.Generator)
+        if (Heap.GetKind(source) is Kind.Iterator or Kind.Generator)
         {
             return Push(source);
         }
 
         return this.FindHook(source, "__iter__").IsSet
-            ? CallLibrary("_each", Then.Push, source)
-            : (Heap.KindOf(source) == Kind.List || !IsShared(source) || Touch()) && Push(this.NewIterator(source));
+            ? CallLibrary("_each", ReturnAction.Push, source)
+            : (Heap.GetKind(source) == Kind.List || !IsShared(source) || Touch()) && Push(this.NewIterator(source));
     }
 
-    private bool Next(Value iterator, int end) => Heap.KindOf(iterator) == Kind.Generator
+    private bool Next(Value iterator, int end) => Heap.GetKind(iterator) == Kind.Generator
         ? Continue(iterator, end)
         : (!IsShared(iterator) || Touch()) && (this.Advance(iterator, out var item) ? Push(item) : JumpTo(end));
 }

@@ -26,7 +26,7 @@ internal sealed partial class Machine
         if (delay > Delay)
         {
             Budget.Spend(20);
-            var caller = Calls().FirstOrDefault(call => call.Code.Author != Author.Library);
+            var caller = GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library);
             Delay = delay;
             DelayLine = caller.Code?.Author == Author.Learner ? caller.Place.Line : 0;
             WaitsFor = reason;

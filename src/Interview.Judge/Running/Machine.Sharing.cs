@@ -58,20 +58,20 @@ internal sealed partial class Machine
     private bool IsPrivate(Value owner) => owner.Tag == Tag.Object && owner.Payload >= _private && _mergesSteps;
 
     /// <summary>Determines whether another thread can change a value's contents.</summary>
-    private bool IsShared(Value value) => Heap.KindOf(value) switch
+    private bool IsShared(Value value) => Heap.GetKind(value) switch
     {
         Kind.List or Kind.Deque or Kind.Dict or Kind.Set => !IsPrivate(value),
         Kind.View => IsShared(Heap[value, 0]),
         Kind.Iterator => IsShared(Heap[value, 0]) || (Heap[value, 3].IsSet && !IsPrivate(value)),
         Kind.Instance => Array.Exists(
-            this.ClassOf(value).Order, static each => each is { HasOperators: true, Author: not Author.Library }),
+            this.GetClass(value).Order, static each => each is { HasOperators: true, Author: not Author.Library }),
         _ => false,
     };
 
     /// <summary>Determines whether an operand is shared, or is a tuple that contains a shared item.</summary>
     private bool HoldsShared(Value value)
     {
-        foreach (var item in Heap.KindOf(value) == Kind.Tuple ? Heap.FieldsOf(value) : new Span<Value>(ref value))
+        foreach (var item in Heap.GetKind(value) == Kind.Tuple ? Heap.GetFields(value) : new Span<Value>(ref value))
         {
             if (IsShared(item))
             {
@@ -91,7 +91,7 @@ internal sealed partial class Machine
         for (var i = 0; i < arguments.Length; i++)
         {
             if ((i == rest ? HoldsShared(arguments[i]) : IsShared(arguments[i]))
-                || Heap.KindOf(arguments[i]) == Kind.Method || CodeOfFunction(arguments[i]) is not null)
+                || Heap.GetKind(arguments[i]) == Kind.Method || FindFunctionCode(arguments[i]) is not null)
             {
                 return true;
             }
@@ -130,13 +130,13 @@ internal sealed partial class Machine
 
     private bool HasRead(Value value)
     {
-        Observer?.Read(value);
+        Observer?.OnRead(value);
         return true;
     }
 
     private bool HasWritten(Value owner, Value value)
     {
-        (IsPrivate(owner) ? null : Observer)?.Wrote(value);
+        (IsPrivate(owner) ? null : Observer)?.OnWrite(value);
         return true;
     }
 

@@ -13,9 +13,9 @@ internal sealed partial class Machine
     private readonly Dictionary<(Definition Body, int Number, string Name), Class> _classes = [];
 
     /// <summary>A member of a module or a class, or unset.</summary>
-    public Value MemberOf(Namespace owner, Value name) =>
-        owner.HasState && IndexIn(MemoryOf(owner), owner, name) is >= 0 and var at
-            ? Heap[MemoryOf(owner), at + 2]
+    public Value GetMember(Namespace owner, Value name) =>
+        owner.HasState && IndexIn(GetMemory(owner), owner, name) is >= 0 and var at
+            ? Heap[GetMemory(owner), at + 2]
             : owner.Constants.GetValueOrDefault(name.Bits);
 
     /// <summary>A member of a class or of the first ancestor that has it, or unset.</summary>
@@ -23,7 +23,7 @@ internal sealed partial class Machine
     {
         for (var i = skip; i < owner.Order.Length; i++)
         {
-            if (MemberOf(owner.Order[i], name) is { IsSet: true } member)
+            if (GetMember(owner.Order[i], name) is { IsSet: true } member)
             {
                 return member;
             }
@@ -34,7 +34,7 @@ internal sealed partial class Machine
 
     public void SetMember(Namespace owner, Value name, Value value)
     {
-        ref var memory = ref MemoryOf(owner);
+        ref var memory = ref GetMemory(owner);
         var at = IndexIn(memory, owner, name);
         if (IsLoading && value.Tag != Tag.Object && at < 0)
         {
@@ -46,7 +46,7 @@ internal sealed partial class Machine
             owner.HasState = true;
         }
 
-        if (owner is Class made && Names.IsOperator(this.TextOf(name)))
+        if (owner is Class made && Names.IsOperator(this.ToText(name)))
         {
             made.HasOperators = true;
         }
@@ -58,19 +58,19 @@ internal sealed partial class Machine
         var ancestors = bases.Sum(each => (long)each.Order.Length);
         Budget.Spend(100 + (ancestors * ancestors * bases.Length));
         var header = $"{name} {string.Join(' ', bases.Select(each => each.Value.Bits))}";
-        var key = (body, this.Count(World.LastClass).Payload, header);
+        var key = (body, this.IncrementCounter(World.LastClass).Payload, header);
         return _classes.TryGetValue(key, out var known) ? known : _classes[key] = Pool.Define(
             Class.Derive(name, author, body, bases)
             ?? throw this.TypeError("Cannot create a consistent method resolution order"));
     }
 
     /// <summary>The block with owner, name, and value of each member that is part of the state.</summary>
-    private ref Value MemoryOf(Namespace owner) =>
+    private ref Value GetMemory(Namespace owner) =>
         ref Heap[owner.Author == Author.Learner ? Heap[Running, Thread.Memory] : this[World.Memory], 0];
 
     private int IndexIn(Value memory, Namespace owner, Value name)
     {
-        var entries = Heap.FieldsOf(memory);
+        var entries = Heap.GetFields(memory);
         Budget.Spend(entries.Length / 16);
         for (var at = 0; at < entries.Length; at += 3)
         {
@@ -86,19 +86,20 @@ internal sealed partial class Machine
     private bool StoreLocal(int variable)
     {
         _cells[_variables + variable] = Pop();
-        Observer?.AssignedLocal();
+        Observer?.OnLocalAssigned();
         return true;
     }
 
     /// <summary>Handles a read of an unassigned local. A class body falls back to the globals.</summary>
-    private Value Unbound(int variable)
+    private Value LoadUnbound(int variable)
     {
         var name = _code.Variables[variable];
         return _code.Routine.Kind == RoutineKind.Class
-            ? Modules.Global(_code.Module, name).Or(Modules.Fallback(_code.Module, name)) is { IsSet: true } global
+            ? Modules.FindGlobal(_code.Module, name)
+                .Or(Modules.FindFallback(_code.Module, name)) is { IsSet: true } global
                 ? global
                 : throw Modules.Undefined(_code.Module, name)
-            : throw this.Error("UnboundLocalError", $"the local variable '{this.TextOf(name)}' has no value yet");
+            : throw this.Error("UnboundLocalError", $"the local variable '{this.ToText(name)}' has no value yet");
     }
 
     private bool LoadCell(int variable)
@@ -106,7 +107,7 @@ internal sealed partial class Machine
         var (cell, name) = (_cells[_variables + variable], _code.Variables[variable]);
         return Reads(cell, name, Heap[cell, 0]) && Push(Heap[cell, 0].IsSet
             ? Heap[cell, 0]
-            : throw this.Error("NameError", $"the variable '{this.TextOf(name)}' has no value yet"));
+            : throw this.Error("NameError", $"the variable '{this.ToText(name)}' has no value yet"));
     }
 
     private bool StoreCell(int variable)
@@ -124,15 +125,15 @@ internal sealed partial class Machine
     private bool LoadGlobal(Value name)
     {
         var module = _code.Module;
-        var value = Modules.Global(module, name);
-        value = value.IsSet ? value : Modules.Fallback(module, name);
+        var value = Modules.FindGlobal(module, name);
+        value = value.IsSet ? value : Modules.FindFallback(module, name);
         return (module.Author == Author.Library || Reads(Value.Unset, name, value))
             && Push(value.IsSet ? value : throw Modules.Undefined(module, name));
     }
 
     private bool StoreMember(Namespace owner, Value name, Value value)
     {
-        var old = owner is Class made ? Find(made, name) : Modules.Global((Module)owner, name);
+        var old = owner is Class made ? Find(made, name) : Modules.FindGlobal((Module)owner, name);
         if (!Writes(Value.Unset, name, isAgain: old.IsSet))
         {
             return false;
@@ -157,18 +158,18 @@ internal sealed partial class Machine
 
     private bool MakeClass()
     {
-        Class[] bases = [.. Heap.FieldsOf(_cells[_variables]).ToArray().Select(this.BaseClass)];
+        Class[] bases = [.. Heap.GetFields(_cells[_variables]).ToArray().Select(this.AsBaseClass)];
         var made = DefineClass(_code.Name, _code.Author, _code, bases is [] ? [Types.Object] : bases);
         foreach (var (variable, name) in _code.Variables.Index())
         {
             var value = _cells[_variables + variable];
-            if (value.IsSet && Heap.KindOf(value) != Kind.Cell && this.TextOf(name)[0] != '.'
-                && !(Heap.KindOf(value) == Kind.Tuple && Heap.FieldsOf(value).IsEmpty && name == Names.Annotations))
+            if (value.IsSet && Heap.GetKind(value) != Kind.Cell && this.ToText(name)[0] != '.'
+                && !(Heap.GetKind(value) == Kind.Tuple && Heap.GetFields(value).IsEmpty && name == Names.Annotations))
             {
                 SetMember(made, name, value);
             }
 
-            if (Heap.KindOf(value) == Kind.Instance && this.FindHook(value, "__set_name__") is { IsSet: true } hook)
+            if (Heap.GetKind(value) == Kind.Instance && this.FindHook(value, "__set_name__") is { IsSet: true } hook)
             {
                 CallQuietly(hook, value, made.Value, name);
             }

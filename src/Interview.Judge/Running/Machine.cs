@@ -63,7 +63,7 @@ internal sealed partial class Machine
     public Value Running { get; private set; }
 
     /// <summary>The threads that are alive, by number.</summary>
-    public Span<Value> Threads => Heap.FieldsOf(Heap[_world, World.Threads]);
+    public Span<Value> Threads => Heap.GetFields(Heap[_world, World.Threads]);
 
     /// <summary>The cause of the failure after <see cref="Halt.Failed"/>.</summary>
     public Failure? Failure { get; private set; }
@@ -78,7 +78,7 @@ internal sealed partial class Machine
     /// <summary>Ends the loading, and returns the state in which a function is about to be called.</summary>
     public Value[] Begin(Value function)
     {
-        StartIn(Running, Modules.Intrinsic(Pool.Text("_call")), function);
+        StartIn(Running, Modules.GetIntrinsic(Pool.Text("_call")), function);
         IsLoading = false;
         return Snapshot();
     }
@@ -126,7 +126,7 @@ internal sealed partial class Machine
             throw new OverBudgetException($"starts more than {MaxThreads} threads");
         }
 
-        var memory = isProcess ? Heap.Graft(Modules.InitialMemory) : Heap[Running, Thread.Memory];
+        var memory = isProcess ? Heap.AppendSnapshot(Modules.InitialMemory) : Heap[Running, Thread.Memory];
         var thread = AddThread(number, threadObject, memory);
         Heap[isProcess ? thread : Running, Thread.IsProcess] = isProcess ? Value.True : Value.Unset;
         StartIn(thread, main, threadObject);
@@ -139,12 +139,12 @@ internal sealed partial class Machine
 
     public void Crash()
     {
-        Observer?.Crashed();
+        Observer?.OnCrash();
         _halt = Halt.Crashed;
     }
 
     /// <summary>The calls of a thread that isn't running, innermost first.</summary>
-    public IEnumerable<Position> CallsOf(Value thread) => Calls(Heap[thread, Thread.Frame], lag: 0);
+    public IEnumerable<Position> GetThreadStack(Value thread) => GetCallStack(Heap[thread, Thread.Frame], lag: 0);
 
     private Value NewMemory() => Heap.Allocate(Kind.Record, 1);
 
@@ -160,15 +160,15 @@ internal sealed partial class Machine
 
     private void StartIn(Value thread, Value function, Value argument)
     {
-        var frame = NewFrame(function, CodeOfFunction(function)!, new(argument, []));
-        Heap[frame, Frame.Then] = Value.Small((int)Then.Drop);
+        var frame = NewFrame(function, FindFunctionCode(function)!, new(argument, []));
+        Heap[frame, Frame.Then] = Value.Small((int)ReturnAction.Drop);
         (Heap[thread, Thread.Frame], Heap[thread, Thread.Depth]) = (frame, Value.Small(1));
     }
 
     private Halt Advance(Value thread, bool hasMoved)
     {
         (Running, _hasMoved, _private, _turns) = (thread, hasMoved, Heap.Top, 0);
-        (_halt, _atomic, _floor, _nesting, _uncaught) = (Halt.None, 0, 0, 0, Value.Unset);
+        (_halt, _atomic, _stopDepth, _nesting, _uncaught) = (Halt.None, 0, 0, 0, Value.Unset);
         _depth = Heap[thread, Thread.Depth].Payload;
         Resume(Heap[thread, Thread.Frame]);
         try
@@ -182,7 +182,7 @@ internal sealed partial class Machine
 
         if (_uncaught.IsSet)
         {
-            Failure = this.FailureOf(_uncaught);
+            Failure = this.ToFailure(_uncaught);
             return Halt.Failed;
         }
 

@@ -90,35 +90,35 @@ internal sealed class Modules
     }
 
     /// <summary>Looks up a name in a module, and then in the built-ins. Returns unset if it isn't found.</summary>
-    public Value Global(Module module, Value name) => _machine.MemberOf(module, name) is { IsSet: true } own ? own
+    public Value FindGlobal(Module module, Value name) => _machine.GetMember(module, name) is { IsSet: true } own ? own
         : Builtins.Constants.TryGetValue(name.Bits, out var builtin)
-            && (module.Author == Author.Library || _machine.TextOf(name) is not ['_', not '_', ..]) ? builtin
+            && (module.Author == Author.Library || _machine.ToText(name) is not ['_', not '_', ..]) ? builtin
         : Value.Unset;
 
-    /// <summary>Resolves a name that <see cref="Global"/> didn't find, or returns unset.</summary>
-    public Value Fallback(Module module, Value name)
+    /// <summary>Resolves a name that <see cref="FindGlobal"/> didn't find, or returns unset.</summary>
+    public Value FindFallback(Module module, Value name)
     {
         if (module.Author == Author.Library)
         {
-            return _machine.MemberOf(IntrinsicModule, name);
+            return _machine.GetMember(IntrinsicModule, name);
         }
 
-        var text = _machine.TextOf(name);
-        var word = module == Check || LearnerChecks ? _machine.MemberOf(_library["interview"], name) : Value.Unset;
+        var text = _machine.ToText(name);
+        var word = module == Check || LearnerChecks ? _machine.GetMember(_library["interview"], name) : Value.Unset;
         return word.IsSet ? word
-            : module == Check ? _machine.MemberOf(Learner, name)
+            : module == Check ? _machine.GetMember(Learner, name)
             : _library.ContainsKey(text) && text != "string" ? Import(text)
             : Implied.FirstOrDefault(each => Exports(_library[each], name)) is { } home ? Import(home, text)
-            : FromStarImports(text);
+            : FindStarImport(text);
     }
 
     public Exception Undefined(
-        Module module, Value name) => UnsupportedMessages.Builtin(_machine.TextOf(name)) is { } reason
+        Module module, Value name) => UnsupportedMessages.Builtin(_machine.ToText(name)) is { } reason
         ? new UnsupportedException(reason)
-        : _machine.Error("NameError", $"name '{_machine.TextOf(name)}' is not defined"
+        : _machine.Error("NameError", $"name '{_machine.ToText(name)}' is not defined"
             + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
 
-    public Value Intrinsic(Value name) =>
+    public Value GetIntrinsic(Value name) =>
         Builtins.Constants.TryGetValue(name.Bits, out var value)
         || IntrinsicModule.Constants.TryGetValue(name.Bits, out value)
             ? value
@@ -132,7 +132,7 @@ internal sealed class Modules
             Load(module);
         }
 
-        var isAllowed = module != "interview" || LearnerChecks || _machine.Actor() != Author.Learner;
+        var isAllowed = module != "interview" || LearnerChecks || _machine.GetAuthor() != Author.Learner;
         return isAllowed && _library.TryGetValue(module, out var found) ? found.Value : MissingModule(module);
     }
 
@@ -145,9 +145,9 @@ internal sealed class Modules
             return Import(_library.ContainsKey(whole) ? whole : module);
         }
 
-        var value = Exports(home, name) ? _machine.MemberOf(home, name) : MissingMember(module, member, error);
+        var value = Exports(home, name) ? _machine.GetMember(home, name) : MissingMember(module, member, error);
         return Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
-            && _machine.Actor() == Author.Learner
+            && _machine.GetAuthor() == Author.Learner
             ? Forbidden(answer)
             : value;
     }
@@ -155,12 +155,12 @@ internal sealed class Modules
     /// <summary>Binds all public names of a module in the one that is running.</summary>
     public void ImportAll(string module)
     {
-        var into = _machine.Calls().First().Code.Module;
+        var into = _machine.GetCallStack().First().Code.Module;
         _starImports.Add(module);
         var names = _machine.Pool[Import(module)] is Module home ? home.Constants.Keys.ToList() : [];
         foreach (var name in names.Select(bits => new Value(bits)).Where(name => Exports(_library[module], name)))
         {
-            _machine.SetMember(into, name, Import(module, _machine.TextOf(name)));
+            _machine.SetMember(into, name, Import(module, _machine.ToText(name)));
         }
     }
 
@@ -169,14 +169,14 @@ internal sealed class Modules
     {
         _machine.Budget.Spend(20);
         var member = _machine.Pool[module] is Module home
-            ? Import(home.Name, _machine.TextOf(name), "AttributeError")
+            ? Import(home.Name, _machine.ToText(name), "AttributeError")
             : module;
-        return _machine.Pool.DefinitionOf(member) is Unavailable missing && !_machine.IsLoading
+        return _machine.Pool.FindDefinition(member) is Unavailable missing && !_machine.IsLoading
             ? throw missing.Refusal
             : member;
     }
 
-    public static string Resource(string name)
+    public static string ReadResource(string name)
     {
         using var reader = new StreamReader(typeof(Modules).Assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
@@ -186,13 +186,13 @@ internal sealed class Modules
     {
         if (_loaded.Add(name))
         {
-            var syntax = Parsed.GetOrAdd(name, file => Parser.Parse(Resource(file)));
+            var syntax = Parsed.GetOrAdd(name, file => Parser.Parse(ReadResource(file)));
             _machine.CallQuietly(Compile(_library[name], syntax).Value);
         }
     }
 
     /// <summary>A name that an <c>import *</c> may have bound in Python, or unset.</summary>
-    private Value FromStarImports(string name) =>
+    private Value FindStarImport(string name) =>
         _starImports.FirstOrDefault(module => !_library.ContainsKey(module) || PythonNames.IsMember(module, name))
             is { } home ? Import(home, name) : Value.Unset;
 
@@ -200,7 +200,7 @@ internal sealed class Modules
     {
         var package = name.Split('.')[0];
         var isStandard = PythonNames.IsStandardModule(package);
-        var import = _machine.Calls().First();
+        var import = _machine.GetCallStack().First();
         var isOptional = import.Code.Instructions[import.Index].Handler >= 0;
         if (isOptional && !isStandard && name != "interview")
         {
@@ -231,7 +231,7 @@ internal sealed class Modules
         if (module is "typing" or "collections.abc" && char.IsUpper(member[0]))
         {
             var alias = _machine.Pool.Text(member == "Set" ? "AbstractSet" : member);
-            return _machine.MemberOf(_library["typing"], alias).Or(Import("typing", "Any"));
+            return _machine.GetMember(_library["typing"], alias).Or(Import("typing", "Any"));
         }
 
         var name = $"{module}.{member}";
@@ -239,16 +239,16 @@ internal sealed class Modules
     }
 
     private bool Exports(Module module, Value name) =>
-        _machine.MemberOf(module, name).IsSet && _machine.TextOf(name) is not ['_', ..];
+        _machine.GetMember(module, name).IsSet && _machine.ToText(name) is not ['_', ..];
 
     /// <summary>Whether a banned name is a module, one of its members, or a base class of it.</summary>
     private bool Covers(string banned, string module, Value value)
     {
         var member = banned.StartsWith(module + ".", StringComparison.Ordinal)
-            ? _machine.MemberOf(_library[module], _machine.Pool.Text(banned[(module.Length + 1)..]))
+            ? _machine.GetMember(_library[module], _machine.Pool.Text(banned[(module.Length + 1)..]))
             : Value.Unset;
-        return banned == module || member == value || (_machine.Pool.DefinitionOf(member) is Class parent
-            && _machine.Pool.DefinitionOf(value) is Class child && child.Is(parent));
+        return banned == module || member == value || (_machine.Pool.FindDefinition(member) is Class parent
+            && _machine.Pool.FindDefinition(value) is Class child && child.Is(parent));
     }
 
     public Value Missing(string name, RefusedException refusal)

@@ -24,7 +24,7 @@ internal static class ThreadGroups
         }
 
         var heap = machine.Heap;
-        var caller = machine.Calls().FirstOrDefault(call => call.Code.Module.Name != "threading");
+        var caller = machine.GetCallStack().FirstOrDefault(call => call.Code.Module.Name != "threading");
         var canShare = machine.Reductions.HasFlag(Reductions.ThreadGroups) && caller.Code?.Author == Author.Learner;
         var line = Value.Small(canShare ? caller.Place.Line : 0);
         var group = machine.Threads.ToArray().Select(other => heap[other, Thread.Group])
@@ -85,13 +85,13 @@ internal static class ThreadGroups
 
         var iterator = heap[frame, Frame.Count + loadIterator.Argument];
         var isJoinLoop = jump.Argument == start && storeItem.Argument == loadItem.Argument;
-        var isPrivate = isJoinLoop && heap.KindOf(iterator) == Kind.Iterator && !heap[iterator, 3].IsSet;
+        var isPrivate = isJoinLoop && heap.GetKind(iterator) == Kind.Iterator && !heap[iterator, 3].IsSet;
         var items = isPrivate ? heap[iterator, 0] : Value.Unset;
-        if (heap.KindOf(items) == Kind.List && heap[items, Fields.Items].IsSet)
+        if (heap.GetKind(items) == Kind.List && heap[items, Fields.Items].IsSet)
         {
             heap.MarkConstant(heap[items, Fields.Items]);
         }
 
-        return heap.KindOf(items) is Kind.List or Kind.Tuple ? machine.Items(items) : [];
+        return heap.GetKind(items) is Kind.List or Kind.Tuple ? machine.GetItems(items) : [];
     }
 }

@@ -60,7 +60,7 @@ internal sealed class BackoffCounters(Machine machine)
         var harmlessUses = new HashSet<Node>(ReferenceEqualityComparer.Instance);
         foreach (var statement in statements)
         {
-            var candidate = new Candidate(code, machine.TextOf(code.Variables[variable]), []);
+            var candidate = new Candidate(code, machine.ToText(code.Variables[variable]), []);
             if (IsHarmless(statement, candidate))
             {
                 harmlessUses.UnionWith(candidate.Uses);
@@ -84,7 +84,7 @@ internal sealed class BackoffCounters(Machine machine)
     };
 
     private bool IsSleep(Code code, Node statement) => statement is Call call
-        && machine.CodeOfFunction(Resolve(code, call.Function)) is { Reduction: Reductions.Sleeps };
+        && machine.FindFunctionCode(Resolve(code, call.Function)) is { Reduction: Reductions.Sleeps };
 
     /// <summary>An upper bound of an expression, or NaN unless it's sure to be a number that isn't negative.</summary>
     private double GetBound(Expression expression, Candidate candidate)
@@ -111,25 +111,25 @@ internal sealed class BackoffCounters(Machine machine)
                 _ => double.NaN,
             },
             _ when Resolve(candidate.Code, expression) is { Tag: Tag.SmallInt or Tag.Float } constant
-                && machine.RealOf(constant) >= 0 => machine.RealOf(constant),
+                && machine.ToDouble(constant) >= 0 => machine.ToDouble(constant),
             _ => double.NaN,
         };
     }
 
     private string? GetLibraryName(Code code, Expression function) =>
-        machine.Pool.DefinitionOf(Resolve(code, function)) is { Author: Author.Library } found ? found.Name : null;
+        machine.Pool.FindDefinition(Resolve(code, function)) is { Author: Author.Library } found ? found.Name : null;
 
     /// <summary>The value of a constant global or of a module's member, or unset.</summary>
     private Value Resolve(Code code, Expression expression)
     {
-        if (expression is Member member && machine.Pool.DefinitionOf(Resolve(code, member.Target)) is Module module)
+        if (expression is Member member && machine.Pool.FindDefinition(Resolve(code, member.Target)) is Module module)
         {
-            return machine.MemberOf(module, machine.Pool.Text(member.Name));
+            return machine.GetMember(module, machine.Pool.Text(member.Name));
         }
 
         var name = expression is Name(var id) ? machine.Pool.Text(id) : Value.Unset;
         return name.IsSet && !code.Variables.Contains(name) && !machine.IsReassigned(name)
-            ? machine.Modules.Global(code.Module, name).Or(machine.Modules.Fallback(code.Module, name))
+            ? machine.Modules.FindGlobal(code.Module, name).Or(machine.Modules.FindFallback(code.Module, name))
             : Value.Unset;
     }
 

@@ -16,7 +16,8 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
     }
 
     /// <summary>A step of a lock, a queue, or the like, in the words of its docstring.</summary>
-    public (Weight Weight, string Phrase, string Outline)? DescribePrimitive(Position at, Position method, Value result)
+    public (Importance Weight, string Phrase, string Outline)? DescribePrimitive(
+        Position at, Position method, Value result)
     {
         var words = method.Code.Docstring.Split('|');
         var template = result == Value.False ? words[^1] : words[0];
@@ -31,11 +32,11 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
             ? Describe(at, result)
             : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
         var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
-        var weight = isRoutine ? Weight.Routine : template.Length == 0 ? Weight.Decision : Weight.Change;
+        var weight = isRoutine ? Importance.Routine : template.Length == 0 ? Importance.Decision : Importance.Change;
 
         // Which of several numbered locks a thread takes can decide the run.
         var takesNumberedLock = template == "takes {}" && phrase.EndsWith(')');
-        return (takesNumberedLock ? Weight.Decision : weight, phrase, isOutlined ? verb : "");
+        return (takesNumberedLock ? Importance.Decision : weight, phrase, isOutlined ? verb : "");
     }
 
     /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
@@ -48,7 +49,8 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
         }
 
         // The outermost call has the object that the code names: a condition, and not the lock inside it.
-        var outermost = machine.Calls().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
+        var outermost =
+            machine.GetCallStack().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
         var receiver = values.Unwrap(machine.Heap[outermost.Frame, Fields.Frame.Count]);
         return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
     }

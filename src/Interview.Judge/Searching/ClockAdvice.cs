@@ -19,7 +19,7 @@ internal sealed class ClockAdvice(Machine machine, Sources sources)
             return;
         }
 
-        var caller = machine.Calls().FirstOrDefault(call => call.Code.Module.Name is not ("time" or "datetime"));
+        var caller = machine.GetCallStack().FirstOrDefault(call => call.Code.Module.Name is not ("time" or "datetime"));
         if (caller.Code?.Author == Author.Learner)
         {
             Text = $"Line {caller.Place.Line} reads the system clock, which is frozen here. Use the clock that the "

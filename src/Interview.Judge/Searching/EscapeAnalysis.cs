@@ -27,7 +27,7 @@ internal sealed class EscapeAnalysis(Machine machine)
                 return false;
             }
 
-            var fields = heap.FieldsOf(_reached[i]);
+            var fields = heap.GetFields(_reached[i]);
             machine.Budget.Spend(1 + (fields.Length / 8));
             foreach (var field in fields)
             {

@@ -38,7 +38,7 @@ internal sealed class Independence(Machine machine)
     /// <summary>The next instruction, or null for a process, whose step can access shared data many times.</summary>
     private Instruction? GetPending(Value thread, out ReadOnlySpan<Value> operands)
     {
-        var frame = _heap.FieldsOf(_heap[thread, Thread.Frame]);
+        var frame = _heap.GetFields(_heap[thread, Thread.Frame]);
         var code = (Code)machine.Pool[frame[Frame.Code]];
         operands = frame.Slice(Frame.Count + code.Variables.Length, frame[Frame.Operands].Payload);
         var instruction = code.Instructions[frame[Frame.Next].Payload];
@@ -47,10 +47,10 @@ internal sealed class Independence(Machine machine)
 
     private Definition? GetCallee(Value function, out Value receiver)
     {
-        var isMethod = _heap.KindOf(function) == Kind.Method;
+        var isMethod = _heap.GetKind(function) == Kind.Method;
         receiver = isMethod ? _heap[function, 1] : Value.Unset;
         function = isMethod ? _heap[function, 0] : function;
-        return machine.CodeOfFunction(function) ?? machine.Pool.DefinitionOf(function);
+        return machine.FindFunctionCode(function) ?? machine.Pool.FindDefinition(function);
     }
 
     private bool IsIndependentCall(Value thread, ReadOnlySpan<Value> call) =>
@@ -62,12 +62,12 @@ internal sealed class Independence(Machine machine)
             Code { Reduction: Reductions.Starts } =>
                 call[^1] == Value.False && receiver.IsSet && _escapes.IsLocal(thread, receiver),
             Code { Reduction: Reductions.Sleeps } =>
-                call[^1].Tag is Tag.SmallInt or Tag.Float && machine.RealOf(call[^1]) < Machine.LongDelaySeconds,
+                call[^1].Tag is Tag.SmallInt or Tag.Float && machine.ToDouble(call[^1]) < Machine.LongDelaySeconds,
             Code => true,
             Native { Name: "append" } => CanWrite(thread, receiver),
             Native { Name: "len" } => CanRead(thread, call[^1]),
             Native { Name: "min" or "max" or "sum" or "sorted" } or Class { Name: "list" or "tuple", Body: null } =>
-                call is [_, var items] && CanWrite(thread, items) && AreImmutable(machine.Items(items), depth: 2),
+                call is [_, var items] && CanWrite(thread, items) && AreImmutable(machine.GetItems(items), depth: 2),
             _ => false,
         };
 
@@ -76,8 +76,8 @@ internal sealed class Independence(Machine machine)
         machine.Budget.Spend(values.Length);
         foreach (var value in values)
         {
-            var isTuple = depth > 0 && _heap.KindOf(value) == Kind.Tuple;
-            if (isTuple ? !AreImmutable(_heap.FieldsOf(value), depth - 1) : value.Tag == Tag.Object)
+            var isTuple = depth > 0 && _heap.GetKind(value) == Kind.Tuple;
+            if (isTuple ? !AreImmutable(_heap.GetFields(value), depth - 1) : value.Tag == Tag.Object)
             {
                 return false;
             }
@@ -86,15 +86,15 @@ internal sealed class Independence(Machine machine)
         return true;
     }
 
-    private bool IsLoopIterator(Value value) => _heap.KindOf(value) == Kind.Iterator && !_heap[value, 3].IsSet;
+    private bool IsLoopIterator(Value value) => _heap.GetKind(value) == Kind.Iterator && !_heap[value, 3].IsSet;
 
     private bool IsBuiltInContainer(Value value) =>
-        _heap.KindOf(value) is >= Kind.List and <= Kind.Set && machine.ClassOf(value).Body is null;
+        _heap.GetKind(value) is >= Kind.List and <= Kind.Set && machine.GetClass(value).Body is null;
 
     /// <summary>Whether a lookup runs no <c>__eq__</c>, which could read anything.</summary>
     private bool HasSimpleKeys(Value container, Value key)
     {
-        var entries = _heap.KindOf(container) == Kind.Dict ? machine.Items(container) : [];
+        var entries = _heap.GetKind(container) == Kind.Dict ? machine.GetItems(container) : [];
         machine.Budget.Spend(entries.Length / 16);
         for (var i = 0; i < entries.Length; i += 2)
         {
@@ -123,7 +123,7 @@ internal sealed class Independence(Machine machine)
             return true;
         }
 
-        var holdsObjects = _heap.FieldsOf(items) is [.., var last] && _heap.KindOf(last) == Kind.Instance;
+        var holdsObjects = _heap.GetFields(items) is [.., var last] && _heap.GetKind(last) == Kind.Instance;
         if (holdsObjects && IsOn(Reductions.ConstantContainers))
         {
             _heap.MarkConstant(items);

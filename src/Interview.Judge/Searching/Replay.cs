@@ -21,27 +21,27 @@ internal sealed class Replay(Machine machine, Sources sources)
         catch (OverBudgetException)
         {
             machine.Observer = null;
-            return failure is null ? new(Verdict.Stuck, "The check can't finish anymore.") : Reasons.Broken(failure);
+            return failure is null ? new(Verdict.Stuck, "The check can't finish anymore.") : Judgments.Broken(failure);
         }
     }
 
     private Judgment Narrate(State start, IReadOnlyList<Move> moves, Failure? failure)
     {
         var values = new ValueFormatter(machine, _roster);
-        var scene = new Scene(machine, sources, values);
+        var scene = new StateDisplay(machine, sources, values);
         var transcript = new Transcript(machine, _roster, scene);
-        var story = new Story(machine, sources, scene, values, transcript);
+        var story = new ExecutionNarrator(machine, sources, scene, values, transcript);
         machine.Budget.Renew();
         machine.Load(start.Heap);
         scene.WatchGlobalServices();
         var end = RunMoves(machine.Snapshot(), moves, story, transcript);
 
         machine.Budget.Renew();
-        var last = failure is null ? _roster.Standings(end) : [];
+        var last = failure is null ? _roster.GetStandings(end) : [];
         story.EndStuck(_roster, last);
         var judgment = failure is null
-            ? Reasons.Stuck([.. last.Select(each => (_roster[each.Key], each.Value))])
-            : Reasons.Broken(failure);
+            ? Judgments.Stuck([.. last.Select(each => (_roster[each.Key], each.Value))])
+            : Judgments.Broken(failure);
         var lines = transcript.Lines.TakeLast(MaxNarratedSteps).ToList();
         List<int> threads = [.. lines.Select(line => line.Thread).Prepend(0).Distinct().Order()];
         var ending = failure is null
@@ -57,9 +57,9 @@ internal sealed class Replay(Machine machine, Sources sources)
     }
 
     /// <summary>Takes the steps, and returns the last state.</summary>
-    private Value[] RunMoves(Value[] state, IReadOnlyList<Move> moves, Story story, Transcript transcript)
+    private Value[] RunMoves(Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator story, Transcript transcript)
     {
-        var after = new List<(List<Line> Lines, Value[] State)>();
+        var after = new List<(List<TranscriptStep> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
         {
             machine.Load(state);
@@ -79,7 +79,7 @@ internal sealed class Replay(Machine machine, Sources sources)
         // Do this last, because even trying a step can make the machine end later steps sooner.
         foreach (var (lines, heap) in after)
         {
-            var standings = _roster.Standings(heap);
+            var standings = _roster.GetStandings(heap);
             lines.ForEach(line => line.Standings = standings);
         }
 

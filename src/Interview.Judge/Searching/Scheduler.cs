@@ -136,7 +136,7 @@ internal sealed class Scheduler(Machine machine)
 
     private Halt Step(int thread)
     {
-        var frame = machine.Heap.FieldsOf(machine.Heap[machine.Threads[thread], Thread.Frame]);
+        var frame = machine.Heap.GetFields(machine.Heap[machine.Threads[thread], Thread.Frame]);
         var next = frame[Frame.Next];
         var operands = frame[Frame.Operands];
         machine.Budget.Spend(15);

@@ -45,7 +45,7 @@ internal sealed class StateHasher(Machine machine)
     {
         var threads = machine.Threads;
         _roles.AsSpan(0, threads.Length).Clear();
-        var hash = HashReachable((ulong)threads.Length, _heap.FieldsOf(Heap.Root)[Fields.World.Memory..]);
+        var hash = HashReachable((ulong)threads.Length, _heap.GetFields(Heap.Root)[Fields.World.Memory..]);
         hash = HashReachable(hash, threads[..1]);
         Span<ulong> keys = stackalloc ulong[threads.Length - 1];
         Span<int> order = stackalloc int[keys.Length];
@@ -91,7 +91,7 @@ internal sealed class StateHasher(Machine machine)
     private ulong HashThread(ulong hash, Value thread)
     {
         Span<Value> fields = stackalloc Value[Thread.Count];
-        _heap.FieldsOf(thread).CopyTo(fields);
+        _heap.GetFields(thread).CopyTo(fields);
         fields[Thread.Number] = Value.Unset;
         if (fields[Thread.Group].IsSet)
         {
@@ -109,9 +109,9 @@ internal sealed class StateHasher(Machine machine)
         for (; index < _objects.Count; index++)
         {
             var value = _objects[index];
-            var fields = _heap.FieldsOf(value);
+            var fields = _heap.GetFields(value);
             hash = Mix(hash, (uint)_heap.GetShape(value));
-            hash = _heap.KindOf(value) switch
+            hash = _heap.GetKind(value) switch
             {
                 Kind.Instance when IsSymmetric && IsSynchronizer(fields) => HashSynchronizer(hash, fields, index),
                 Kind.Record when fields[Frame.Code].Tag == Tag.Definition => HashFrame(hash, fields),
@@ -152,7 +152,7 @@ internal sealed class StateHasher(Machine machine)
 
     private ulong HashSynchronizer(ulong hash, ReadOnlySpan<Value> instance, int index)
     {
-        var attributes = _heap.FieldsOf(instance[Fields.Attributes]);
+        var attributes = _heap.GetFields(instance[Fields.Attributes]);
         hash = Mix(Mix(hash, (uint)instance[Fields.Type].Bits), (uint)attributes.Length);
         for (var i = 0; i < attributes.Length; i += 2)
         {
@@ -170,7 +170,7 @@ internal sealed class StateHasher(Machine machine)
             }
 
             var value = attributes.Slice(i + 1, 1);
-            var numbers = _heap.KindOf(value[0]) == Kind.Tuple ? _heap.FieldsOf(value[0]) : value;
+            var numbers = _heap.GetKind(value[0]) == Kind.Tuple ? _heap.GetFields(value[0]) : value;
             hash = Mix(Mix(hash, (uint)name.Bits), (uint)numbers.Length);
             foreach (var number in numbers)
             {

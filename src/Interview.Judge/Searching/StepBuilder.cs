@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Judge.Searching;
 
 /// <summary>Turns the lines of a transcript into steps, and folds each finished single-threaded call.</summary>
-internal sealed class StepBuilder(List<Line> lines, List<int> threads, ThreadRoster cast)
+internal sealed class StepBuilder(List<TranscriptStep> lines, List<int> threads, ThreadRoster cast)
 {
     private readonly int _lastCodeLine = lines.FindLastIndex(line => line.Place.Source == Source.Code);
     private readonly HashSet<int> _started = [];
@@ -79,7 +79,8 @@ internal sealed class StepBuilder(List<Line> lines, List<int> threads, ThreadRos
 
     /// <summary>Whether a thread takes a lock while one that has been woken up needs one, too.</summary>
     private bool CutsIn(int index) =>
-        index > 0 && lines[index].Actions.Exists(deed => deed.Phrase.StartsWith("takes `", StringComparison.Ordinal))
+        index > 0
+        && lines[index].Actions.Exists(action => action.Phrase.StartsWith("takes `", StringComparison.Ordinal))
         && lines[index - 1].Standings.Any(other => other.Key != lines[index].Thread
             && lines.Skip(index).FirstOrDefault(line => line.Thread == other.Key) is { Actions: [(_, "wakes up"), ..] }
             && other.Value.Status == ThreadStatus.Ready);

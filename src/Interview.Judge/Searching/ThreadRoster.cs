@@ -14,7 +14,7 @@ internal sealed class ThreadRoster(Machine machine)
     public string this[int number] => _names.GetValueOrDefault(number, "another thread");
 
     /// <summary>Selects the call site to report: outside atomic calls, and in the learner's code if possible.</summary>
-    public static Position? Site(IEnumerable<Position> calls)
+    public static Position? FindSite(IEnumerable<Position> calls)
     {
         var inward = calls.Reverse().ToList();
         var entry = inward.FindIndex(call => call.Code.Author == Author.Learner);
@@ -29,21 +29,21 @@ internal sealed class ThreadRoster(Machine machine)
     {
         var number = machine.Heap[thread, Thread.Number].Payload;
         var name = machine.GetOwn(machine.Heap[thread, Thread.Object], machine.Pool.Text("name"));
-        _names.TryAdd(number, name.Tag == Tag.Text ? Sources.Shorten(machine.TextOf(name)) : $"Thread-{number}");
+        _names.TryAdd(number, name.Tag == Tag.Text ? Sources.Shorten(machine.ToText(name)) : $"Thread-{number}");
         return number;
     }
 
     /// <summary>Returns each thread's status and position. It tries a step of each to find the blocked ones.</summary>
-    public SortedDictionary<int, ThreadStanding> Standings(Value[] state)
+    public SortedDictionary<int, ThreadStanding> GetStandings(Value[] state)
     {
         var standings = new SortedDictionary<int, ThreadStanding>();
         machine.Load(state);
         for (var i = 0; i < machine.Threads.Length; i++)
         {
             var number = Register(machine.Threads[i]);
-            var place = (_sites[number] = Site(machine.CallsOf(machine.Threads[i])))?.Place;
-            standings[number] = Waits(i)
-                ? new(ThreadStatus.Waiting, place, machine.TextOf(machine.WaitsFor))
+            var place = (_sites[number] = FindSite(machine.GetThreadStack(machine.Threads[i])))?.Place;
+            standings[number] = IsWaiting(i)
+                ? new(ThreadStatus.Waiting, place, machine.ToText(machine.WaitsFor))
                 : new(ThreadStatus.Ready, place, "");
             machine.Load(state);
         }
@@ -52,9 +52,9 @@ internal sealed class ThreadRoster(Machine machine)
     }
 
     /// <summary>Returns a thread's most recently computed position. The thread must have one.</summary>
-    public Position SiteOf(int thread) => _sites[thread]!.Value;
+    public Position GetSite(int thread) => _sites[thread]!.Value;
 
-    private bool Waits(int thread)
+    private bool IsWaiting(int thread)
     {
         try
         {

@@ -3,14 +3,14 @@ using Interview.Judge.Running;
 namespace Interview.Judge.Searching;
 
 /// <summary>Collects the lines of a run in order, each with the data as it was at that moment.</summary>
-internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene)
+internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDisplay scene)
 {
-    private readonly List<Line> _lines = [];
-    private readonly List<Line> _changed = [];
+    private readonly List<TranscriptStep> _lines = [];
+    private readonly List<TranscriptStep> _changed = [];
     private readonly Dictionary<int, EntryCall?> _calls = [];
     private Position _lastServiceCall;
 
-    public IReadOnlyList<Line> Lines => _lines;
+    public IReadOnlyList<TranscriptStep> Lines => _lines;
 
     public int CurrentThread => cast.Register(machine.Running);
 
@@ -22,10 +22,10 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
     }
 
     /// <summary>Gets the last line if the running thread is still on it.</summary>
-    public Line? FindOpenLine(Place place) => _lines is [.., { IsClosed: false } last]
+    public TranscriptStep? FindOpenLine(Place place) => _lines is [.., { IsClosed: false } last]
         && last.Thread == CurrentThread && last.Place == place && last.Call == CurrentCall ? last : null;
 
-    public Line Add(Position position, Weight weight, string phrase)
+    public TranscriptStep Add(Position position, Importance weight, string phrase)
     {
         var line = GetLine(position);
         Announce(line);
@@ -76,7 +76,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
             _lines.Remove(last);
         }
 
-        var line = Add(position, Weight.Failure, phrase);
+        var line = Add(position, Importance.Failure, phrase);
         line.Comments.AddRange(comments);
         line.IsLast = true;
     }
@@ -90,14 +90,14 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
             _lines.RemoveAt(_lines.Count - 1);
         }
 
-        var line = _lines is [.., { Actions: [.., (Weight.Failure, _)] } last] ? last : GetLine(place);
+        var line = _lines is [.., { Actions: [.., (Importance.Failure, _)] } last] ? last : GetLine(place);
         line.Comments.Add(message);
     }
 
     public void AddEndlessWait(int thread, string phrase, SortedDictionary<int, ThreadStanding> standings)
     {
-        var position = cast.SiteOf(thread);
-        var line = new Line(thread, position.Place)
+        var position = cast.GetSite(thread);
+        var line = new TranscriptStep(thread, position.Place)
         {
             IsWait = true,
             Call = _calls.GetValueOrDefault(thread),
@@ -106,13 +106,13 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
             Locals = scene.GetLocals(position),
         };
         Announce(line);
-        line.Actions.Add((Weight.Failure, phrase));
+        line.Actions.Add((Importance.Failure, phrase));
         ShowHeldLocks(thread);
         _lines.Add(line);
     }
 
     /// <summary>Continues or starts the running thread's line, and updates its data.</summary>
-    public Line GetLine(Position position)
+    public TranscriptStep GetLine(Position position)
     {
         var line = GetLine(position.Place);
         line.Locals = scene.GetLocals(position);
@@ -120,23 +120,23 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
     }
 
     /// <summary>The lines that the latest step has added or continued.</summary>
-    public List<Line> TakeChanged()
+    public List<TranscriptStep> TakeChanged()
     {
-        List<Line> changed = [.. _changed];
+        List<TranscriptStep> changed = [.. _changed];
         _changed.Clear();
         return changed;
     }
 
-    private static void Announce(Line line)
+    private static void Announce(TranscriptStep line)
     {
         if (line.Call is { IsAnnounced: false } call)
         {
-            line.Actions.Add((Weight.Aside, $"enters {call.Text}"));
+            line.Actions.Add((Importance.Aside, $"enters {call.Text}"));
             call.IsAnnounced = true;
         }
     }
 
-    private Line GetLine(Place place)
+    private TranscriptStep GetLine(Place place)
     {
         machine.Budget.Spend(1_000);
         if (FindOpenLine(place) is null)
@@ -159,10 +159,12 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, Scene scene
     private void ShowHeldLocks(int thread)
     {
         var deeds = _lines.Where(line => line.Thread == thread)
-            .SelectMany(line => line.Actions.Select((deed, at) => (line, at, Verb: deed.Phrase.Split(" `")[0])));
+            .SelectMany(line => line.Actions.Select((action, at) => (line, at, Verb: action.Phrase.Split(" `")[0])));
         foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
         {
-            line.Actions[at] = verb == "takes" ? line.Actions[at] with { Weight = Weight.Change } : line.Actions[at];
+            line.Actions[at] = verb == "takes"
+                ? line.Actions[at] with { Weight = Importance.Change }
+                : line.Actions[at];
         }
     }
 }

@@ -21,14 +21,14 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 
     /// <summary>Whether a value is worth showing, unlike a function, a class, or a service of the check.</summary>
     public bool IsData(Value value) => value is { IsSet: true, Tag: not Tag.Definition }
-        && machine.ClassOf(value) != machine.Types.Function
-        && (machine.ClassOf(value).Author != Author.Check
+        && machine.GetClass(value) != machine.Types.Function
+        && (machine.GetClass(value).Author != Author.Check
             || !machine.Describe(value).EndsWith("()", StringComparison.Ordinal)
-            || _namedServices.Contains(machine.ClassOf(value)));
+            || _namedServices.Contains(machine.GetClass(value)));
 
-    public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.Attributes(instance)
+    public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.GetAttributes(instance)
         .ToArray().Chunk(2)
-        .Select(pair => (Name: machine.TextOf(pair[0]), Value: pair[1]))
+        .Select(pair => (Name: machine.ToText(pair[0]), Value: pair[1]))
         .Where(attribute => attribute.Name is not ['.', ..] && IsData(attribute.Value));
 
     public string Format(Value value) =>
@@ -40,14 +40,14 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 
     /// <summary>Formats a value as <c>print</c> does, with no quotes around a string.</summary>
     public string FormatText(Value value) =>
-        value.Tag == Tag.Text ? Sources.Shorten(machine.TextOf(value), MaxLength) : Format(value);
+        value.Tag == Tag.Text ? Sources.Shorten(machine.ToText(value), MaxLength) : Format(value);
 
     public string Quote(Value value) => Sources.Quote(FindLabel(value) ?? Format(value));
 
     /// <summary>Quotes the output of a call of <c>print</c>.</summary>
     public string QuoteOutput(Value[] items, Value separator)
     {
-        var between = separator.Tag == Tag.Text ? string.Concat(machine.TextOf(separator).Take(MaxLength)) : " ";
+        var between = separator.Tag == Tag.Text ? string.Concat(machine.ToText(separator).Take(MaxLength)) : " ";
         var text = string.Join(between, items.Take(MaxLength).Select(FormatText));
         return string.IsNullOrWhiteSpace(text) ? "an empty line" : Sources.Quote(text, MaxLength);
     }
@@ -66,7 +66,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 
     /// <summary>Gets the value of a variable, which is in a cell if an inner function uses it.</summary>
     public Value Unwrap(Value variable) =>
-        machine.Heap.KindOf(variable) == Kind.Cell ? machine.Heap[variable, 0] : variable;
+        machine.Heap.GetKind(variable) == Kind.Cell ? machine.Heap[variable, 0] : variable;
 
     /// <summary>Finds a synchronization primitive's label, such as "Lock 2"; null for other values.</summary>
     public string? FindLabel(Value value)
@@ -78,7 +78,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 
         if (!_labels.TryGetValue(index, out var label))
         {
-            var className = machine.ClassOf(value).Name;
+            var className = machine.GetClass(value).Name;
             _countsByClass[className] = _countsByClass.GetValueOrDefault(className) + 1;
             label = $"{className} {_countsByClass[className]}";
             _labels.Add(index, label);
@@ -98,7 +98,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
         }
 
         var name = Sources.Shorten(FormatText(value));
-        var className = machine.ClassOf(instance).Name;
+        var className = machine.GetClass(instance).Name;
         return name.Contains(className, StringComparison.OrdinalIgnoreCase) ? name : $"{className} {name}";
     }
 
@@ -107,8 +107,8 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
 
     private string? FormatInstance(Value value)
     {
-        var type = machine.ClassOf(value);
-        if (machine.Heap.KindOf(value) != Kind.Instance || type.Author == Author.Library
+        var type = machine.GetClass(value);
+        if (machine.Heap.GetKind(value) != Kind.Instance || type.Author == Author.Library
             || Array.Exists(type.Order, ancestor => ancestor is { Author: Author.Library, Body: not null }))
         {
             return null;
@@ -133,13 +133,13 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
         // Every formatted item passes through here, so this bounds the work for deeply nested data.
         machine.Budget.Spend(10);
         Value Own(string name) => machine.GetOwn(value, machine.Pool.Text(name));
-        if (machine.ClassOf(value).Author != Author.Library || machine.Heap.KindOf(value) != Kind.Instance)
+        if (machine.GetClass(value).Author != Author.Library || machine.Heap.GetKind(value) != Kind.Instance)
         {
             return null;
         }
 
-        var sleepers = machine.Heap.KindOf(Own("_sleepers")) == Kind.Tuple
-            ? Array.ConvertAll(machine.Elements(Own("_sleepers")), number => cast[number.Payload])
+        var sleepers = machine.Heap.GetKind(Own("_sleepers")) == Kind.Tuple
+            ? Array.ConvertAll(machine.Materialize(Own("_sleepers")), number => cast[number.Payload])
             : [];
         var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
         var holder = Own("_guard").IsSet ? machine.GetOwn(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");

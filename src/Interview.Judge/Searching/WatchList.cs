@@ -11,7 +11,7 @@ internal sealed class WatchList(Machine machine)
 
     public Value this[int index] => Objects[index];
 
-    private Span<Value> Objects => machine.Heap.FieldsOf(machine[World.Watched]);
+    private Span<Value> Objects => machine.Heap.GetFields(machine[World.Watched]);
 
     /// <summary>Gets an object's permanent index, or null if the object is new and the list is full.</summary>
     public int? GetOrAdd(Value instance)

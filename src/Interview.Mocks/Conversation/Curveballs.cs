@@ -22,7 +22,7 @@ internal static class Curveballs
                 or { IsCandidates: true, RepliesTo: null })
             .Select(line => line.Stated)
             .Concat(round.Written)
-            .Append(new Utterance(BoardGraph.Of(round.Board).PartNames))
+            .Append(new Utterance(BoardGraph.Build(round.Board).PartNames))
             .ToList();
         return ListRemaining(round).Where(number => round.Script.Curveballs[number].Needs is var needs
             && (needs.Written.IsEmpty || design.Exists(needs.AreAffirmedIn)));
@@ -86,7 +86,7 @@ internal static class Curveballs
 
         var working = round.Script.Curveballs[choice.Curveball].Options.FirstOrDefault(option => option.Holds);
         return choice.Option is { Holds: true } || working is null
-            ? [AskAboutPrice(round, choice.Curveball)]
+            ? [AskAboutCost(round, choice.Curveball)]
             : [new Cue(CueKind.Price, choice.Curveball).Say($"Here's my fix. {working.Text}. What does that cost us?")];
     }
 
@@ -106,11 +106,11 @@ internal static class Curveballs
         return
         [
             new Cue(CueKind.Way, number).Say($"I can't run your fix, so compare it with this one. {way}"),
-            AskAboutPrice(round, number),
+            AskAboutCost(round, number),
         ];
     }
 
-    private static NewMockEvent AskAboutPrice(Round round, int number) => new Cue(CueKind.Price, number).Say(
+    private static NewMockEvent AskAboutCost(Round round, int number) => new Cue(CueKind.Price, number).Say(
         RuleFindings.GetCurveballAnswer(round, number).Price is null
             ? round.PickLeastUsed(
                 "What does that cost us?", "What do we pay for that?", "What's the downside?", "What do we give up?")

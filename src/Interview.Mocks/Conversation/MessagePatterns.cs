@@ -33,7 +33,7 @@ internal static partial class MessagePatterns
     private static bool IsRemark(Utterance message, Regex pattern) =>
         message.Length <= MaxRemarkWords && pattern.IsMatch(Normalize(message));
 
-    private static string Normalize(Utterance text) => string.Join(' ', Stems.Words(text.Text));
+    private static string Normalize(Utterance text) => string.Join(' ', Stems.SplitWords(text.Text));
 
     [GeneratedRegex(
         """

@@ -12,13 +12,16 @@ namespace Interview.Mocks.Conversation;
 internal sealed class Round
 {
     private readonly QuestionBank _bank;
-    private readonly IReadOnlyDictionary<MockPaper, PaperText> _papers;
+    private readonly IReadOnlyDictionary<MockDocument, DocumentText> _documents;
 
     private Round(
-        QuestionBank bank, MockInterview mock, MockSession session, IReadOnlyDictionary<MockPaper, PaperText> papers)
+        QuestionBank bank,
+        MockInterview mock,
+        MockSession session,
+        IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
         _bank = bank;
-        _papers = papers;
+        _documents = documents;
         Mock = mock;
         Script = bank.Scripts.GetScript(mock);
         Session = session;
@@ -60,16 +63,18 @@ internal sealed class Round
     public ImmutableArray<TranscriptLine> Unanswered =>
         [.. Lines.Reverse().TakeWhile(line => line.IsCandidates).Reverse()];
 
-    public Whiteboard Board => field ??= Whiteboard.Parse(GetDocumentText(MockPaper.Board));
+    public Whiteboard Board => field ??= Whiteboard.Parse(GetDocumentText(MockDocument.Board));
 
     /// <summary>The notes, the estimates, and the words on the board.</summary>
     public ImmutableArray<Utterance> Written => field.IsDefault
-        ? field = [new(GetDocumentText(MockPaper.Notes)), new(Estimates), new(string.Join('\n', Board.Labels))]
+        ? field = [new(GetDocumentText(MockDocument.Notes)), new(Estimates), new(string.Join('\n', Board.Labels))]
         : field;
 
     /// <summary>The sizing sheet, with the results that its page has shown.</summary>
     public string Estimates =>
-        GetDocumentText(MockPaper.Results) is { Length: > 0 } results ? results : GetDocumentText(MockPaper.Sizing);
+        GetDocumentText(MockDocument.Results) is { Length: > 0 } results
+            ? results
+            : GetDocumentText(MockDocument.Sizing);
 
     /// <summary>All that the candidate has stated, written, or drawn.</summary>
     public IEnumerable<Utterance> OwnWords =>
@@ -79,12 +84,12 @@ internal sealed class Round
     /// Creates a round from a session, or returns null if it has no mock. Omitted documents count as empty.
     /// </summary>
     public static Round? Of(
-        QuestionBank bank, MockSession session, IReadOnlyDictionary<MockPaper, PaperText>? papers = null) =>
+        QuestionBank bank, MockSession session, IReadOnlyDictionary<MockDocument, DocumentText>? documents = null) =>
         bank.FindMock(session) is { } mock
-            ? new Round(bank, mock, session, papers ?? ImmutableDictionary<MockPaper, PaperText>.Empty)
+            ? new Round(bank, mock, session, documents ?? ImmutableDictionary<MockDocument, DocumentText>.Empty)
             : null;
 
-    public string GetDocumentText(MockPaper paper) => _papers.GetValueOrDefault(paper)?.Text ?? "";
+    public string GetDocumentText(MockDocument kind) => _documents.GetValueOrDefault(kind)?.Text ?? "";
 
     /// <summary>The interviewer's lines with any of the given cue kinds.</summary>
     public IEnumerable<TranscriptLine> GetLines(params CueKind[] moves) =>

@@ -51,7 +51,7 @@ internal static class RoundAgenda
     public static IEnumerable<RubricPoint> ListOpenPoints(Round round)
     {
         var asked = round.GetLines(CueKind.Point, CueKind.LastPoint).ToList();
-        var most = round.Session.Level switch
+        var max = round.Session.Level switch
         {
             InterviewLevel.Mid => 2,
             InterviewLevel.Staff when round.Stage < round.DiveStage => 0,
@@ -59,7 +59,7 @@ internal static class RoundAgenda
         };
         return
             from point in round.Script.Points
-            where asked.Count(line => line.Stage == round.Stage && line.Dive == round.Dive) < most
+            where asked.Count(line => line.Stage == round.Stage && line.Dive == round.Dive) < max
                 && point.Stage == round.Stage && point.Dive == round.Dive && point.Ask is not null
                 && !asked.Exists(line => line.Cue!.About == $"{RuleFindings.GetPosition(point)}")
                 && RuleFindings.FindEvidence(round, point) is null

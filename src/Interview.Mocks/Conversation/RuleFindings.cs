@@ -17,7 +17,7 @@ internal sealed record RuleFindings(
     /// <summary>Anything shorter is just a buzzword, unless it answers a question.</summary>
     private const int MinWords = 4;
 
-    public static RuleFindings Of(Round round)
+    public static RuleFindings Collect(Round round)
     {
         ImmutableArray<CurveballAnswer> curveballs =
             [.. round.GetLines(CueKind.Curveball).Select(line => line.Cue!.Number).Distinct()
@@ -42,8 +42,8 @@ internal sealed record RuleFindings(
                      where (line.Stated.Length >= MinWords || line.RepliesTo is not null)
                          && IsHeard(line.Stated)
                      select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, asked));
-        var written = from paper in isCurveballOnly ? [] : round.Written
-                      from sentence in paper.Sentences
+        var written = from document in isCurveballOnly ? [] : round.Written
+                      from sentence in document.Sentences
                       where sentence.Length >= MinWords && IsHeard(sentence)
                       select new MatchedQuote(Line: null, sentence.Text, asked is not null);
         return spoken.Concat(written).Concat(FindInEstimates(round, point, asked)).Concat(FindInQuestions(round, point))
@@ -56,9 +56,9 @@ internal sealed record RuleFindings(
     public static CurveballAnswer GetCurveballAnswer(Round round, int number)
     {
         var curveball = round.Script.Curveballs[number];
-        var held = round.GetLines(CueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
+        var holdsLine = round.GetLines(CueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
         var fixes = new Phrases(curveball.LegacyFixes.SelectMany(fix => fix.Heard.Written));
-        var own = round.Lines.Where(line => line.IsCandidates && line.Number < held?.Number).ToList();
+        var own = round.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
         return new CurveballAnswer(
             number,
             FindFirstMatch(curveball.Cause, ListReplies(CueKind.Curveball)),
@@ -97,7 +97,7 @@ internal sealed record RuleFindings(
             .SelectMany(
                 line => line.Stated.Sentences.Select(utterance => (Line: (TranscriptLine?)line, Sentence: utterance)))
             .Concat(
-                round.Written.SelectMany(paper => paper.Sentences)
+                round.Written.SelectMany(document => document.Sentences)
                     .Select(utterance => (Line: (TranscriptLine?)null, Sentence: utterance)));
         var found = point.Numbers
             .Select(number => round.IsLegacy

@@ -20,7 +20,7 @@ internal static class ScriptedInterviewer
             return [];
         }
 
-        var times = MockTimes.Of(round.Session, now);
+        var times = MockTimes.Compute(round.Session, now);
         return round.Unanswered switch
         {
             [] => times.IsRunning ? IdlePrompts.GetDue(round, times.Total, idle) : [],

@@ -73,7 +73,7 @@ internal static class EstimateChecker
         }
 
         var unit = EstimateUnit.Parse(stated.After) with { Text = estimate.Unit.Text };
-        var noun = Stems.Of(stated.After).Take(1);
+        var noun = Stems.Extract(stated.After).Take(1);
         return unit == estimate.Unit && (unit.Text.Length > 0 || noun.Any(estimate.Clause.Stems.Contains));
     }
 

@@ -40,7 +40,7 @@ internal static partial class EstimateOutliers
         }
 
         // A design has many sizes and durations, so a related word isn't enough.
-        var name = Stems.Of(expected.Of).Except(Stems.StopWords, StringComparer.Ordinal).Take(1);
+        var name = Stems.Extract(expected.Of).Except(Stems.StopWords, StringComparer.Ordinal).Take(1);
         return name.All(estimate.Label.Stems.Concat(estimate.Suffix.Stems).Contains)
             && estimate.Unit.Period == EstimateUnit.FindPeriod(expected.Of)
             && estimate.Unit.Factor * 1000 >= EstimateUnit.Parse(expected.Unit).Factor;

@@ -21,7 +21,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     /// <summary>A point can span two passages, and the next one can take it back.</summary>
     private Utterance WholeText => field ??= new(string.Join('\n', _passages.Select(passage => passage.Text)));
 
-    private HashSet<string> Words => field ??= Stems.Words(answer).ToHashSet(StringComparer.Ordinal);
+    private HashSet<string> Words => field ??= Stems.SplitWords(answer).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>One suggestion for each point of the question's rubric.</summary>
     public ImmutableArray<PointSuggestion> Suggest(OpenQuestion question)
@@ -97,7 +97,7 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     /// <summary>A term such as "idempot" also stands for the words in the answer that start with it.</summary>
     private IEnumerable<string> ExpandTerm(string term)
     {
-        var words = Stems.Words(term);
+        var words = Stems.SplitWords(term);
         if (words is not [.. var leading, var last])
         {
             return [];

@@ -16,7 +16,7 @@ internal static partial class KeywordLists
     private const int MinBareItems = 4;
     private const double MinBareShare = 0.65;
 
-    private static readonly FrozenSet<string> LinkingWords = Stems.Of("""
+    private static readonly FrozenSet<string> LinkingWords = Stems.Extract("""
         the an is are was be has have do does can could will would should may must it its they their them that this
         i i'd i'll we we'd we'll you our of in on at to for from by with w via per into onto over under through across
         between behind within without before after until if when then so because but than as each every only not no
@@ -27,7 +27,7 @@ internal static partial class KeywordLists
         """).ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>Terms that are nouns in a list, but verbs in this form.</summary>
-    private static readonly FrozenSet<string> InflectedVerbs = Stems.Words("""
+    private static readonly FrozenSet<string> InflectedVerbs = Stems.SplitWords("""
         stores reads writes checks counts updates pushes pulls polls caches expires owns uploads downloads splits merges
         """).ToFrozenSet(StringComparer.Ordinal);
 
@@ -45,7 +45,8 @@ internal static partial class KeywordLists
     }
 
     private static int CountLinks(string item) => LinkingSymbol.Count(item)
-        + Stems.Words(item).Count(word => InflectedVerbs.Contains(word) || LinkingWords.Contains(Stems.Stem(word)));
+        + Stems.SplitWords(item)
+            .Count(word => InflectedVerbs.Contains(word) || LinkingWords.Contains(Stems.Stem(word)));
 
     [GeneratedRegex(@"[,.]\s|,(?![0-9])|[;\n]", RegexOptions.None, 1000)]
     private static partial Regex ItemSeparator { get; }

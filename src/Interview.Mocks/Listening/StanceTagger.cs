@@ -12,7 +12,7 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
     private const string Not = @"(\bnot|n['’]?t|\bnever)";
 
-    private static readonly string[] Negations = Stems.Of("not without instead rather avoid");
+    private static readonly string[] Negations = Stems.Extract("not without instead rather avoid");
 
     public static bool IsNegation(string stem) => Negations.Contains(stem, StringComparer.Ordinal);
 

@@ -11,7 +11,7 @@ internal readonly record struct Token(string Stem, Stance Stance)
 
     /// <summary>Some words that are filler in a question carry meaning in a design.</summary>
     private static readonly FrozenSet<string> FillerWords = Stems.StopWords
-        .Except(Stems.Of("constraint number total target big long"), StringComparer.Ordinal)
+        .Except(Stems.Extract("constraint number total target big long"), StringComparer.Ordinal)
         .ToFrozenSet(StringComparer.Ordinal);
 
     public bool IsContent => IsContentWord(Stem);

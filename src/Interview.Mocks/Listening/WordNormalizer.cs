@@ -17,14 +17,16 @@ internal sealed partial class WordNormalizer
         string[] texts = [.. referenceTexts, .. lexicon.Terms];
         _lexicon = lexicon;
         _spelling = new Vocabulary(texts, [], lexicon.Vectors);
-        _knownStems = texts.SelectMany(Stems.Of).ToHashSet(StringComparer.Ordinal);
+        _knownStems = texts.SelectMany(Stems.Extract).ToHashSet(StringComparer.Ordinal);
     }
 
     public string[] Normalize(string text)
     {
         var spaced = CamelCaseWord.Replace(
-            text, word => Stems.Of(word.Value).All(_knownStems.Contains) ? word.Value : Hump.Replace(word.Value, " "));
-        return _lexicon.ReplaceSynonyms(Array.ConvertAll(Stems.Words(spaced), GetStem));
+            text, word => Stems.Extract(word.Value).All(_knownStems.Contains)
+                ? word.Value
+                : CaseBoundary.Replace(word.Value, " "));
+        return _lexicon.ReplaceSynonyms(Array.ConvertAll(Stems.SplitWords(spaced), GetStem));
     }
 
     private string GetStem(string word)
@@ -53,7 +55,7 @@ internal sealed partial class WordNormalizer
     private static partial Regex CamelCaseWord { get; }
 
     [GeneratedRegex("(?<=[a-z0-9])(?=[A-Z])", RegexOptions.None, 1000)]
-    private static partial Regex Hump { get; }
+    private static partial Regex CaseBoundary { get; }
 
     [GeneratedRegex("(?<=..[lmnrt])is(?=(e[dsr]?|ing|able|ability|ations?)$)", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex BritishIse { get; }

@@ -68,7 +68,7 @@ internal static class ReviewPrompt
             new
             {
                 level = LevelLabels.GetInlineLabel(round.Session.Level),
-                notes = Truncate(round.GetDocumentText(MockPaper.Notes), MaxDocumentLength),
+                notes = Truncate(round.GetDocumentText(MockDocument.Notes), MaxDocumentLength),
                 estimates = Truncate(round.Estimates, MaxDocumentLength),
                 board = TurnPrompt.DescribeBoard(round).Select(words => Truncate(words, MaxLabelLength)),
                 conversation = lines.Select(line => new

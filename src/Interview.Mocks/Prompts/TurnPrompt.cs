@@ -96,7 +96,7 @@ internal static class TurnPrompt
                 .Concat(round.Dive is { } dive ? [MockBrief.FormatId('d', dive)] : []),
             Asked = round.Open?.Words,
             Board = DescribeBoard(round),
-            Notes = Truncate(round.GetDocumentText(MockPaper.Notes)),
+            Notes = Truncate(round.GetDocumentText(MockDocument.Notes)),
             Estimates = Truncate(round.Estimates),
             Now = proposal.Occasion,
             Rules = proposal.AsDecision,
@@ -130,5 +130,5 @@ internal static class TurnPrompt
             .ToList();
     }
 
-    private static string Truncate(string paper) => paper[..Math.Min(paper.Length, MaxDocumentLength)];
+    private static string Truncate(string document) => document[..Math.Min(document.Length, MaxDocumentLength)];
 }

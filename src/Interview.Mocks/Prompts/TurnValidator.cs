@@ -82,7 +82,7 @@ internal static partial class TurnValidator
 
     private static bool InventsNumber(Utterance text, Round round)
     {
-        var known = round.Lines.Select(line => line.Words).Concat(round.Written.Select(paper => paper.Text))
+        var known = round.Lines.Select(line => line.Words).Concat(round.Written.Select(document => document.Text))
             .SelectMany(words => StatedNumber.FindAll(words))
             .Concat(round.Script.StatedNumbers);
         return StatedNumber.FindAll(text.Text).Any(number => !known.Any(number.IsSame));

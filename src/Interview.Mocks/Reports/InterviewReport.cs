@@ -18,7 +18,7 @@ public sealed record InterviewReport(
     MockSession Session,
     TimeSpan Taken,
     ImmutableArray<ReportedStage> Stages,
-    IReadOnlyDictionary<MockPaper, PaperText> Papers)
+    IReadOnlyDictionary<MockDocument, DocumentText> Papers)
 {
     /// <summary>The verdict derived from the transcript, or null if the participants grade the round.</summary>
     public RoundVerdict? Verdict { get; init; }
@@ -55,5 +55,5 @@ public sealed record InterviewReport(
         Session.Events.FirstOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Started)?.At ?? Session.CreatedAt;
 
     /// <summary>A document's text, or an empty string if it has none.</summary>
-    public string GetDocumentText(MockPaper paper) => Papers.GetValueOrDefault(paper)?.Text ?? "";
+    public string GetDocumentText(MockDocument kind) => Papers.GetValueOrDefault(kind)?.Text ?? "";
 }

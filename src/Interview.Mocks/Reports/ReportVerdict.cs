@@ -12,7 +12,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
     private const int MaxNamedStages = 2;
 
     /// <summary>Summarizes an interview's grades.</summary>
-    public static ReportVerdict Of(InterviewReport report)
+    public static ReportVerdict Compute(InterviewReport report)
     {
         var marked = report.Marked;
         var open = report.PointCount - marked.Count;

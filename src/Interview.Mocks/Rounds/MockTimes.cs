@@ -12,7 +12,7 @@ public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, 
 
     /// <summary>Computes the stage durations from a session's events.</summary>
     /// <param name="now">The time until which a running clock counts.</param>
-    public static MockTimes Of(MockSession session, DateTimeOffset now)
+    public static MockTimes Compute(MockSession session, DateTimeOffset now)
     {
         var stages = ImmutableSortedDictionary.CreateBuilder<int, TimeSpan>();
         var stage = 0;

@@ -17,9 +17,9 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     /// <summary>Looks for a run that breaks a claim.</summary>
     public static DesignClaimResult Search(Claim claim, Settings design, CancellationToken cancel)
     {
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        late.CancelAfter(Budget);
-        var found = ClaimSearch.Break(claim, design, Claim.MostRuns, late.Token);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        timeout.CancelAfter(Budget);
+        var found = ClaimSearch.Break(claim, design, Claim.MostRuns, timeout.Token);
         return new DesignClaimResult(claim, design, found.Tried, found.IsWhole, found.Counterexample?.Address);
     }
 

@@ -38,6 +38,6 @@ internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
         }
 
         var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
-        return StagedRun.Of(scenario, story, settings, runs.GetRun(scenario, settings)).Situation.IsKept == true;
+        return StagedRun.Build(scenario, story, settings, runs.GetRun(scenario, settings)).Situation.IsKept == true;
     }
 }

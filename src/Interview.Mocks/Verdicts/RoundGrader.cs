@@ -27,7 +27,7 @@ internal sealed class RoundGrader
     private RoundGrader(Round round, ReviewLog log)
     {
         _round = round;
-        _findings = RuleFindings.Of(round);
+        _findings = RuleFindings.Collect(round);
         _log = log;
         _passages = CandidatePassage.ListForRound(round);
         _curveballTests = [.. TestedAnswer.ListForCurveballs(round)];

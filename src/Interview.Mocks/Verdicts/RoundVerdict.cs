@@ -44,10 +44,10 @@ public sealed record RoundVerdict(
     /// <summary>The lowest level that isn't a clear yes, or else the highest that was judged.</summary>
     public InterviewLevel Aim { get; private init; }
 
-    internal static RoundVerdict Of(Round round, ReviewLog log)
+    internal static RoundVerdict Compute(Round round, ReviewLog log)
     {
         var (review, session) = (RoundGrader.Grade(round, log), round.Session);
-        var times = MockTimes.Of(session, session.Events[^1].At);
+        var times = MockTimes.Compute(session, session.Events[^1].At);
         var bars = ListBars(new HiringBar(session.Level, review));
         var aim = bars.FirstOrDefault(bar => bar.Decision != HiringBarDecision.Yes) ?? bars[^1];
         var lacks = new LevelGaps(round, aim).ListByPriority().Take(MaxReasons).ToList();

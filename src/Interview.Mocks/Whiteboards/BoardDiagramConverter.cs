@@ -20,7 +20,7 @@ internal static class BoardDiagramConverter
             return null;
         }
 
-        var parts = boxes.Zip(BoardGraph.Of(board).Boxes, (label, box) => new DiagramPart(
+        var parts = boxes.Zip(BoardGraph.Build(board).Boxes, (label, box) => new DiagramPart(
             Truncate(
                 string.Join(' ', label.Name.Split(' ').Select(word => Truncate(word, MaxWordLength))), MaxNameLength),
             GetShape(box.Part),

@@ -31,7 +31,7 @@ internal sealed class BoardGraph
         string.Join('\n', Boxes.Where(box => box.Part != BoardNodeKind.Unknown)
             .Select(box => box.Part == BoardNodeKind.ThirdParty ? "third party" : $"{box.Part}"));
 
-    public static BoardGraph Of(Whiteboard board) => new(board);
+    public static BoardGraph Build(Whiteboard board) => new(board);
 
     /// <summary>The nodes of the given kinds.</summary>
     public IEnumerable<BoardNode> GetNodes(params BoardNodeKind[] parts) =>

@@ -13,7 +13,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     private const double BaseHeight = 13;
 
     /// <summary>An average character width, because the server can't measure text.</summary>
-    private const double LetterWidth = 7.6;
+    private const double CharWidth = 7.6;
 
     private const double StandaloneWidth = 330;
     private const double Padding = 10;
@@ -44,7 +44,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     public static BoardLabel CreateStandalone(double x, double y, string text)
     {
         var lines = Wrap(text, StandaloneWidth);
-        var width = lines.Select(line => line.Length * LetterWidth).DefaultIfEmpty(0).Max();
+        var width = lines.Select(line => line.Length * CharWidth).DefaultIfEmpty(0).Max();
         return new BoardLabel(
             NormalizeName(text), new BoardArea(x, y, width, lines.Count * LineHeight), PositionLines(lines, y));
     }
@@ -60,14 +60,14 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     /// <summary>Breaks at spaces, and within a word only where it is wider than a line.</summary>
     private static List<string> Wrap(string text, double width)
     {
-        var most = Math.Max(1, (int)(width / LetterWidth));
+        var maxLength = Math.Max(1, (int)(width / CharWidth));
         var lines = new List<string>();
         foreach (var paragraph in Truncate(text).Split('\n'))
         {
             var line = "";
-            foreach (var word in paragraph.Split(' ').SelectMany(word => word.Chunk(most)))
+            foreach (var word in paragraph.Split(' ').SelectMany(word => word.Chunk(maxLength)))
             {
-                if (line.Length > 0 && line.Length + 1 + word.Length > most)
+                if (line.Length > 0 && line.Length + 1 + word.Length > maxLength)
                 {
                     lines.Add(line);
                     line = "";

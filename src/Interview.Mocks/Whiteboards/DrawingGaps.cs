@@ -11,7 +11,7 @@ internal static class DrawingGaps
     /// <summary>The indexes of the missing components. Clients count as missing only if none was drawn.</summary>
     public static ImmutableArray<int> Find(MockDiagram diagram, Whiteboard board)
     {
-        var design = BoardGraph.Of(board);
+        var design = BoardGraph.Build(board);
         var boxes = design.Boxes.ToList();
         var hasClient = boxes.Exists(box => box.Part == BoardNodeKind.Client);
         var open = diagram.Parts.Index()

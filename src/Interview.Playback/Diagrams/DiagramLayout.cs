@@ -26,7 +26,7 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
         2);
 
     /// <summary>Returns the layout of a nonempty diagram, cached for the diagram's lifetime.</summary>
-    public static DiagramLayout Of(MockDiagram diagram, DiagramViewport screen) =>
+    public static DiagramLayout Compute(MockDiagram diagram, DiagramViewport screen) =>
         (screen.IsWide ? WideCache : NarrowCache).GetValue(diagram, _ => ComputeBestLayout(diagram, screen));
 
     /// <summary>Routes arrows for the best placements, widening the gaps until every arrow and label fits.</summary>
@@ -53,11 +53,11 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
             .Select(part => DiagramTextMetrics.WrapLines(part.Name, screen.PartWidth - GetInset(part)))
             .ToArray();
         var size = ComputePartSize(diagram, screen, names);
-        var columns = GridTracks.Of(
+        var columns = GridTracks.Compute(
             size.Width,
             [.. Enumerable.Range(0, cells.Max(cell => cell.X)).Select(gap => GetGapAfter(gap) + (12 * (spread / 2)))],
             1 + (spread / 2));
-        var rows = GridTracks.Of(
+        var rows = GridTracks.Compute(
             size.Height,
             [.. Enumerable.Repeat(screen.RowGap + (14 * spread), cells.Max(cell => cell.Y))],
             spread + 1);

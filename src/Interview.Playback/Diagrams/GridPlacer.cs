@@ -15,7 +15,7 @@ internal sealed class GridPlacer
     private const int MinCells = 12;
 
     private readonly MockDiagram _diagram;
-    private readonly DiagramViewport _screen;
+    private readonly DiagramViewport _viewport;
     private readonly bool[] _isLabeled;
     private readonly Point[] _cells;
     private readonly int[] _parts;
@@ -23,7 +23,7 @@ internal sealed class GridPlacer
 
     private GridPlacer(MockDiagram diagram, DiagramViewport screen, int seed)
     {
-        (_diagram, _screen, _randomState) = (diagram, screen, (uint)seed);
+        (_diagram, _viewport, _randomState) = (diagram, screen, (uint)seed);
         _isLabeled = [.. diagram.Arrows.Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) > 0)];
         _cells = new Point[diagram.Parts.Length];
 
@@ -99,7 +99,7 @@ internal sealed class GridPlacer
         for (var i = 0; i < _cells.Length; i++)
         {
             // People read from the top left, so requests begin there.
-            var (along, across) = _screen.IsWide ? (_cells[i].X, _cells[i].Y) : (_cells[i].Y, _cells[i].X);
+            var (along, across) = _viewport.IsWide ? (_cells[i].X, _cells[i].Y) : (_cells[i].Y, _cells[i].X);
             cost += (_diagram.Parts[i].Shape == PartShape.Client ? 1.1 * along : 0)
                 + (i == 0 ? (1.5 * along) + (0.6 * across) : 0) + (0.08 * _cells[i].Y);
         }
@@ -122,11 +122,11 @@ internal sealed class GridPlacer
         var (from, to) = (_cells[_diagram.Arrows[index].From], _cells[_diagram.Arrows[index].To]);
         var (right, down) = (to.X - from.X, to.Y - from.Y);
         var length = Math.Abs(right) + Math.Abs(down);
-        var cost = (right < 0 ? _screen.IsWide ? 0.8 : 0.2 : 0) + (down < 0 ? _screen.IsWide ? 0.2 : 0.8 : 0);
+        var cost = (right < 0 ? _viewport.IsWide ? 0.8 : 0.2 : 0) + (down < 0 ? _viewport.IsWide ? 0.2 : 0.8 : 0);
         if (length == 1)
         {
             // Between two neighbors in a row, a phone has no room for a label.
-            return cost + (down == 0 && _isLabeled[index] && !_screen.IsWide ? 4.5 : 0);
+            return cost + (down == 0 && _isLabeled[index] && !_viewport.IsWide ? 4.5 : 0);
         }
 
         var isClear = IsClear(from, new Point(to.X, from.Y), to) || IsClear(from, new Point(from.X, to.Y), to);
@@ -168,7 +168,7 @@ internal sealed class GridPlacer
         return true;
     }
 
-    private int GetIndex(Point cell) => (cell.Y * _screen.Columns) + cell.X;
+    private int GetIndex(Point cell) => (cell.Y * _viewport.Columns) + cell.X;
 
     private void Swap(int first, int other)
     {
@@ -182,7 +182,7 @@ internal sealed class GridPlacer
         _parts[cell] = part;
         if (part >= 0)
         {
-            _cells[part] = new Point(cell % _screen.Columns, cell / _screen.Columns);
+            _cells[part] = new Point(cell % _viewport.Columns, cell / _viewport.Columns);
         }
     }
 

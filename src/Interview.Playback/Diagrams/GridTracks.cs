@@ -11,7 +11,7 @@ internal sealed record GridTracks(int[] Starts, int[] Lines)
     /// <param name="size">The width or height of a part.</param>
     /// <param name="gaps">The gap between each pair of adjacent parts.</param>
     /// <param name="perGap">How many arrows fit into a gap, side by side.</param>
-    public static GridTracks Of(int size, IReadOnlyList<int> gaps, int perGap)
+    public static GridTracks Compute(int size, IReadOnlyList<int> gaps, int perGap)
     {
         var starts = Enumerable.Range(0, gaps.Count + 1).Select(i => (i * size) + gaps.Take(i).Sum()).ToArray();
         var lanes = Enumerable.Range(1, perGap).ToArray();

@@ -25,7 +25,7 @@ internal static class Equation
     /// the limit.
     /// </summary>
     public static string FormatComparison(double value, double limit) =>
-        $"{PrependSign(SpokenFigure.Rounded(value, limit), value)} {(value > limit ? '>' : '≤')}";
+        $"{PrependSign(ProseNumber.Rounded(value, limit), value)} {(value > limit ? '>' : '≤')}";
 
     private static string PrependSign(string text, double value) =>
         Math.Abs(Parse(text) - value) <= RelativeTolerance * Math.Abs(value) ? $"= {text}" : $"≈ {text}";

@@ -13,7 +13,7 @@ internal abstract class StepNarrator : Narrator
     /// <summary>Values that each get a color.</summary>
     protected virtual string[]? Hues => null;
 
-    protected override ImmutableArray<StageRow> Rows => StageActionReader.Stage(Stage);
+    protected override ImmutableArray<StageRow> Rows => StageActionReader.ReadStage(Stage);
 
     private Situation GeneratedStory => field ??= Narrate("");
 
@@ -68,5 +68,5 @@ internal abstract class StepNarrator : Narrator
         null => text.Trim() is "down" or "up" ? [] : throw new FormatException($"The stage cannot show `{text}`."),
     };
 
-    private static ImmutableArray<string> SplitNames(string nodes) => StageActionReader.Names(nodes);
+    private static ImmutableArray<string> SplitNames(string nodes) => StageActionReader.ReadNames(nodes);
 }

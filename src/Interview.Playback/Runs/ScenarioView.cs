@@ -47,7 +47,7 @@ public sealed class ScenarioView
     /// <summary>The run on the stage.</summary>
     internal StagedRun Staged =>
         field ??= Steered?.ToStagedRun(Run, Resolved.Opening)
-            ?? StagedRun.Of(Scenario, Story, State.Settings, Run, State.Selection);
+            ?? StagedRun.Build(Scenario, Story, State.Settings, Run, State.Selection);
 
     /// <summary>The events of the run on the stage.</summary>
     internal Trace Trace => field ??= Steered?.Trace ?? Names.RewriteTrace(Narrator.Trace);

@@ -9,13 +9,13 @@ namespace Interview.Playback.SpaceTime;
 /// <param name="Role">The process's role, wrapped to fit between lanes.</param>
 public sealed record LaneHeader(double X, string Name, ImmutableArray<string> Role)
 {
-    private const double LetterWidth = 6.2;
+    private const double CharWidth = 6.2;
 
     /// <summary>The headers of all lanes.</summary>
     public static ImmutableArray<LaneHeader> CreateAll(Trace trace, SpaceTimeLayout layout, double laneDistance) =>
     [
         .. trace.Lanes.Zip(layout.Lanes, (lane, line) => new LaneHeader(
-            line.Start.X, lane.Id, WrapLines(lane.Role, (int)(laneDistance / LetterWidth)))),
+            line.Start.X, lane.Id, WrapLines(lane.Role, (int)(laneDistance / CharWidth)))),
     ];
 
     private static ImmutableArray<string> WrapLines(string text, int letters)

@@ -10,10 +10,10 @@ namespace Interview.Playback.SpaceTime;
 internal sealed class SentenceColumn
 {
     /// <summary>A generous width of a letter, so that no sentence is cut whatever the font.</summary>
-    private const double LetterWidth = 7;
+    private const double CharWidth = 7;
 
     /// <summary>The character width for invariant violations, which are bold.</summary>
-    private const double BoldLetterWidth = 8.5;
+    private const double BoldCharWidth = 8.5;
     private const double Gap = 16;
 
     /// <summary>Longer sentences wrap to two lines, so they stay fully visible next to a few lanes.</summary>
@@ -21,16 +21,16 @@ internal sealed class SentenceColumn
     private const double LineHeight = 12;
 
     private readonly Trace _trace;
-    private readonly SpaceTimeStyle _look;
+    private readonly SpaceTimeStyle _style;
     private readonly double _stampX;
     private readonly double _textX;
 
     public SentenceColumn(Trace trace, SpaceTimeStyle look)
     {
-        (_trace, _look) = (trace, look);
-        _stampX = GetWidth(happened => TraceEventText.FormatTime(happened).Length * LetterWidth);
+        (_trace, _style) = (trace, look);
+        _stampX = GetWidth(happened => TraceEventText.FormatTime(happened).Length * CharWidth);
         _textX = _stampX
-            + (look.HasStamps ? GetWidth(happened => TraceEventText.FormatStamp(happened).Length * LetterWidth) : 0);
+            + (look.HasStamps ? GetWidth(happened => TraceEventText.FormatStamp(happened).Length * CharWidth) : 0);
         Width = look.HasSentences ? _textX + GetWidth(MeasureSentence) : 1;
     }
 
@@ -39,7 +39,7 @@ internal sealed class SentenceColumn
 
     /// <summary>Renders the column with its left edge at 0.</summary>
     /// <param name="layout">The positions of the events.</param>
-    public string Render(SpaceTimeLayout layout) => _look.HasSentences
+    public string Render(SpaceTimeLayout layout) => _style.HasSentences
         ? string.Concat(_trace.Events.Select((happened, i) => RenderRow(happened, layout.Events[i].Y)))
         : "";
 
@@ -48,7 +48,7 @@ internal sealed class SentenceColumn
         var broken = happened.Kind == TraceEventKind.Violation ? " class=\"broken\"" : "";
         var time =
             TraceEventText.FormatTime(happened) is { Length: > 0 } at ? $"<tspan class=\"soft\">{at}</tspan>" : "";
-        var stamp = _look.HasStamps
+        var stamp = _style.HasStamps
             ? Invariant($"<tspan class=\"stamp\" x=\"{_stampX:0.#}\">{TraceEventText.FormatStamp(happened)}</tspan>")
             : "";
         var lines = WrapLines(TraceEventText.Describe(happened));
@@ -76,7 +76,7 @@ internal sealed class SentenceColumn
 
     private static double MeasureSentence(TraceEvent happened) =>
         WrapLines(TraceEventText.Describe(happened)).Max(line => line.Length)
-        * (happened.Kind == TraceEventKind.Violation ? BoldLetterWidth : LetterWidth);
+        * (happened.Kind == TraceEventKind.Violation ? BoldCharWidth : CharWidth);
 
     private double GetWidth(Func<TraceEvent, double> width)
     {

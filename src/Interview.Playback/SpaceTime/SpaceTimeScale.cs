@@ -12,7 +12,7 @@ internal static class SpaceTimeScale
     private const double MinLaneWidth = 64;
     private const double MaxLaneWidth = 112;
     private const double MaxHeaderWidth = 160;
-    private const double LetterWidth = 7.4;
+    private const double CharWidth = 7.4;
     private const double MicrosecondsInSecond = 1_000_000;
 
     /// <summary>
@@ -37,6 +37,6 @@ internal static class SpaceTimeScale
     private static double MeasureHeader(Trace trace)
     {
         var words = trace.Lanes.SelectMany(lane => lane.Role.Split(' ').Append(lane.Id));
-        return Math.Min(MaxHeaderWidth, words.Select(word => word.Length * LetterWidth).DefaultIfEmpty().Max());
+        return Math.Min(MaxHeaderWidth, words.Select(word => word.Length * CharWidth).DefaultIfEmpty().Max());
     }
 }

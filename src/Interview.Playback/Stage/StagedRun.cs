@@ -55,7 +55,7 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
     /// <param name="story">Its story, or null.</param>
     /// <param name="run">The scenario's run for the settings.</param>
     /// <param name="selection">What the user selected in the picture.</param>
-    public static StagedRun Of(
+    public static StagedRun Build(
         IScenario scenario, ScenarioStory? story, Settings settings, ScenarioRun run, string selection = "")
     {
         var narrator = Narrator.Create(story, settings, run, selection);

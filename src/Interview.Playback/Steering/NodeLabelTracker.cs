@@ -28,18 +28,19 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     public IEnumerable<StageAction> Advance(int index)
     {
         var happened = trace.Events[index];
-        var (node, held) = (trace.Lanes[happened.Lane].Id, _variables[happened.Lane]);
+        var (node, variables) = (trace.Lanes[happened.Lane].Id, _variables[happened.Lane]);
 
         StateChange[] changes =
         [
-            .. ParseReads(happened).Where(read => !held.Exists(stateChange => stateChange.Variable == read.Variable)),
+            .. ParseReads(happened)
+                .Where(read => !variables.Exists(stateChange => stateChange.Variable == read.Variable)),
             .. happened.Changes,
         ];
         foreach (var change in changes)
         {
-            var place = held.FindIndex(stateChange => stateChange.Variable == change.Variable);
-            held.RemoveAll(stateChange => stateChange.Variable == change.Variable);
-            held.Insert(place < 0 ? held.Count : place, change);
+            var place = variables.FindIndex(stateChange => stateChange.Variable == change.Variable);
+            variables.RemoveAll(stateChange => stateChange.Variable == change.Variable);
+            variables.Insert(place < 0 ? variables.Count : place, change);
             if (change.Variable == Role)
             {
                 var role = change.Value.Split(' ')[0];
@@ -51,20 +52,20 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         if (changes.Length > 0 || isWrong)
         {
             yield return new NodeShows(
-                node, (HasLogs ? FormatLog(node, index) : null) ?? FormatCells(node, held), isWrong);
+                node, (HasLogs ? FormatLog(node, index) : null) ?? FormatCells(node, variables), isWrong);
         }
     }
 
-    private string FormatCells(string node, List<StateChange> held)
+    private string FormatCells(string node, List<StateChange> variables)
     {
-        var cells = held.Select(listCells).FirstOrDefault(list => list is not null);
-        var label = FormatLabel(node, held.FindAll(change => listCells(change) is null));
+        var cells = variables.Select(listCells).FirstOrDefault(list => list is not null);
+        var label = FormatLabel(node, variables.FindAll(change => listCells(change) is null));
         return cells is null ? label : $"[{string.Join(", ", cells)}] {label}";
     }
 
-    private static string FormatLabel(string node, List<StateChange> held)
+    private static string FormatLabel(string node, List<StateChange> variables)
     {
-        var shown = held.Where(
+        var shown = variables.Where(
             change => change.Variable != Role && !ObviousRegex().IsMatch($"{change.Variable} {change.Value}"))
             .Where(change => change != new StateChange("voted for", node))
             .Take(MaxVariables)

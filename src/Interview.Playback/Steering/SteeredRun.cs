@@ -72,7 +72,7 @@ internal sealed class SteeredRun
     public IPlayback Now => _playback;
 
     /// <summary>Each process's variable values at the current step.</summary>
-    public NodeStates States => NodeStates.Of(Trace, Step == 0 ? 0 : Ends[Step - 1], Ends[Step] - 1);
+    public NodeStates States => NodeStates.Compute(Trace, Step == 0 ? 0 : Ends[Step - 1], Ends[Step] - 1);
 
     /// <summary>The run for the stage.</summary>
     /// <param name="example">The scenario's own run under the same settings.</param>

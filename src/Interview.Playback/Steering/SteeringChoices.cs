@@ -14,14 +14,14 @@ internal sealed partial class SteeringChoices
     private const int MaxStepsAhead = 60;
 
     private readonly SteeredRun _run;
-    private readonly ScenarioPageUrl _address;
-    private readonly ImmutableArray<int> _late;
+    private readonly ScenarioPageUrl _url;
+    private readonly ImmutableArray<int> _delayed;
 
     public SteeringChoices(SteeredRun run, ScenarioPageUrl address)
     {
-        (_run, _address) = (run, address);
-        _late = [.. address.DelayedMessages.Where(message => message < run.Ends[run.Step])];
-        var options = SortOptions(run.Now.Options, _late).ToArray();
+        (_run, _url) = (run, address);
+        _delayed = [.. address.DelayedMessages.Where(message => message < run.Ends[run.Step])];
+        var options = SortOptions(run.Now.Options, _delayed).ToArray();
         Flights = [.. ListInFlight(options)];
         Possible =
         [
@@ -39,13 +39,13 @@ internal sealed partial class SteeringChoices
 
     /// <summary>Continues a run without faults until it ends or violates an invariant.</summary>
     /// <param name="run">The run, which is left at its new last step.</param>
-    /// <param name="late">The messages that go last.</param>
-    public static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> late)
+    /// <param name="delayed">The messages that go last.</param>
+    public static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> delayed)
     {
         var broken = CountViolations();
         for (var step = 0; step < MaxStepsAhead && CountViolations() == broken; step++)
         {
-            if (SortOptions(run.Options, late).FirstOrDefault(IsFaultFree) is not { } next)
+            if (SortOptions(run.Options, delayed).FirstOrDefault(IsFaultFree) is not { } next)
             {
                 return;
             }
@@ -59,9 +59,10 @@ internal sealed partial class SteeringChoices
     private static bool IsFaultFree(PlayOption option) => GetKind(option) < SteeringChoiceKind.Crash;
 
     /// <summary>Messages arrive in the order in which they were sent, and faults come last.</summary>
-    private static IEnumerable<PlayOption> SortOptions(ImmutableArray<PlayOption> options, ImmutableArray<int> late) =>
+    private static IEnumerable<PlayOption> SortOptions(
+        ImmutableArray<PlayOption> options, ImmutableArray<int> delayed) =>
         options.OrderBy(option => !IsFaultFree(option))
-            .ThenBy(option => IsFaultFree(option) ? late.IndexOf(FindMessage(option) ?? -1) : -1)
+            .ThenBy(option => IsFaultFree(option) ? delayed.IndexOf(FindMessage(option) ?? -1) : -1)
             .ThenBy(GetKind)
             .ThenBy(FindMessage);
 
@@ -87,7 +88,7 @@ internal sealed partial class SteeringChoices
         var node = option.Event is { } first ? _run.Trace.Lanes[first.Lane].Id : FindNode(name);
         return new SteeringChoice(GetKind(option), name, node)
         {
-            Address = GetUrlAfter(option, _late),
+            Address = GetUrlAfter(option, _delayed),
             Message = FindMessage(option),
         };
     }
@@ -118,16 +119,16 @@ internal sealed partial class SteeringChoices
     /// <summary>
     /// At an earlier step, the same choice continues along the run, and a different one branches off.
     /// </summary>
-    private string GetUrlAfter(PlayOption option, ImmutableArray<int> late)
+    private string GetUrlAfter(PlayOption option, ImmutableArray<int> delayed)
     {
-        var (step, state) = (_run.Step, _address.State);
+        var (step, state) = (_run.Step, _url.State);
         var next = step < _run.Length && _run.Choices[step] == option.Choice
-            ? _address with { State = state.WithChoices(_run.Choices, step + 1) }
-            : (step < _run.Length ? _address.WithRunInHistory() : _address) with
+            ? _url with { State = state.WithChoices(_run.Choices, step + 1) }
+            : (step < _run.Length ? _url.WithRunInHistory() : _url) with
             {
                 State = state.WithChoices([.. _run.Choices[..step], option.Choice]),
             };
-        return (next with { DelayedMessages = late }).Url;
+        return (next with { DelayedMessages = delayed }).Url;
     }
 
     private SteeringChoice? CreateDelayChoice(InFlightMessage flight, PlayOption[] options)
@@ -138,7 +139,7 @@ internal sealed partial class SteeringChoices
         return waits && others.FirstOrDefault() is { } next
             ? new SteeringChoice(SteeringChoiceKind.Delay, "Delay it", flight.To)
             {
-                Address = GetUrlAfter(next, [.. _late.Remove(flight.Message), flight.Message]),
+                Address = GetUrlAfter(next, [.. _delayed.Remove(flight.Message), flight.Message]),
                 Message = flight.Message,
             }
             : null;
@@ -161,7 +162,7 @@ internal sealed partial class SteeringChoices
             {
                 var from = lanes[sent.Lane].Id;
                 yield return new InFlightMessage(
-                    index, from, to, SteeredStepText.GetLabel(sent), sent.Text, _late.Contains(index));
+                    index, from, to, SteeredStepText.GetLabel(sent), sent.Text, _delayed.Contains(index));
             }
         }
     }

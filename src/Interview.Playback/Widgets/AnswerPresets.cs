@@ -23,7 +23,7 @@ internal sealed record AnswerPresets(string Link, ImmutableArray<WidgetPreset> P
     /// <param name="bank">Provides the labels of the settings.</param>
     public static AnswerPresets? Create(Question question, string? response, QuestionBank bank)
     {
-        if (question.Scenario is not { } link || !ScenarioLink.Problems(link).IsEmpty)
+        if (question.Scenario is not { } link || !ScenarioLink.FindProblems(link).IsEmpty)
         {
             return null;
         }

@@ -35,7 +35,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         var open = pool.Where(candidate => candidate.Question != last).ToList();
         var next = ChooseUnasked(open, wish, asked, id => record.Skills[id].IsDue(now));
         return wish == Wish.Cram
-            ? next ?? LongAgo(open)
+            ? next ?? ChooseLeastRecent(open)
             : ChooseRetry(open, asked, RetrySpacing) ?? next ?? ChooseRetry(open, asked, between: 0);
     }
 
@@ -46,9 +46,9 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         var unasked = pool.FindAll(candidate => !asked.Contains(candidate.Question, StringComparer.Ordinal));
         return wish switch
         {
-            Wish.OnlyDue => Due(unasked, isDue),
-            Wish.Cram => New(pool, unasked) ?? LongAgo(unasked),
-            Wish.Best => Due(unasked, isDue) ?? ChooseAfterCooldown(pool, asked),
+            Wish.OnlyDue => ChooseDue(unasked, isDue),
+            Wish.Cram => ChooseNew(pool, unasked) ?? ChooseLeastRecent(unasked),
+            Wish.Best => ChooseDue(unasked, isDue) ?? ChooseAfterCooldown(pool, asked),
             _ => throw new ArgumentOutOfRangeException(nameof(wish), wish, "Must be from 0 to 2."),
         };
     }
@@ -65,13 +65,13 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     private Choice? ChooseAfterCooldown(List<Candidate> open, IReadOnlyList<string> asked)
     {
         var rested = open.Where(candidate => !asked.Contains(candidate.Question, StringComparer.Ordinal)
-            && (Skill(candidate) is not { } skill || now - skill.LastAt >= Cooldown)).ToList();
-        return FromWeakTopic(open, rested, asked) ?? New(open, rested) ?? LongAgo(rested);
+            && (GetSkill(candidate) is not { } skill || now - skill.LastAt >= Cooldown)).ToList();
+        return ChooseFromWeakTopic(open, rested, asked) ?? ChooseNew(open, rested) ?? ChooseLeastRecent(rested);
     }
 
-    private Choice? Due(List<Candidate> open, Func<string, bool> isDue) => open
-        .Where(candidate => Skill(candidate) is not null && isDue(candidate.Question))
-        .Select(candidate => (candidate.Question, Skill: Skill(candidate)!))
+    private Choice? ChooseDue(List<Candidate> open, Func<string, bool> isDue) => open
+        .Where(candidate => GetSkill(candidate) is not null && isDue(candidate.Question))
+        .Select(candidate => (candidate.Question, Skill: GetSkill(candidate)!))
         .Select(due => (due.Question, due.Skill, Known: due.Skill.Known(record.Schedule, now)))
         .OrderBy(due => due.Known)
         .ThenBy(due => due.Skill.Memory?.DueAt)
@@ -82,7 +82,7 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         .FirstOrDefault();
 
     /// <summary>Chooses from the weakest topic that wasn't just asked, since interleaving aids learning.</summary>
-    private Choice? FromWeakTopic(List<Candidate> open, List<Candidate> rested, IReadOnlyList<string> asked)
+    private Choice? ChooseFromWeakTopic(List<Candidate> open, List<Candidate> rested, IReadOnlyList<string> asked)
     {
         var topics = open.ToLookup(candidate => candidate.Topic, StringComparer.Ordinal);
         var lately = open.Where(candidate => asked.TakeLast(2).Contains(candidate.Question, StringComparer.Ordinal))
@@ -91,44 +91,45 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
         return (
             from topic in rested.GroupBy(candidate => candidate.Topic, StringComparer.Ordinal)
             where !lately.Contains(topic.Key)
-            let skills = topics[topic.Key].Select(Skill).OfType<SkillRecord>().ToList()
+            let skills = topics[topic.Key].Select(GetSkill).OfType<SkillRecord>().ToList()
             let mastery = Mastery.Of(skills, record.Schedule, now)
             where mastery is not null && mastery.Known < Weak
             orderby mastery.Cautious
-            select new Choice(BestOf(topic).Question, new Reason.WeakTopic(topic.Key, mastery.Known))).FirstOrDefault();
+            select new Choice(ChooseBest(topic).Question, new Reason.WeakTopic(topic.Key, mastery.Known)))
+            .FirstOrDefault();
     }
 
     /// <summary>Chooses an unseen question, preferring new topics.</summary>
-    private Choice? New(List<Candidate> open, IEnumerable<Candidate> rested)
+    private Choice? ChooseNew(List<Candidate> open, IEnumerable<Candidate> rested)
     {
-        var known = open.Where(candidate => Skill(candidate) is not null)
+        var known = open.Where(candidate => GetSkill(candidate) is not null)
             .Select(candidate => candidate.Topic)
             .ToHashSet(StringComparer.Ordinal);
-        var unmet = rested.Where(candidate => Skill(candidate) is null).ToList();
+        var unmet = rested.Where(candidate => GetSkill(candidate) is null).ToList();
         var ofNewTopics = unmet.Where(candidate => !known.Contains(candidate.Topic)).ToList();
         if (unmet.Count == 0)
         {
             return null;
         }
 
-        var best = BestOf(ofNewTopics.Count > 0 ? ofNewTopics : unmet);
+        var best = ChooseBest(ofNewTopics.Count > 0 ? ofNewTopics : unmet);
         var chance = record.ChanceToBeRight(best.Question);
         return new Choice(best.Question, known.Contains(best.Topic)
             ? new Reason.NewQuestion(chance)
             : new Reason.NewTopic(best.Topic, chance));
     }
 
-    private Choice? LongAgo(IEnumerable<Candidate> rested) => rested
-        .Where(candidate => Skill(candidate) is not null)
-        .OrderBy(candidate => Skill(candidate)!.LastAt)
-        .Select(candidate => new Choice(candidate.Question, new Reason.LongAgo(Skill(candidate)!.LastAt)))
+    private Choice? ChooseLeastRecent(IEnumerable<Candidate> rested) => rested
+        .Where(candidate => GetSkill(candidate) is not null)
+        .OrderBy(candidate => GetSkill(candidate)!.LastAt)
+        .Select(candidate => new Choice(candidate.Question, new Reason.LongAgo(GetSkill(candidate)!.LastAt)))
         .FirstOrDefault();
 
     /// <summary>Returns the least answered question, breaking ties by the target success probability.</summary>
-    private Candidate BestOf(IEnumerable<Candidate> some) => some
-        .OrderBy(candidate => Skill(candidate)?.Answers ?? 0)
+    private Candidate ChooseBest(IEnumerable<Candidate> some) => some
+        .OrderBy(candidate => GetSkill(candidate)?.Answers ?? 0)
         .ThenBy(candidate => Math.Abs(record.ChanceToBeRight(candidate.Question) - BestChance))
         .First();
 
-    private SkillRecord? Skill(Candidate candidate) => record.Skills.GetValueOrDefault(candidate.Question);
+    private SkillRecord? GetSkill(Candidate candidate) => record.Skills.GetValueOrDefault(candidate.Question);
 }

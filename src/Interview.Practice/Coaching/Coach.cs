@@ -10,28 +10,28 @@ internal static class Coach
     public static CoachedDay Plan(Syllabus syllabus, Goal goal, StudyHistory history, DateOnly today)
     {
         var countdown = Countdown.Of(goal, today);
-        var standing = Standing.Of(syllabus, goal, history, day => day < today);
+        var standing = StudyProgress.Of(syllabus, goal, history, day => day < today);
         var (studied, lastStudied) = (standing.StudiedOn.Count, standing.StudiedOn.LastOrDefault());
 
         // After travel west, the latest work can be dated later than today.
         var todaysAnswers = history.Answers.Where(answer => answer.Day >= today).ToList();
         todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(standing.Apply);
         todaysAnswers.RemoveAll(answer => answer.IsBeforePlan);
-        var list = MorningList.Of(today, standing, countdown);
-        list = history.LessTime is { } less ? ShorterDay.Of(list, less) : list;
+        var list = DayPlanner.Plan(today, standing, countdown);
+        list = history.LessTime is { } less ? ShorterDay.Shorten(list, less) : list;
 
 
         standing.Apply(history with { Answers = todaysAnswers }, day => day >= today);
-        var marks = new CheckMarks(today, standing, todaysAnswers);
+        var marks = new CompletionChecker(today, standing, todaysAnswers);
         list = list with { Items = [.. list.Items.Select(marks.Mark)] };
         return new CoachedDay(list, countdown, standing)
         {
             Number = countdown.Interview is null
                 ? studied + 1
                 : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
-            IsEnded = standing.DidOn(DeedKind.Ended) == today,
+            IsEnded = standing.FindActionDate(StudyActionKind.Ended) == today,
             IsBack = studied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
-            Gaps = [.. MorningList.ListGaps(standing)],
+            Gaps = [.. DayPlanner.ListGaps(standing)],
             MetTopics = [.. syllabus.Topics.Select(topic => topic.Slug).Where(standing.HasMet)],
         };
     }
@@ -39,14 +39,14 @@ internal static class Coach
 
 /// <summary>A learner's day: its list, and what comes after it.</summary>
 /// <remarks>Most pages only need the list, so the rest is computed when it's asked for.</remarks>
-internal sealed class CoachedDay(DayList list, Countdown countdown, Standing standing)
+internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress standing)
 {
     public DayList List => list;
 
     public Countdown Countdown => countdown;
 
     /// <summary>The days ahead, and what won't fit in them.</summary>
-    public Outlook Outlook => field ??= Outlook.Of(RemainingList, standing.Copy(), countdown);
+    public Outlook Outlook => field ??= Outlook.Forecast(RemainingList, standing.Copy(), countdown);
 
     /// <summary>The part of the outlook that the home page shows, which is much cheaper to compute.</summary>
     public Outlook Preview => field ??= Outlook.Preview(RemainingList, standing.Copy(), countdown);

@@ -10,11 +10,12 @@ internal static class CodingDays
 
     /// <summary>Returns the coding exercise, if any, for a day without a design or exam.</summary>
     /// <param name="minutes">The minutes left in the day.</param>
-    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, Standing standing)
+    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, StudyProgress standing)
     {
         var goal = standing.Goal;
         var daysBetween = goal.Minutes < Goal.UsualDay ? 3 : 2;
-        var lastSolved = standing.Syllabus.Exercises.Max(exercise => standing.DidOn(DeedKind.Coded, exercise.Name));
+        var lastSolved =
+            standing.Syllabus.Exercises.Max(exercise => standing.FindActionDate(StudyActionKind.Coded, exercise.Name));
         if (goal.Level < Senior || lastSolved > day.AddDays(-daysBetween))
         {
             return [];
@@ -27,8 +28,8 @@ internal static class CodingDays
     }
 
     /// <summary>The unsolved exercises: those on familiar topics first, then the easiest.</summary>
-    public static IEnumerable<SyllabusExercise> ListUnsolved(Standing standing) => standing.Syllabus.Exercises
-        .Where(exercise => standing.DidOn(DeedKind.Coded, exercise.Name) is null)
+    public static IEnumerable<SyllabusExercise> ListUnsolved(StudyProgress standing) => standing.Syllabus.Exercises
+        .Where(exercise => standing.FindActionDate(StudyActionKind.Coded, exercise.Name) is null)
         .OrderByDescending(exercise => exercise.Level <= standing.Goal.Level + 1 && standing.HasMet(exercise.Topic))
         .ThenBy(exercise => exercise.Level);
 }

@@ -17,7 +17,7 @@ internal sealed record CoreWork(ImmutableArray<Gap> Missed, ImmutableArray<Sylla
     /// <param name="daysLeft">The study days left, including this one.</param>
     /// <param name="minutes">The length of the day.</param>
     /// <param name="reviewMinutes">The part of it to leave for reviews, unless time is running out.</param>
-    public static CoreWork Choose(Standing standing, int daysLeft, double minutes, double reviewMinutes)
+    public static CoreWork Choose(StudyProgress standing, int daysLeft, double minutes, double reviewMinutes)
     {
         var uncovered = standing.UncoveredCore.ToList();
         var topicMinutes = standing.Pace.TopicMinutes;

@@ -11,7 +11,7 @@ internal static class DesignDays
     private const int MakeUpExamDay = 4;
 
     /// <summary>A day's design or exam, if it fits in the given minutes.</summary>
-    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, Standing standing, Countdown countdown)
+    public static IEnumerable<DayItem> Plan(DateOnly day, double minutes, StudyProgress standing, Countdown countdown)
     {
         var left = countdown.GetDaysLeft(day);
         var isFirst = !standing.StudiedOn.Any(studied => studied >= countdown.Start);
@@ -19,7 +19,7 @@ internal static class DesignDays
         {
             >= 4 when isFirst => Activity.ReadDesign,
             Countdown.NoDate => EverySeventh(standing.StudiedOn.Count + 1),
-            <= 2 when (left == 2 || countdown.Days.Length <= 2) && !Has(standing, DeedKind.Timed) =>
+            <= 2 when (left == 2 || countdown.Days.Length <= 2) && !Has(standing, StudyActionKind.Timed) =>
                 Activity.TimedDesign,
             _ => Scheduled(left),
         };
@@ -39,7 +39,7 @@ internal static class DesignDays
     }
 
     /// <summary>The design that the next design day will have, or null if there are none.</summary>
-    public static string? FindNext(Standing standing) =>
+    public static string? FindNext(StudyProgress standing) =>
         Choose(Activity.TimedDesign, standing) is var (_, design) ? design.Slug : null;
 
     /// <summary>Returns the minutes planned for a design or exam, given the number of days left.</summary>
@@ -70,27 +70,27 @@ internal static class DesignDays
         day % 21 == 0 ? Activity.TimedDesign : day % 7 == 0 ? Activity.GuidedDesign : null;
 
     /// <summary>The most asked design that's new. After the last, guided ones return as timed.</summary>
-    private static (Activity, Design)? Choose(Activity wanted, Standing standing)
+    private static (Activity, Design)? Choose(Activity wanted, StudyProgress standing)
     {
         var designs = standing.Syllabus.Designs;
-        var canBeTimed = Has(standing, DeedKind.Guided);
+        var canBeTimed = Has(standing, StudyActionKind.Guided);
         if (designs.FirstOrDefault(design => Last(design) is null) is { } next)
         {
             return (wanted == Activity.TimedDesign && !canBeTimed ? Activity.GuidedDesign : wanted, next);
         }
 
         var again = designs
-            .OrderBy(design => standing.DidOn(DeedKind.Timed, design.Slug))
-            .ThenBy(design => standing.DidOn(DeedKind.Guided, design.Slug) is null)
+            .OrderBy(design => standing.FindActionDate(StudyActionKind.Timed, design.Slug))
+            .ThenBy(design => standing.FindActionDate(StudyActionKind.Guided, design.Slug) is null)
             .FirstOrDefault();
         return again is null || wanted == Activity.ReadDesign ? null
             : (canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign, again);
 
-        DateOnly? Last(Design design) => standing.DidOn(DeedKind.Timed, design.Slug)
-            ?? standing.DidOn(DeedKind.Guided, design.Slug)
-            ?? standing.DidOn(DeedKind.ReadDesign, design.Slug);
+        DateOnly? Last(Design design) => standing.FindActionDate(StudyActionKind.Timed, design.Slug)
+            ?? standing.FindActionDate(StudyActionKind.Guided, design.Slug)
+            ?? standing.FindActionDate(StudyActionKind.ReadDesign, design.Slug);
     }
 
-    private static bool Has(Standing standing, DeedKind kind) =>
-        standing.Syllabus.Designs.Any(design => standing.DidOn(kind, design.Slug) is not null);
+    private static bool Has(StudyProgress standing, StudyActionKind kind) =>
+        standing.Syllabus.Designs.Any(design => standing.FindActionDate(kind, design.Slug) is not null);
 }

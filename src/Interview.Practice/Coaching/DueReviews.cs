@@ -12,7 +12,7 @@ internal static class DueReviews
     private const double Known = 0.9;
 
     /// <summary>Returns the questions to review in priority order. The caller takes as many as fit.</summary>
-    public static IEnumerable<string> ListForDay(DateOnly day, Standing standing, Countdown countdown)
+    public static IEnumerable<string> ListForDay(DateOnly day, StudyProgress standing, Countdown countdown)
     {
         var (left, target) = (countdown.GetDaysLeft(day), countdown.Target(day));
         var cards = standing.Cards.Values;

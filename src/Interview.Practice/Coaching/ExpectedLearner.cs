@@ -1,7 +1,7 @@
 namespace Interview.Practice.Coaching;
 
 /// <summary>Simulates a learner who follows the plan, with evenly spaced misses at their usual rate.</summary>
-internal sealed class ExpectedLearner(Standing standing)
+internal sealed class ExpectedLearner(StudyProgress standing)
 {
     private const int ExamLength = 30;
 
@@ -34,7 +34,8 @@ internal sealed class ExpectedLearner(Standing standing)
                     .ForEach(lesson => Learn(day, lesson));
                 break;
             case Activity.Reading:
-                item.ToRead.ToList().ForEach(topic => standing.Apply(new Deed(day, DeedKind.Read, topic)));
+                item.ToRead.ToList()
+                    .ForEach(topic => standing.Apply(new StudyAction(day, StudyActionKind.Read, topic)));
                 break;
             case Activity.Exam:
                 TakeExam(day);
@@ -42,8 +43,8 @@ internal sealed class ExpectedLearner(Standing standing)
             case Activity.CatchUp or Activity.StillOpen when item.Gap is null or { IsRead: true }:
                 foreach (var topic in item.Subjects)
                 {
-                    standing.Apply(new Deed(day, DeedKind.Read, topic));
-                    standing.Apply(new Deed(day, DeedKind.Closed, topic));
+                    standing.Apply(new StudyAction(day, StudyActionKind.Read, topic));
+                    standing.Apply(new StudyAction(day, StudyActionKind.Closed, topic));
                 }
 
                 break;
@@ -56,7 +57,7 @@ internal sealed class ExpectedLearner(Standing standing)
     private void Complete(DateOnly day, DayItem item)
     {
         var subject = item.Subjects.FirstOrDefault() ?? "";
-        standing.Apply(new Deed(day, CheckMarks.DeedOf(item.Activity), subject));
+        standing.Apply(new StudyAction(day, CompletionChecker.GetActionKind(item.Activity), subject));
         if (item.Activity == Activity.TimedDesign)
         {
             standing.Apply(new Gap(day, GapKind.Stage, $"{subject}/weakest"));
@@ -70,7 +71,7 @@ internal sealed class ExpectedLearner(Standing standing)
         Answer(day, lesson.Questions[0], isRight);
         if (!isRight)
         {
-            standing.Apply(new Deed(day, DeedKind.Read, lesson.Topic.Slug));
+            standing.Apply(new StudyAction(day, StudyActionKind.Read, lesson.Topic.Slug));
             lesson.Questions.Skip(1).ToList().ForEach(question => Answer(day, question, isRight: true));
         }
     }
@@ -80,9 +81,10 @@ internal sealed class ExpectedLearner(Standing standing)
     /// </summary>
     private void TakeExam(DateOnly day)
     {
-        foreach (var topic in NewTopics.Unmet(standing).Where(topic => !topic.IsCore).TakeLast(ExamLength).ToList())
+        foreach (var topic in NewTopics.ListUnstarted(standing).Where(topic => !topic.IsCore).TakeLast(ExamLength)
+            .ToList())
         {
-            var question = NewTopics.LessonOn(topic, standing).Questions[0];
+            var question = NewTopics.CreateLesson(topic, standing).Questions[0];
             standing.Apply(new DayAnswer(day, question, IsRight(++_topics, _topicsMissed)) { IsInExam = true });
         }
     }

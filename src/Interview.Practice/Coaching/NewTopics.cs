@@ -19,11 +19,11 @@ internal static class NewTopics
     /// <param name="needed">The topics of the day's design, which go first.</param>
     /// <param name="core">The day's core topics, which have their minutes already, and go before all others.</param>
     public static IEnumerable<DayItem> Plan(
-        double minutes, int left, Standing standing, ImmutableArray<string> needed, CoreWork core)
+        double minutes, int left, StudyProgress standing, ImmutableArray<string> needed, CoreWork core)
     {
         var topics = ChooseAfterCore(minutes - MinutesToRun);
         var run = minutes < MinutesToRun ? null : topics.Select(topic => topic.Run)
-            .FirstOrDefault(slug => slug is not null && standing.DidOn(DeedKind.Ran, slug) is null);
+            .FirstOrDefault(slug => slug is not null && standing.FindActionDate(StudyActionKind.Ran, slug) is null);
         topics = run is null ? ChooseAfterCore(minutes) : topics;
         if (topics.IsEmpty)
         {
@@ -34,7 +34,7 @@ internal static class NewTopics
         var slugs = ImmutableArray.CreateRange(topics, topic => topic.Slug);
         var item = new DayItem(Activity.NewTopics, slugs, topics.Length * pace.QuestionMinutes)
         {
-            Lessons = ImmutableArray.CreateRange(topics, topic => LessonOn(topic, standing)),
+            Lessons = ImmutableArray.CreateRange(topics, topic => CreateLesson(topic, standing)),
             IsCore = !core.Untried.IsEmpty,
         };
         yield return item;
@@ -55,11 +55,12 @@ internal static class NewTopics
     }
 
     /// <summary>The topics that are still to be learned, the most asked first.</summary>
-    public static IEnumerable<SyllabusTopic> Unmet(Standing standing) => standing.Syllabus.Topics.Where(topic =>
+    public static IEnumerable<SyllabusTopic> ListUnstarted(
+        StudyProgress standing) => standing.Syllabus.Topics.Where(topic =>
         !standing.HasMet(topic.Slug) && topic.Questions.Any(question =>
             question.Level <= standing.Goal.Level + 1 && !standing.Cards.ContainsKey(question.Id)));
 
-    public static Lesson LessonOn(SyllabusTopic topic, Standing standing)
+    public static Lesson CreateLesson(SyllabusTopic topic, StudyProgress standing)
     {
         var questions = topic.QuestionsFor(standing.Goal.Level).ToList();
         var unseen = questions.Where(id => !standing.Cards.ContainsKey(id)).Take(QuestionsEach);
@@ -67,10 +68,10 @@ internal static class NewTopics
     }
 
     private static ImmutableArray<SyllabusTopic> Choose(
-        double minutes, int left, Standing standing, ImmutableArray<string> needed)
+        double minutes, int left, StudyProgress standing, ImmutableArray<string> needed)
     {
         var each = standing.Pace.TopicMinutes;
-        var unmet = Unmet(standing).Where(topic => !topic.IsCore).ToList();
+        var unmet = ListUnstarted(standing).Where(topic => !topic.IsCore).ToList();
         var (fitting, count) = (unmet.Count, Math.Min(MaxPerDay, (int)(minutes / each)));
         if (left != Countdown.NoDate && count > 0)
         {

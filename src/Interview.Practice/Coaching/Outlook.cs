@@ -17,9 +17,9 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
     /// <summary>Simulates the rest of a day and the days after it.</summary>
     /// <param name="today">The list of that day, checked off.</param>
     /// <param name="standing">The learner's progress, which is advanced in place to the interview date.</param>
-    public static Outlook Of(DayList today, Standing standing, Countdown countdown)
+    public static Outlook Forecast(DayList today, StudyProgress standing, Countdown countdown)
     {
-        var unmet = NewTopics.Unmet(standing).Where(topic => !topic.IsCore).ToList();
+        var unmet = NewTopics.ListUnstarted(standing).Where(topic => !topic.IsCore).ToList();
         var days = Simulate(today, standing, countdown).ToImmutableArray();
         var planned = days.Prepend(today).SelectMany(list => list.Left)
             .SelectMany(item => item.Lessons, (_, lesson) => lesson.Topic);
@@ -29,7 +29,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
 
     /// <summary>Gets the next few days, and only the core topics that won't fit. It needs an interview date.</summary>
     /// <remarks>A covered topic stays covered, so the simulation stops when the whole core is.</remarks>
-    public static Outlook Preview(DayList today, Standing standing, Countdown countdown)
+    public static Outlook Preview(DayList today, StudyProgress standing, Countdown countdown)
     {
         var days = Simulate(today, standing, countdown)
             .TakeWhile((_, index) => index < PreviewDays || standing.UncoveredCore.Any())
@@ -37,7 +37,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
         return new Outlook([.. days.Take(PreviewDays)], [.. standing.UncoveredCore]);
     }
 
-    private static IEnumerable<DayList> Simulate(DayList today, Standing standing, Countdown countdown)
+    private static IEnumerable<DayList> Simulate(DayList today, StudyProgress standing, Countdown countdown)
     {
         var learner = new ExpectedLearner(standing);
         learner.Do(today);
@@ -45,7 +45,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
             ? Enumerable.Range(1, DaysWithoutDate - 1).Select(today.Day.AddDays)
             : countdown.Days.Where(day => day > today.Day))
         {
-            var list = MorningList.Of(day, standing, countdown);
+            var list = DayPlanner.Plan(day, standing, countdown);
             yield return list;
             learner.Do(list);
         }

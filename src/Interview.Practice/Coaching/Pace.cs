@@ -28,11 +28,11 @@ internal sealed class Pace
     public double TopicMinutes =>
         QuestionMinutes + ((MinutesToRead + (2 * QuestionMinutes)) * (_topics.Missed + 5) / (_topics.Tried + 15));
 
-    public void TakeTopic(bool isRight) => _topics = (_topics.Tried + 1, _topics.Missed + (isRight ? 0 : 1));
+    public void RecordTopic(bool isRight) => _topics = (_topics.Tried + 1, _topics.Missed + (isRight ? 0 : 1));
 
-    public void TakeQuestion(DayAnswer answer) => Measure(_questionMinutes, answer);
+    public void RecordQuestion(DayAnswer answer) => Measure(_questionMinutes, answer);
 
-    public void TakeReview(DayAnswer answer)
+    public void RecordReview(DayAnswer answer)
     {
         _reviews = (_reviews.Tried + 1, _reviews.Missed + (answer.IsRight ? 0 : 1));
         Measure(_reviewMinutes, answer);

@@ -3,7 +3,7 @@ namespace Interview.Practice.Coaching;
 /// <summary>Fits a list into less time: the core first, then what was missed, then a shorter design.</summary>
 internal static class ShorterDay
 {
-    public static DayList Of(DayList list, LessTime less)
+    public static DayList Shorten(DayList list, LessTime less)
     {
         var items = list.Items.ToDictionary(item => item.Key, StringComparer.Ordinal);
         double free = less.Minutes;
@@ -12,11 +12,11 @@ internal static class ShorterDay
         foreach (var together in list.Items
             .Where(item => !less.DoneBefore.Contains(item.Key, StringComparer.Ordinal))
             .OrderByDescending(item => item.IsCore)
-            .ThenBy(item => Priority(item.Activity))
+            .ThenBy(item => GetPriority(item.Activity))
             .GroupBy(item => item.Lessons.IsEmpty ? item.Key : "", StringComparer.Ordinal))
         {
             var share = free / together.Sum(item => item.Minutes);
-            var shorter = together.Select(item => Shorter(item, share)).ToList();
+            var shorter = together.Select(item => ShortenItem(item, share)).ToList();
             var minutes = shorter.Sum(item => item.Minutes);
             var fits = minutes > 0 && minutes <= free;
             free -= fits ? minutes : 0;
@@ -29,7 +29,7 @@ internal static class ShorterDay
         return list with { Items = [.. list.Items.Select(item => items[item.Key])] };
     }
 
-    private static int Priority(Activity activity) => activity switch
+    private static int GetPriority(Activity activity) => activity switch
     {
         Activity.Reviews => 0,
         Activity.CatchUp or Activity.StillOpen or Activity.DayPage => 1,
@@ -38,7 +38,7 @@ internal static class ShorterDay
         _ => 4,
     };
 
-    private static DayItem Shorter(DayItem item, double share) => item.Activity switch
+    private static DayItem ShortenItem(DayItem item, double share) => item.Activity switch
     {
         Activity.TimedDesign or Activity.GuidedDesign => item with { Minutes = DesignDays.ShortMinutes(item.Activity) },
         Activity.Reviews or Activity.CatchUp or Activity.NewTopics or Activity.Reading =>

@@ -7,10 +7,10 @@ namespace Interview.Practice.Coaching;
 /// <param name="Deeds">The actions other than answers, in any order.</param>
 /// <param name="Gaps">The knowledge gaps found in mock and real interviews.</param>
 internal sealed record StudyHistory(
-    IReadOnlyList<DayAnswer> Answers, IReadOnlyList<Deed> Deeds, IReadOnlyList<Gap> Gaps)
+    IReadOnlyList<DayAnswer> Answers, IReadOnlyList<StudyAction> Deeds, IReadOnlyList<Gap> Gaps)
 {
     /// <summary>The result of earlier answers, all from before today. Null if there are none.</summary>
-    public Standing? Checkpoint { get; init; }
+    public StudyProgress? Checkpoint { get; init; }
 
     /// <summary>The shorter day that the learner has chosen for today, or null.</summary>
     public LessTime? LessTime { get; init; }
@@ -34,10 +34,10 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
 
 /// <summary>Something that a learner did besides answering.</summary>
 /// <param name="Subject">The topic, scenario, design, or stage, or empty for an action on the whole day.</param>
-internal sealed record Deed(DateOnly Day, DeedKind Kind, string Subject = "");
+internal sealed record StudyAction(DateOnly Day, StudyActionKind Kind, string Subject = "");
 
 /// <summary>What a learner can do besides answering. The names are stored.</summary>
-internal enum DeedKind
+internal enum StudyActionKind
 {
     /// <summary>Read the guide of a topic.</summary>
     Read,

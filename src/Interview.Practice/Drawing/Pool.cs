@@ -19,7 +19,7 @@ public static class Pool
         [
             .. pool.Index()
                 .OrderBy(candidate => timesSeen(candidate.Item))
-                .ThenBy(candidate => SeededChance.Bits(seed, (ulong)candidate.Index))
+                .ThenBy(candidate => SeededRandom.Bits(seed, (ulong)candidate.Index))
                 .Take(count)
                 .Select(candidate => candidate.Item),
         ];

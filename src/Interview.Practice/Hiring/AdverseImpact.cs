@@ -42,7 +42,8 @@ internal sealed record AdverseImpact
     /// <param name="everyone">All candidates with a decision, whether or not they self-identified.</param>
     /// <param name="answers">The candidates who self-identified, keyed by group name.</param>
     /// <remarks>Those who advance may answer more often than the rest, so each side's answers are weighted.</remarks>
-    public static ImmutableArray<AdverseImpact> Of(GroupCount everyone, IReadOnlyDictionary<string, GroupCount> answers)
+    public static ImmutableArray<AdverseImpact> Compute(
+        GroupCount everyone, IReadOnlyDictionary<string, GroupCount> answers)
     {
         var advanced = Weight(everyone.Advanced, answers.Values.Sum(count => count.Advanced));
         var declined = Weight(everyone.Declined, answers.Values.Sum(count => count.Declined));

@@ -22,7 +22,7 @@ internal sealed record CutScore(double Points, double Error, ImmutableArray<doub
     /// <summary>Computes the passing score, or returns null if too few colleagues have estimated.</summary>
     /// <param name="highest">What each question is worth.</param>
     /// <param name="judges">Each colleague's estimate for each question.</param>
-    public static CutScore? Of(IReadOnlyList<double> highest, IEnumerable<IEnumerable<int>> judges)
+    public static CutScore? Compute(IReadOnlyList<double> highest, IEnumerable<IEnumerable<int>> judges)
     {
         double[] lines =
             [.. judges.Select(judge => highest.Zip(judge, (points, estimate) => points * estimate / OutOf).Sum())];

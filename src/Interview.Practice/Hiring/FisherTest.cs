@@ -11,18 +11,18 @@ internal static class FisherTest
     public static double PValue(GroupCount first, GroupCount second)
     {
         var advanced = first.Advanced + second.Advanced;
-        var (least, most) = (Math.Max(0, advanced - second.All), Math.Min(advanced, first.All));
+        var (min, max) = (Math.Max(0, advanced - second.All), Math.Min(advanced, first.All));
 
         // Logarithms of the hypergeometric probabilities, up to a constant: factorials would overflow.
-        var logs = new double[most - least + 1];
-        for (var count = least; count < most; count++)
+        var logs = new double[max - min + 1];
+        for (var count = min; count < max; count++)
         {
             var ratio = (double)(first.All - count) * (advanced - count)
                 / ((count + 1.0) * (second.All - advanced + count + 1));
-            logs[count - least + 1] = logs[count - least] + Math.Log(ratio);
+            logs[count - min + 1] = logs[count - min] + Math.Log(ratio);
         }
 
-        var (highest, seen) = (logs.Max(), logs[first.Advanced - least]);
+        var (highest, seen) = (logs.Max(), logs[first.Advanced - min]);
         return logs.Where(log => log <= seen + Tolerance).Sum(log => Math.Exp(log - highest))
             / logs.Sum(log => Math.Exp(log - highest));
     }

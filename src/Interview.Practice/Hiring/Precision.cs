@@ -29,7 +29,7 @@ internal sealed record Precision(double StandardError, CutScore? Line)
     /// <param name="highest">What each question is worth.</param>
     /// <param name="test">The statistics of the scores so far.</param>
     /// <param name="line">The passing score, or null if there is none.</param>
-    public static Precision Of(IEnumerable<double> highest, TestStatistics test, CutScore? line) => new(
+    public static Precision Compute(IEnumerable<double> highest, TestStatistics test, CutScore? line) => new(
         test is { Count: >= MinCountForError, StandardError: { } error }
             ? error
             : Math.Sqrt(highest.Sum(points => points * points) / UsualDivisor),

@@ -63,12 +63,12 @@ public sealed class FsrsParameters
 
         for (var i = 0; i < weights.Length; i++)
         {
-            var (least, most) = Bounds[i];
-            if (!(weights[i] >= least && weights[i] <= most))
+            var (min, max) = Bounds[i];
+            if (!(weights[i] >= min && weights[i] <= max))
             {
                 return string.Create(
                     CultureInfo.InvariantCulture,
-                    $"Parameter {i + 1} (w{i}) must be from {least} to {most}, not {weights[i]}.");
+                    $"Parameter {i + 1} (w{i}) must be from {min} to {max}, not {weights[i]}.");
             }
         }
 

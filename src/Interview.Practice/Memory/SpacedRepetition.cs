@@ -111,10 +111,10 @@ public sealed class SpacedRepetition
             return days;
         }
 
-        var most = 1 + (0.15 * (Math.Min(days, 7) - 2.5)) + (0.10 * Math.Max(0, Math.Min(days, 20) - 7))
+        var maxFuzz = 1 + (0.15 * (Math.Min(days, 7) - 2.5)) + (0.10 * Math.Max(0, Math.Min(days, 20) - 7))
             + (0.05 * Math.Max(0, days - 20));
-        var (from, to) = (Math.Max(2, Round(days - most)), Round(days + most));
-        return from + SeededChance.Below(to - from + 1, seed, number);
+        var (from, to) = (Math.Max(2, Round(days - maxFuzz)), Round(days + maxFuzz));
+        return from + SeededRandom.Below(to - from + 1, seed, number);
     }
 
     private int Days(double stability, DateTimeOffset at, ulong? fuzzSeed)

@@ -52,5 +52,5 @@ internal static class Deadlines
         new[] { remindAt, start - ToCancel }.Max() + Hour;
 
     /// <summary>Returns when a match is canceled if a required confirmation is missing.</summary>
-    public static DateTimeOffset OffAt(DateTimeOffset start) => start - Fit.ShortNotice;
+    public static DateTimeOffset OffAt(DateTimeOffset start) => start - PartnerFit.ShortNotice;
 }

@@ -43,11 +43,12 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
         ImmutableArray<Period> common = [];
         for (var (mine, theirs) = (0, 0); mine < Periods.Length && theirs < other.Periods.Length;)
         {
-            var (one, two) = (Periods[mine], other.Periods[theirs]);
-            var endsFirst = one.End < two.End;
-            if (one.Overlaps(two))
+            var (left, right) = (Periods[mine], other.Periods[theirs]);
+            var endsFirst = left.End < right.End;
+            if (left.Overlaps(right))
             {
-                common = common.Add(new(one.Start > two.Start ? one.Start : two.Start, endsFirst ? one.End : two.End));
+                common = common.Add(
+                    new(left.Start > right.Start ? left.Start : right.Start, endsFirst ? left.End : right.End));
             }
 
             (mine, theirs) = endsFirst ? (mine + 1, theirs) : (mine, theirs + 1);
@@ -57,8 +58,8 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
     }
 
     /// <summary>Returns the free time minus the booked periods.</summary>
-    public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, one) =>
-        free.Intersect(new([new(DateTimeOffset.MinValue, one.Start), new(one.End, DateTimeOffset.MaxValue)])));
+    public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, left) =>
+        free.Intersect(new([new(DateTimeOffset.MinValue, left.Start), new(left.End, DateTimeOffset.MaxValue)])));
 
     public bool Contains(Period period) => Periods.Any(free => free.Contains(period));
 }

@@ -9,7 +9,7 @@ internal static class Pairing
     /// </summary>
     public static IReadOnlyList<Offer> Pair(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
-        var fitting = Fitting(seekers, now);
+        var fitting = FindCompatible(seekers, now);
         var choices = Array.ConvertAll(fitting, others => others.Count);
         var left = Enumerable.Range(0, seekers.Count).Where(value => choices[value] > 0).ToList();
         var pairs = new List<Offer>();
@@ -18,7 +18,7 @@ internal static class Pairing
             var first = left.MinBy(value => (choices[value], seekers[value].Since));
             var (partner, offer) = fitting[first]
                 .Where(other => choices[other] > 0)
-                .Select(other => (other, Offer: Fit.Offer(seekers[first], seekers[other], now)!))
+                .Select(other => (other, Offer: PartnerFit.FindOffer(seekers[first], seekers[other], now)!))
                 .MinBy(item => item.Offer.Rank);
             pairs.Add(offer);
             (choices[first], choices[partner]) = (0, 0);
@@ -34,17 +34,17 @@ internal static class Pairing
     }
 
     /// <summary>Returns the indexes of each user's compatible partners.</summary>
-    private static List<int>[] Fitting(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
+    private static List<int>[] FindCompatible(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
         var fitting = seekers.Select(_ => new List<int>()).ToArray();
-        for (var one = 0; one < seekers.Count; one++)
+        for (var index = 0; index < seekers.Count; index++)
         {
-            for (var other = 0; other < one; other++)
+            for (var other = 0; other < index; other++)
             {
-                if (Fit.Offer(seekers[one], seekers[other], now)?.IsDue(now) == true)
+                if (PartnerFit.FindOffer(seekers[index], seekers[other], now)?.IsDue(now) == true)
                 {
-                    fitting[one].Add(other);
-                    fitting[other].Add(one);
+                    fitting[index].Add(other);
+                    fitting[other].Add(index);
                 }
             }
         }

@@ -18,7 +18,7 @@ internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffs
     public bool CanBook(int booked) => OnlyNowUntil is null && !(MustConfirm && booked > 0);
 
     /// <summary>Computes the record from attended and missed matches.</summary>
-    public static Reliability Of(IEnumerable<(DateTimeOffset At, bool IsKept)> matches, DateTimeOffset now)
+    public static Reliability Compute(IEnumerable<(DateTimeOffset At, bool IsKept)> matches, DateTimeOffset now)
     {
         var last = matches.OrderBy(match => match.At).TakeLast(Window).ToList();
         var (misses, run) = (new List<DateTimeOffset>(), 0);

@@ -6,8 +6,8 @@ namespace Interview.Practice.Partners;
 internal static class TurnOrder
 {
     /// <summary>Determines whether the first user takes the first turn as interviewer.</summary>
-    public static bool AsksFirst(Experience one, Experience other) =>
-        (one.OwesInterview, one.Level, one.Interviews).CompareTo((other.OwesInterview, other.Level, other.Interviews))
+    public static bool AsksFirst(Experience own, Experience other) =>
+        (own.OwesInterview, own.Level, own.Interviews).CompareTo((other.OwesInterview, other.Level, other.Interviews))
         >= 0;
 
     /// <summary>
@@ -15,7 +15,7 @@ internal static class TurnOrder
     /// </summary>
     /// <param name="designs">All designs, the most asked first.</param>
     /// <param name="taken">The other round's design, whose answers the candidate will see.</param>
-    public static string Task(
+    public static string ChooseTask(
         Experience candidate, Experience interviewer, IReadOnlyList<string> designs, string? taken) =>
         designs.FirstOrDefault(design => design == candidate.Wish) ?? designs
             .OrderBy(design => design == taken)

@@ -51,25 +51,25 @@ internal sealed class Sample
     public static double? Root(double? square) => square >= 0 ? Math.Sqrt(square.Value) : null;
 
     /// <summary>Returns the sample covariance, or null for fewer than two scores.</summary>
-    public double? Covariance(Sample other) => Covariance(_deviations, other._deviations);
+    public double? Covariance(Sample right) => Covariance(_deviations, right._deviations);
 
     /// <summary>Returns the maximum possible covariance, with both samples sorted.</summary>
-    public double? GreatestCovariance(Sample other) => Covariance(_sorted, other._sorted);
+    public double? GreatestCovariance(Sample right) => Covariance(_sorted, right._sorted);
 
-    private static double? Covariance(double[] one, double[] other)
+    private static double? Covariance(double[] left, double[] right)
     {
-        if (one.Length < 2)
+        if (left.Length < 2)
         {
             return null;
         }
 
         var sum = 0.0;
-        for (var i = 0; i < one.Length; i++)
+        for (var i = 0; i < left.Length; i++)
         {
-            sum += one[i] * other[i];
+            sum += left[i] * right[i];
         }
 
-        var covariance = sum / (one.Length - 1);
+        var covariance = sum / (left.Length - 1);
         return Math.Abs(covariance) < Rounding ? 0 : covariance;
     }
 

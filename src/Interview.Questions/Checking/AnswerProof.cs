@@ -15,14 +15,14 @@ public static class AnswerProof
     /// <summary>Runs every claim of the bank, in the order of the questions.</summary>
     public static ImmutableArray<ProvedClaim> Prove(QuestionBank bank) =>
     [
-        .. bank.Questions.Concat(bank.ReservedQuestions).SelectMany(Claims),
+        .. bank.Questions.Concat(bank.ReservedQuestions).SelectMany(ProveClaims),
     ];
 
     /// <summary>Returns all errors in the bank, including refuted claims, sorted by file and line.</summary>
     public static ImmutableArray<Fault> Lint(QuestionBank bank) => Fault.InOrder(bank.AllFaults
-        .Concat(bank.Questions.Where(question => question is not CodeQuestion).SelectMany(Faults))
-        .Concat(bank.Exercises.AsParallel().SelectMany(Faults))
-        .Concat(bank.ReservedQuestions.SelectMany(Faults))
+        .Concat(bank.Questions.Where(question => question is not CodeQuestion).SelectMany(FindFaults))
+        .Concat(bank.Exercises.AsParallel().SelectMany(FindFaults))
+        .Concat(bank.ReservedQuestions.SelectMany(FindFaults))
         .Concat(bank.RefutedStories)
         .Concat(bank.RefutedMocks)
         .Concat(bank.Scripts.Faults)
@@ -33,18 +33,18 @@ public static class AnswerProof
     /// or an exercise that the judge contradicts.
     /// </summary>
     /// <param name="question">A question from any bank. For a family, every variant is run.</param>
-    public static ImmutableArray<Fault> Lint(Question question) => Fault.InOrder(Faults(question));
+    public static ImmutableArray<Fault> Lint(Question question) => Fault.InOrder(FindFaults(question));
 
     // A claim that cannot be run is already among the faults of the bank.
-    private static IEnumerable<Fault> Faults(Question question) => Claims(question)
+    private static IEnumerable<Fault> FindFaults(Question question) => ProveClaims(question)
         .Where(claim => claim is { Holds: false, Actual: not null })
         .Select(claim => claim.Advice is { } advice ? Unusable(claim, advice) : Refutation(claim))
-        .Concat(FamilyChecks.Faults(question))
+        .Concat(FamilyChecks.FindFaults(question))
         .Concat(AnswerSettingChecks.CheckVariants(question))
-        .Concat(MistakeValues.Faults(question))
+        .Concat(MistakeValues.FindFaults(question))
         .Concat(question is CodeQuestion exercise ? exercise.Prove() : []);
 
-    private static IEnumerable<ProvedClaim> Claims(Question question) =>
+    private static IEnumerable<ProvedClaim> ProveClaims(Question question) =>
         question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
 
     private static IEnumerable<ProvedClaim> ProveQuestion(Question question) => question is DrillQuestion drill

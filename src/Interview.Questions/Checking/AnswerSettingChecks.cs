@@ -40,7 +40,7 @@ internal static class AnswerSettingChecks
             return null;
         }
 
-        if (question.Scenario is null || !ScenarioLink.Problems(question.Scenario).IsEmpty)
+        if (question.Scenario is null || !ScenarioLink.FindProblems(question.Scenario).IsEmpty)
         {
             return "needs a working scenario link";
         }

@@ -44,10 +44,10 @@ internal sealed class BankChecks(BankContent content)
             .. Check(content.StoryFiles, CheckStory, targets),
             .. Check(content.Mocks, CheckMock, targets),
             .. Check(content.Lookups, CheckLookup, targets),
-            .. MissingTexts(),
-            .. RepeatedIds(),
-            .. RepeatedNames(),
-            .. UnusedMisconceptions(),
+            .. FindMissingTexts(),
+            .. FindRepeatedIds(),
+            .. FindRepeatedNames(),
+            .. FindUnusedMisconceptions(),
         ]);
     }
 
@@ -176,7 +176,7 @@ internal sealed class BankChecks(BankContent content)
     }
 
     /// <summary>Reports scenarios without a text file, unless the bank has none at all.</summary>
-    private IEnumerable<Fault> MissingTexts() =>
+    private IEnumerable<Fault> FindMissingTexts() =>
         from scenario in content.Scenarios.All.IsEmpty ? [] : ScenarioCatalog.All
         where content.Scenarios.Find(scenario.Id) is null
         select new Fault(
@@ -185,7 +185,7 @@ internal sealed class BankChecks(BankContent content)
             $"The scenario \"{scenario.Id}\" has no text.",
             "Write this file: its summary, topics and the text.");
 
-    private IEnumerable<Fault> UnusedMisconceptions()
+    private IEnumerable<Fault> FindUnusedMisconceptions()
     {
         var named = content.Questions.All.SelectMany(question => question.Misconceptions)
             .ToFrozenSet(StringComparer.Ordinal);
@@ -199,7 +199,7 @@ internal sealed class BankChecks(BankContent content)
                 "Give a wrong answer this name, or remove the entry.");
     }
 
-    private IEnumerable<Fault> RepeatedIds() =>
+    private IEnumerable<Fault> FindRepeatedIds() =>
         content.Questions.All
             .Where(read => !string.IsNullOrEmpty(read.DeclaredId))
             .GroupBy(read => read.DeclaredId!, StringComparer.Ordinal)
@@ -207,7 +207,7 @@ internal sealed class BankChecks(BankContent content)
             .SelectMany(same => same.Select(read => RepeatedId(read, same)));
 
     /// <summary>Reports duplicate exercise names, since an exercise's URL uses only the last part of its ID.</summary>
-    private IEnumerable<Fault> RepeatedNames() =>
+    private IEnumerable<Fault> FindRepeatedNames() =>
         from same in content.Questions.All.Where(read => read.Question is CodeQuestion)
             .GroupBy(read => ((CodeQuestion)read.Question!).Name, StringComparer.Ordinal)
         from later in same.Skip(1)

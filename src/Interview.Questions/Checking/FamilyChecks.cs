@@ -6,7 +6,7 @@ internal static class FamilyChecks
     private const int MinVariants = 8;
 
     /// <summary>Reports a family with too few variants.</summary>
-    public static IEnumerable<Fault> Faults(Question question)
+    public static IEnumerable<Fault> FindFaults(Question question)
     {
         if (question.Family is { } family && family.Variants.Count() is var count and < MinVariants)
         {

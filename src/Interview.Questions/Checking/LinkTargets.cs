@@ -45,7 +45,7 @@ internal sealed record LinkTargets(
                 "Write what it shows between the square brackets.");
         }
 
-        switch (Address.KindOf(link.Address))
+        switch (Address.Classify(link.Address))
         {
             case AddressKind.Site when StripPrefix(link.Address, "/guides/") is { } guide:
                 CheckGuide(link, guide, faults);
@@ -88,7 +88,7 @@ internal sealed record LinkTargets(
         var path = link.Address;
         if (StripPrefix(path, ScenarioLink.Folder) is { } scenario)
         {
-            foreach (var problem in ScenarioLink.Problems(scenario))
+            foreach (var problem in ScenarioLink.FindProblems(scenario))
             {
                 faults.Add(link.Line, $"The link \"{path}\" does not work: {problem}", "Correct the URL.");
             }

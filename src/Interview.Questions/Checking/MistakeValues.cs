@@ -6,7 +6,7 @@ namespace Interview.Questions.Checking;
 internal static class MistakeValues
 {
     /// <summary>Reports two mistakes with one value, in the question or in any variant of its family.</summary>
-    public static IEnumerable<Fault> Faults(Question question) =>
+    public static IEnumerable<Fault> FindFaults(Question question) =>
         (question.Family?.Variants ?? [question]).OfType<NumericQuestion>()
             .SelectMany(variant => variant.Mistakes.GroupBy(mistake => mistake.Value.Value))
             .Where(same => same.Skip(1).Any())
@@ -14,9 +14,9 @@ internal static class MistakeValues
             .Select(same => new Fault(
                 QuestionIds.GetFilePath(question.Id),
                 1,
-                $"{same.First().Value} stands for {Names(same)}.",
+                $"{same.First().Value} stands for {JoinNames(same)}.",
                 "Make each mistake produce a different number, or keep one of them."));
 
-    private static string Names(IEnumerable<NumericMistake> mistakes) =>
+    private static string JoinNames(IEnumerable<NumericMistake> mistakes) =>
         string.Join(" and ", mistakes.Select(mistake => $"\"{mistake.Misconception}\""));
 }

@@ -23,7 +23,7 @@ internal static class PlanChecks
 
         foreach (var scenario in plan.Scenarios)
         {
-            foreach (var problem in ScenarioLink.Problems(scenario.Value))
+            foreach (var problem in ScenarioLink.FindProblems(scenario.Value))
             {
                 faults.Add(
                     scenario.Line, $"The scenario \"{scenario.Value}\" does not work: {problem}", "Correct it.");

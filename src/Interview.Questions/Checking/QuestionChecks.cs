@@ -10,7 +10,7 @@ internal static class QuestionChecks
     /// <summary>Reports invalid names or settings in a scenario link or check, and unevaluated formulas.</summary>
     public static void Check(Question question, int scenarioLine, FaultList faults)
     {
-        foreach (var problem in question.Scenario is { } link ? ScenarioLink.Problems(link) : [])
+        foreach (var problem in question.Scenario is { } link ? ScenarioLink.FindProblems(link) : [])
         {
             faults.Add(scenarioLine, $"The scenario link does not work: {problem}", "Correct the link.");
         }

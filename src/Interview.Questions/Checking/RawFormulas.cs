@@ -11,7 +11,7 @@ internal static class RawFormulas
     /// <summary>Reports each unevaluated formula in a question.</summary>
     public static void Check(Question question, FaultList faults)
     {
-        var text = question.Family is null ? question.Source : VariantText.WithoutHoles(question.Source);
+        var text = question.Family is null ? question.Source : VariantText.StripPlaceholders(question.Source);
         var place = text.IndexOf(Start, StringComparison.Ordinal);
         while (place >= 0)
         {

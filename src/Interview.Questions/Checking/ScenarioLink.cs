@@ -10,9 +10,9 @@ internal static class ScenarioLink
     public const string Folder = "/scenarios/";
 
     /// <summary>Returns the error messages for a scenario link, or none if it's valid.</summary>
-    public static ImmutableArray<string> Problems(string link)
+    public static ImmutableArray<string> FindProblems(string link)
     {
-        var (id, query) = Parts(link);
+        var (id, query) = SplitUrl(link);
         return ScenarioCatalog.Find(id) is { } scenario
             ? Settings.Read(scenario, query).Notices
             : [$"There is no scenario \"{id}\"."];
@@ -21,16 +21,16 @@ internal static class ScenarioLink
     /// <summary>Parses a valid link into its scenario and settings.</summary>
     public static (IScenario Scenario, Settings Settings) Read(string link)
     {
-        var (id, query) = Parts(link);
+        var (id, query) = SplitUrl(link);
         var scenario = ScenarioCatalog.Find(id)!;
         return (scenario, Settings.Read(scenario, query).Settings);
     }
 
     /// <summary>Returns the run that the linked page shows, or null if the link is invalid.</summary>
     public static ScenarioRun? RunOf(string link) =>
-        Problems(link).IsEmpty && Read(link) is var (scenario, settings) ? scenario.Run(settings, seed: 1) : null;
+        FindProblems(link).IsEmpty && Read(link) is var (scenario, settings) ? scenario.Run(settings, seed: 1) : null;
 
-    private static (string Id, string Query) Parts(string link)
+    private static (string Id, string Query) SplitUrl(string link)
     {
         var cut = link.IndexOf('?', StringComparison.Ordinal);
         return cut < 0 ? (link, "") : (link[..cut], link[(cut + 1)..]);

@@ -44,7 +44,8 @@ public static class TestWiseGuessing
             .Where(group => group.Questions.Length > 0);
         return
         [
-            .. groups.SelectMany(group => Guessers.Select(guesser => Result(guesser, group.Kind, group.Questions))),
+            .. groups.SelectMany(
+                group => Guessers.Select(guesser => ComputeResult(guesser, group.Kind, group.Questions))),
         ];
     }
 
@@ -75,13 +76,13 @@ public static class TestWiseGuessing
             StandardDeviation: Math.Sqrt(chances.Sum(chance => chance * (1 - chance))));
     }
 
-    private static GuesserResult Result(Guesser guesser, string? kind, Question[] questions)
+    private static GuesserResult ComputeResult(Guesser guesser, string? kind, Question[] questions)
     {
         var median = Median(questions.OfType<TrueFalseQuestion>().Select(claim => guesser.Cue(claim.Prompt.Plain, "")));
         var guesses = questions.Select(question => question switch
         {
-            ChoiceQuestion choice => OfOptions(guesser, choice),
-            TrueFalseQuestion claim => OfClaim(guesser, claim, median),
+            ChoiceQuestion choice => ScoreOptions(guesser, choice),
+            TrueFalseQuestion claim => ScoreClaim(guesser, claim, median),
             _ => (0, 0),
         }).ToArray();
         return new GuesserResult(
@@ -92,7 +93,7 @@ public static class TestWiseGuessing
             guesses.Average(guess => guess.Right));
     }
 
-    private static (double Chance, double Right) OfOptions(Guesser guesser, ChoiceQuestion question) =>
+    private static (double Chance, double Right) ScoreOptions(Guesser guesser, ChoiceQuestion question) =>
         (Share(question.Options), Share(Pick(guesser, question)));
 
     private static ChoiceOption[] Pick(Guesser guesser, ChoiceQuestion question)
@@ -102,7 +103,7 @@ public static class TestWiseGuessing
         return [.. options.Where((_, index) => cues[index] == cues.Max())];
     }
 
-    private static (double Chance, double Right) OfClaim(Guesser guesser, TrueFalseQuestion claim, double median)
+    private static (double Chance, double Right) ScoreClaim(Guesser guesser, TrueFalseQuestion claim, double median)
     {
         var cue = guesser.Cue(claim.Prompt.Plain, "");
         return (0.5, cue == median ? 0.5 : (cue > median == guesser.SpeaksForTrue) == claim.Answer ? 1 : 0);
@@ -116,8 +117,8 @@ public static class TestWiseGuessing
 
     private static double Shared(string text, string prompt)
     {
-        var asked = Words(prompt).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var optionWords = Words(text).ToArray();
+        var asked = SplitWords(prompt).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var optionWords = SplitWords(text).ToArray();
         return optionWords.Length == 0 ? 0 : (double)optionWords.Count(asked.Contains) / optionWords.Length;
     }
 
@@ -129,7 +130,7 @@ public static class TestWiseGuessing
         return (text, _) => pattern.Count(text);
     }
 
-    private static IEnumerable<string> Words(string text) =>
+    private static IEnumerable<string> SplitWords(string text) =>
         text.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Where(word => word.Length >= MinWordLength);
 
     /// <summary>A guessing strategy based on one cue.</summary>

@@ -56,11 +56,11 @@ public static class Wording
     /// <param name="folder">The content folder.</param>
     /// <remarks>Titles of works in <c>sources.yaml</c>, code and addresses stay as they are.</remarks>
     public static ImmutableArray<Fault> Advice(string folder) =>
-        Fault.InOrder(ContentFolders.VisibleFiles(folder, "*.*", SearchOption.AllDirectories)
+        Fault.InOrder(ContentFolders.ListVisibleFiles(folder, "*.*", SearchOption.AllDirectories)
             .Where(path => Path.GetExtension(path) is ".md" or ".yaml" && Path.GetFileName(path) != "sources.yaml")
             .Select(path => Path.GetRelativePath(folder, path).Replace('\\', '/'))
             .AsParallel()
-            .SelectMany(path => OfFile(BankFile.Read(folder, path))));
+            .SelectMany(path => CheckFile(BankFile.Read(folder, path))));
 
     /// <summary>The advice for one piece of text, reported at the given file and line.</summary>
     internal static IEnumerable<Fault> Check(string path, int line, string text)
@@ -73,7 +73,7 @@ public static class Wording
             select new Fault(path, line, $"\"{found.Value}\" reads as translated.", rule.Advice);
     }
 
-    private static IEnumerable<Fault> OfFile(BankFile file)
+    private static IEnumerable<Fault> CheckFile(BankFile file)
     {
         var (isCode, isTerms) = (false, false);
         foreach (var (index, line) in file.Text.Split('\n').Index())

@@ -23,7 +23,7 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
     {
         ArgumentOutOfRangeException.ThrowIfNegative(budget);
         var tried = 0;
-        foreach (var settings in Variants(claim, design))
+        foreach (var settings in ListVariants(claim, design))
         {
             if (tried == budget || cancel.IsCancellationRequested)
             {
@@ -46,9 +46,9 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
             verdict => !verdict.Holds && (claim.Invariant is null || verdict.Invariant == claim.Invariant));
 
     /// <summary>Returns the design with every valid combination of the varied settings.</summary>
-    private static IEnumerable<Settings> Variants(Claim claim, Settings design) => claim.Varied
+    private static IEnumerable<Settings> ListVariants(Claim claim, Settings design) => claim.Varied
         .Aggregate(
-            (IEnumerable<Circumstances>)[new Circumstances([], Changes: 0)],
+            (IEnumerable<Variation>)[new Variation([], Changes: 0)],
             (all, setting) => all.SelectMany(circumstances => circumstances.With(setting)))
         .OrderBy(circumstances => circumstances.Changes)
         .Select(circumstances => design.With(circumstances.Values))
@@ -56,10 +56,10 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
         .Select(reading => reading.Settings);
 
     /// <summary>Values of the settings that vary, and how many of them are not the mildest.</summary>
-    private sealed record Circumstances(ImmutableArray<KeyValuePair<string, string>> Values, int Changes)
+    private sealed record Variation(ImmutableArray<KeyValuePair<string, string>> Values, int Changes)
     {
-        public IEnumerable<Circumstances> With(VariedSetting setting) => setting.Values.Select(
-            (value, place) => new Circumstances(
+        public IEnumerable<Variation> With(VariedSetting setting) => setting.Values.Select(
+            (value, place) => new Variation(
                 Values.Add(KeyValuePair.Create(setting.Name, value)), place == 0 ? Changes : Changes + 1));
     }
 }

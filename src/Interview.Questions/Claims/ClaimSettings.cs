@@ -39,7 +39,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         var varied = new Fields(map, faults, scenario.Parameters.Except(claimed).Select(other => other.Name));
         var settings = map.Entries
             .Where(entry => Find(entry.Key) is not null)
-            .Select(entry => new VariedSetting(entry.Key, Values(varied, entry, Find(entry.Key)!)))
+            .Select(entry => new VariedSetting(entry.Key, ReadValues(varied, entry, Find(entry.Key)!)))
             .ToImmutableArray();
         if (settings.Aggregate(1.0, (runs, setting) => runs * setting.Values.Length) > Claim.MostRuns)
         {
@@ -53,7 +53,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     }
 
     /// <summary>Reads the invariant that must hold, or returns null if none is named.</summary>
-    public Invariant? Invariant()
+    public Invariant? ReadInvariant()
     {
         var name = fields.OptionalText("invariant");
         var invariant = scenario.Invariants.FirstOrDefault(known => known.Name == name);
@@ -69,7 +69,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     }
 
     /// <summary>A design that is given as an example.</summary>
-    public Settings Example(string key, ImmutableArray<Parameter> claimed)
+    public Settings ReadExample(string key, ImmutableArray<Parameter> claimed)
     {
         if (!fields.Has(key))
         {
@@ -86,7 +86,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
         return settings;
     }
 
-    private ImmutableArray<string> Values(Fields varied, YamlEntry entry, Parameter parameter)
+    private ImmutableArray<string> ReadValues(Fields varied, YamlEntry entry, Parameter parameter)
     {
         if (entry.Value is YamlText { Value: "" } && All(parameter) is { IsEmpty: false } all)
         {
@@ -104,7 +104,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
 
         foreach (var value in values)
         {
-            Report(Problems(parameter, value.Value), value.Line);
+            Report(FindProblems(parameter, value.Value), value.Line);
         }
 
         return [.. values.Select(value => value.Value)];
@@ -122,7 +122,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     };
 
     /// <summary>Returns a value's errors that don't depend on the candidate's settings.</summary>
-    private ImmutableArray<string> Problems(Parameter parameter, string value)
+    private ImmutableArray<string> FindProblems(Parameter parameter, string value)
     {
         // If another setting bounds this one, validate against that setting's maximum.
         var bounds = scenario.Parameters.OfType<WholeNumber>()

@@ -25,7 +25,7 @@ internal static class ClaimsReader
         foreach (var entry in root.Entries)
         {
             var faults = new FaultList(file.Path);
-            if (Claim(entry, faults) is { } claim && faults.IsEmpty)
+            if (ReadClaim(entry, faults) is { } claim && faults.IsEmpty)
             {
                 claims.Add(claim);
             }
@@ -36,7 +36,7 @@ internal static class ClaimsReader
         return [.. claims];
     }
 
-    private static Claim? Claim(YamlEntry entry, FaultList faults)
+    private static Claim? ReadClaim(YamlEntry entry, FaultList faults)
     {
         if (!Slug.Is(entry.Key))
         {
@@ -58,8 +58,10 @@ internal static class ClaimsReader
             var settings = new ClaimSettings(found, fields, faults);
             var claimed = settings.ReadClaimed();
             return new Claim(
-                entry.Key, title, says, found, claimed, settings.ReadVaried(claimed), settings.Invariant(),
-                fields.OptionalText("asks"), settings.Example("holds", claimed), settings.Example("breaks", claimed))
+                entry.Key, title, says, found, claimed, settings.ReadVaried(claimed), settings.ReadInvariant(),
+                fields.OptionalText("asks"),
+                settings.ReadExample("holds", claimed),
+                settings.ReadExample("breaks", claimed))
             {
                 Line = entry.Line,
             };

@@ -26,7 +26,7 @@ internal static class FamilyReader
         var count = 1L;
         foreach (var entry in fields.Map(Vary)?.Entries ?? [])
         {
-            var values = Values(entry, faults);
+            var values = ReadValues(entry, faults);
             count = Math.Min(count * values.Length, int.MaxValue);
             combinations = combinations.SelectMany(before => values.Select(value => before.SetItem(entry.Key, value)));
         }
@@ -75,13 +75,13 @@ internal static class FamilyReader
         return meeting.ToImmutable();
     }
 
-    private static ImmutableArray<string> Values(YamlEntry entry, FaultList faults)
+    private static ImmutableArray<string> ReadValues(YamlEntry entry, FaultList faults)
     {
         var values = entry.Value switch
         {
             YamlList list =>
                 [.. list.Items.OfType<YamlText>().Select(item => item.Value).Where(text => text.Length > 0)],
-            YamlText text => Range(text.Value),
+            YamlText text => ParseRange(text.Value),
             _ => [],
         };
         if (values.IsEmpty)
@@ -93,7 +93,7 @@ internal static class FamilyReader
         return values;
     }
 
-    private static ImmutableArray<string> Range(string text)
+    private static ImmutableArray<string> ParseRange(string text)
     {
         var ends = text.Split("..");
         if (ends.Length == 2

@@ -27,7 +27,7 @@ internal static class Formula
 
         using var timeout = new CancellationTokenSource(TimeLimit);
         var expression = CreateExpression(formula);
-        return expression.HasErrors(timeout.Token) && expression.Error is { } error ? Reason(error) : null;
+        return expression.HasErrors(timeout.Token) && expression.Error is { } error ? DescribeError(error) : null;
     }
 
     /// <summary>Evaluates a formula, and returns its value as text or an error.</summary>
@@ -57,7 +57,7 @@ internal static class Formula
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             // Report any library error to the author with the file and line.
-            return new FormulaResult(null, Reason(e));
+            return new FormulaResult(null, DescribeError(e));
         }
     }
 
@@ -92,7 +92,7 @@ internal static class Formula
         return Math.Abs(power) <= MaxExact && double.IsInteger(power) ? (long)power : (decimal)power;
     }
 
-    private static string Reason(Exception e) =>
+    private static string DescribeError(Exception e) =>
         e is OperationCanceledException
             ? "it takes too long to parse"
             : (e.InnerException ?? e).Message.TrimEnd('.');

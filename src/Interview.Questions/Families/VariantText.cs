@@ -11,14 +11,14 @@ namespace Interview.Questions.Families;
 internal sealed partial record VariantText(
     string Template, string? Scenario, ImmutableSortedDictionary<string, string> Varied)
 {
-    private const string Hole = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
+    private const string Placeholder = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
 
     /// <summary>Reports the formulas that have syntax errors.</summary>
     /// <param name="template">The text of a family's file.</param>
     /// <param name="faults">Where to report them.</param>
     public static void CheckFormulas(string template, FaultList faults)
     {
-        foreach (var hole in Holes().Matches(template).Where(hole => hole.Groups["formula"].Success))
+        foreach (var hole in HolesRegex().Matches(template).Where(hole => hole.Groups["formula"].Success))
         {
             if (Formula.Problem(OnOneLine(hole.Groups["formula"].Value)) is { } problem)
             {
@@ -29,8 +29,8 @@ internal sealed partial record VariantText(
 
     /// <summary>Removes the placeholders from a template, preserving the line count.</summary>
     /// <param name="template">The text of a family's file.</param>
-    public static string WithoutHoles(string template) =>
-        Holes().Replace(template, hole => new string('\n', hole.ValueSpan.Count('\n')));
+    public static string StripPlaceholders(string template) =>
+        HolesRegex().Replace(template, hole => new string('\n', hole.ValueSpan.Count('\n')));
 
     /// <summary>Substitutes the values into the template, and reports unresolved placeholders.</summary>
     /// <remarks>
@@ -41,7 +41,7 @@ internal sealed partial record VariantText(
     {
         var values = Values();
         var owed = 0;
-        return HolesAndBreaks().Replace(Template, place =>
+        return HolesAndBreaksRegex().Replace(Template, place =>
         {
             if (place.Value == "\n")
             {
@@ -59,7 +59,7 @@ internal sealed partial record VariantText(
             owed += place.ValueSpan.Count('\n');
             return text is null
                 ? "?"
-                : RunningText.IsProse(Template, place.Index) ? RunningText.GroupThousands(text) : text;
+                : ProseNumbers.IsProse(Template, place.Index) ? ProseNumbers.GroupThousands(text) : text;
         });
     }
 
@@ -80,7 +80,7 @@ internal sealed partial record VariantText(
             Varied,
             () => Scenario is null
                 ? null
-                : Holes().Replace(Scenario, hole => Value(hole, drawn).Text ?? hole.Value));
+                : HolesRegex().Replace(Scenario, hole => Value(hole, drawn).Text ?? hole.Value));
     }
 
     private static void Report(string template, Match hole, string? problem, FaultList faults) =>
@@ -96,10 +96,10 @@ internal sealed partial record VariantText(
             : formula;
 
     // No timeout: a replacement may run a scenario, and no input makes the patterns themselves slow.
-    [GeneratedRegex(Hole, RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex Holes();
+    [GeneratedRegex(Placeholder, RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex HolesRegex();
 
     /// <summary>Matches placeholders, and line breaks that precede a blank line.</summary>
-    [GeneratedRegex(Hole + @"|\n(?=\n)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex HolesAndBreaks();
+    [GeneratedRegex(Placeholder + @"|\n(?=\n)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex HolesAndBreaksRegex();
 }

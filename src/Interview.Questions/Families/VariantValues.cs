@@ -34,7 +34,7 @@ internal sealed class VariantValues
 
     private static ImmutableArray<Fact> Run(string? link)
     {
-        if (link is null || !ScenarioLink.Problems(link).IsEmpty)
+        if (link is null || !ScenarioLink.FindProblems(link).IsEmpty)
         {
             return [];
         }

@@ -29,7 +29,7 @@ public abstract record ChoiceQuestion : Question
     public override int OptionCount => Options.Length;
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => Together(Options.Where(option => option.IsRight));
+    public override RichText RightAnswer => JoinOptions(Options.Where(option => option.IsRight));
 
     /// <summary>The message for an invalid response, such as "Pick one option.".</summary>
     private protected abstract string Request { get; }
@@ -37,7 +37,7 @@ public abstract record ChoiceQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var picks = Picks(submitted);
+        var picks = ParsePicks(submitted);
         return picks is null || !IsComplete(picks.Count)
             ? new ResponseReading(Response: null, Request)
             : new ResponseReading(string.Join(',', picks), Problem: null);
@@ -46,7 +46,7 @@ public abstract record ChoiceQuestion : Question
     /// <inheritdoc/>
     public override Grade Mark(string response)
     {
-        var picked = Picked(response);
+        var picked = GetPicked(response);
         var remarks = picked
             .Where(option => option.Feedback is not null)
             .Select(option => new Remark(option.Text, option.Misconception, option.Feedback!));
@@ -54,7 +54,7 @@ public abstract record ChoiceQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => Together(Picked(response));
+    public override RichText Describe(string response) => JoinOptions(GetPicked(response));
 
     /// <inheritdoc/>
     public virtual bool Equals(ChoiceQuestion? other) => base.Equals(other);
@@ -68,13 +68,13 @@ public abstract record ChoiceQuestion : Question
     /// <summary>Returns the score for the picked options, from 0 to 1.</summary>
     private protected abstract double Score(ImmutableArray<ChoiceOption> picked);
 
-    private ImmutableArray<ChoiceOption> Picked(string response)
+    private ImmutableArray<ChoiceOption> GetPicked(string response)
     {
         RequireCanonical(response);
-        return [.. Picks(response)!.Select(index => Options[index])];
+        return [.. ParsePicks(response)!.Select(index => Options[index])];
     }
 
-    private SortedSet<int>? Picks(string submitted)
+    private SortedSet<int>? ParsePicks(string submitted)
     {
         if (submitted.Length > MaxSubmitted)
         {
@@ -96,7 +96,7 @@ public abstract record ChoiceQuestion : Question
         return picks;
     }
 
-    private static RichText Together(IEnumerable<ChoiceOption> options)
+    private static RichText JoinOptions(IEnumerable<ChoiceOption> options)
     {
         var texts = options.Select(option => option.Text).ToList();
         return texts is [var only]

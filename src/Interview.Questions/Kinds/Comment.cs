@@ -50,7 +50,7 @@ internal sealed record Comment(string? Misconception, RichText Feedback)
                 return name.Append(text.AsSpan(0, end)).ToString();
             }
 
-            name.Append(PlainText.Of(inline));
+            name.Append(PlainText.Extract(inline));
             inline.Remove();
         }
 

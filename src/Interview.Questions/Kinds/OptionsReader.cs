@@ -37,7 +37,7 @@ internal static class OptionsReader
         }
 
         file.Prompt.RemoveRange(after - 1, file.Prompt.Count - after + 1);
-        var options = lists[0].OfType<ListItemBlock>().Select(item => Option(item, file)).ToImmutableArray();
+        var options = lists[0].OfType<ListItemBlock>().Select(item => ReadOption(item, file)).ToImmutableArray();
         CheckTogether(options, lists[0], file);
         return options;
     }
@@ -45,7 +45,7 @@ internal static class OptionsReader
     private static bool IsTask(ListItemBlock item) =>
         item.FirstOrDefault() is ParagraphBlock { Inline.FirstChild: TaskList };
 
-    private static ChoiceOption Option(ListItemBlock item, QuestionFile file)
+    private static ChoiceOption ReadOption(ListItemBlock item, QuestionFile file)
     {
         var line = file.Body.LineOf(item);
         if (!IsTask(item))

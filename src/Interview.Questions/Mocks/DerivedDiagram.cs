@@ -16,7 +16,7 @@ internal static class DerivedDiagram
     ];
 
     /// <summary>A step for each path of a flow, and one for each sequence.</summary>
-    public static MockDiagram Of(ImmutableArray<MockStage> stages)
+    public static MockDiagram Build(ImmutableArray<MockStage> stages)
     {
         var diagram = new DiagramBuilder();
         foreach (var (index, stage) in stages.Index())
@@ -56,14 +56,14 @@ internal static class DerivedDiagram
 
     private static void Join(DiagramBuilder diagram, ImmutableArray<string> names)
     {
-        var parts = names.Select(name => diagram.Part(name, ShapeOf(name))).ToArray();
+        var parts = names.Select(name => diagram.AddPart(name, GetShape(name))).ToArray();
         foreach (var (from, to) in parts.Zip(parts.Skip(1)).Where(pair => pair.First != pair.Second))
         {
-            diagram.Arrow(new DiagramArrow(from, to, IsDashed: false, IsTwoWay: false, []));
+            diagram.AddArrow(new DiagramArrow(from, to, IsDashed: false, IsTwoWay: false, []));
         }
     }
 
-    private static PartShape ShapeOf(string name)
+    private static PartShape GetShape(string name)
     {
         var last = name.Split(' ')[^1].ToLowerInvariant();
         return Shapes.FirstOrDefault(known => known.Words.Any(word => last == word || last == word + "s")).Shape;

@@ -25,7 +25,7 @@ internal sealed class DiagramBuilder
         _parts.FindIndex(part => part.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Adds a part to the current step and returns its index. An existing part keeps its shape.</summary>
-    public int Part(string name, PartShape shape, string note = "", bool isBroken = false)
+    public int AddPart(string name, PartShape shape, string note = "", bool isBroken = false)
     {
         if (Find(name) < 0)
         {
@@ -38,7 +38,7 @@ internal sealed class DiagramBuilder
     }
 
     /// <summary>Adds an arrow to the current step. An existing arrow keeps its style.</summary>
-    public void Arrow(DiagramArrow arrow, string label = "", bool isBroken = false)
+    public void AddArrow(DiagramArrow arrow, string label = "", bool isBroken = false)
     {
         var index = _arrows.FindIndex(known => (known.From, known.To) == (arrow.From, arrow.To)
             || (known.IsTwoWay && (known.To, known.From) == (arrow.From, arrow.To)));

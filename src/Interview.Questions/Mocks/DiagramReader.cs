@@ -41,11 +41,11 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             _line = firstLine + index;
             if (Heading.Match(line) is { Success: true } heading)
             {
-                Step(heading);
+                ReadStep(heading);
             }
             else if (line.Length > 0)
             {
-                Line(line.TrimStart('!', ' ').Split(':', 2, StringSplitOptions.TrimEntries), line[0] == '!');
+                ReadLine(line.TrimStart('!', ' ').Split(':', 2, StringSplitOptions.TrimEntries), line[0] == '!');
             }
         }
 
@@ -54,7 +54,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         return diagram;
     }
 
-    private void Step(Match heading)
+    private void ReadStep(Match heading)
     {
         var (name, title) = (heading.Groups["stage"].Value, heading.Groups["title"].Value.Trim());
         var item = heading.Groups["item"] is { Success: true } number
@@ -64,30 +64,31 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         var stage = names.IndexOf(name);
         if (stage < 0)
         {
-            Fault($"There is no stage \"{name}\".", $"Write one of: {string.Join(", ", names)}.");
+            AddFault($"There is no stage \"{name}\".", $"Write one of: {string.Join(", ", names)}.");
         }
         else if (item > stages[stage].Items)
         {
-            Fault($"\"{name}\" has no question or list item {item}.", $"It has {stages[stage].Items}.");
+            AddFault($"\"{name}\" has no question or list item {item}.", $"It has {stages[stage].Items}.");
         }
         else if (_diagram.Steps is [.., var last] && (stage, item).CompareTo((last.Stage, last.Item)) <= 0)
         {
-            Fault("This step doesn't come after the one above it.", "Write the steps in the order of the text.");
+            AddFault("This step doesn't come after the one above it.", "Write the steps in the order of the text.");
         }
         else if (title.Length == 0)
         {
-            Fault("This step has no title.", "Say what it shows, after the bracket.");
+            AddFault("This step has no title.", "Say what it shows, after the bracket.");
         }
 
         _diagram.Begin(stage, item, title);
         _stepLines.Add(_line);
     }
 
-    private void Line(string[] halves, bool isBroken)
+    private void ReadLine(string[] halves, bool isBroken)
     {
         if (_diagram.Steps.Count == 0)
         {
-            Fault("This line isn't part of a step.", $"Begin with a line such as \"[{stages[0].Name}] Who uses it\".");
+            AddFault(
+                "This line isn't part of a step.", $"Begin with a line such as \"[{stages[0].Name}] Who uses it\".");
             return;
         }
 
@@ -95,7 +96,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         var boxes = pieces.Where((_, index) => index % 2 == 0).Select(box => Box.Match(box.Trim())).ToArray();
         if (!boxes.All(box => box.Success))
         {
-            Fault(
+            AddFault(
                 "This line of the diagram is neither a part nor a path.",
                 "Write \"Name (shape): note\", or \"A -> B ~> C: label\".");
             return;
@@ -103,26 +104,28 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
         if (words.Length > MaxNoteLength)
         {
-            Fault($"\"{words}\" is too long for a phone.", $"Use {MaxNoteLength} characters at most.");
+            AddFault($"\"{words}\" is too long for a phone.", $"Use {MaxNoteLength} characters at most.");
         }
 
-        var parts = boxes is [var only] ? [Part(only, words, isBroken)] : boxes.Select(box => Part(box)).ToArray();
+        var parts = boxes is [var only]
+            ? [ReadPart(only, words, isBroken)]
+            : boxes.Select(box => ReadPart(box)).ToArray();
         for (var i = 1; i < parts.Length; i++)
         {
             var (sign, isLast) = (pieces[(2 * i) - 1], i == parts.Length - 1);
             if (parts[i - 1] == parts[i])
             {
-                Fault("An arrow can't point at its own part.", "Say it in the part's note.");
+                AddFault("An arrow can't point at its own part.", "Say it in the part's note.");
             }
 
-            _diagram.Arrow(
+            _diagram.AddArrow(
                 new(parts[i - 1], parts[i], sign == "~>", sign == "<->", []), isLast ? words : "", isLast && isBroken);
         }
 
         _diagram.AddSentence(Sentence(parts, pieces, words, isBroken));
     }
 
-    private int Part(Match box, string note = "", bool isBroken = false)
+    private int ReadPart(Match box, string note = "", bool isBroken = false)
     {
         var (name, declaredShape) = (box.Groups["name"].Value.Trim(), box.Groups["shape"]);
         var shape = Enum.GetValues<PartShape>().FirstOrDefault(known => Word(known) == declaredShape.Value);
@@ -130,11 +133,11 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         if (declaredShape.Success && Word(shape) != declaredShape.Value)
         {
             var shapes = string.Join(", ", Enum.GetValues<PartShape>().Select(Word));
-            Fault($"There is no shape \"{declaredShape.Value}\".", $"Write one of: {shapes}.");
+            AddFault($"There is no shape \"{declaredShape.Value}\".", $"Write one of: {shapes}.");
         }
         else if (declaredShape.Success && index >= 0 && _diagram.Parts[index].Shape != shape)
         {
-            Fault($"\"{name}\" has a different shape above.", "Give the shape where the part first appears.");
+            AddFault($"\"{name}\" has a different shape above.", "Give the shape where the part first appears.");
         }
 
         if (index < 0)
@@ -142,7 +145,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             _partLines.Add(_line);
         }
 
-        return _diagram.Part(name, shape, note, isBroken);
+        return _diagram.AddPart(name, shape, note, isBroken);
     }
 
     private string Sentence(int[] parts, string[] pieces, string words, bool isBroken)
@@ -170,13 +173,13 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             _line = _partLines[index];
             if (part.Name.Length > MaxNameLength || part.Name.Split(' ').Any(word => word.Length > MaxWordLength))
             {
-                Fault(
+                AddFault(
                     $"\"{part.Name}\" is too long for a phone.",
                     $"Use {MaxNameLength} characters at most, and {MaxWordLength} for a word.");
             }
             else if (!diagram.Arrows.Any(arrow => arrow.From == index || arrow.To == index))
             {
-                Fault($"No arrow leads to or from \"{part.Name}\".", "Connect it, or check its spelling.");
+                AddFault($"No arrow leads to or from \"{part.Name}\".", "Connect it, or check its spelling.");
             }
         }
 
@@ -188,5 +191,5 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
     private static string Word(PartShape shape) => shape.ToString().ToLowerInvariant();
 
-    private void Fault(string problem, string advice) => faults.Add(_line, problem, advice);
+    private void AddFault(string problem, string advice) => faults.Add(_line, problem, advice);
 }

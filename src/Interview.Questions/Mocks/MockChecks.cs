@@ -12,7 +12,7 @@ internal static class MockChecks
         where read.Mock is not null && link.Proof is not null
             && link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
         let run = link.Address[ScenarioLink.Folder.Length..]
-        where ScenarioLink.Problems(run).IsEmpty
+        where ScenarioLink.FindProblems(run).IsEmpty
         from problem in CheckFacts(run, link.Proof!)
         select new Fault(read.File.Path, link.Line, problem, "Use the number from the run, here and in the text.");
 

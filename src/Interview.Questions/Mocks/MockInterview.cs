@@ -28,7 +28,7 @@ public sealed record MockInterview(
     RichText Sources)
 {
     /// <summary>The diagram from the file, or else one derived from its flows and sequences.</summary>
-    public MockDiagram Diagram { get; init; } = DerivedDiagram.Of(Stages);
+    public MockDiagram Diagram { get; init; } = DerivedDiagram.Build(Stages);
 
     /// <summary>The 30-second answer that opens the worked design; may be empty.</summary>
     internal string ShortAnswer { get; init; } = "";

@@ -25,7 +25,7 @@ internal sealed class MockReader
         (_slug, _file, _body) = (slug, file, markdown.Body);
         _fields = new Fields(
             markdown.FrontMatter, file.Faults, ["title", "summary", "also", "rank", "kind", "topics", "answer"]);
-        _plan = Plan();
+        _plan = ReadPlan();
     }
 
     /// <summary>Parses a mock interview file. The result has no interview if the file has errors.</summary>
@@ -38,7 +38,7 @@ internal sealed class MockReader
 
     private ReadMock Read(Registers registers)
     {
-        var sections = Sections(_body.Blocks, StageHeading).ToImmutableArray();
+        var sections = SplitSections(_body.Blocks, StageHeading).ToImmutableArray();
         CheckHeadings([.. sections.Where(section => section.Name != MockPlan.Diagram)]);
         var opening = _body.Blocks.TakeWhile(block => block is not HeadingBlock).ToArray();
         if (opening.Length == 0)
@@ -53,26 +53,26 @@ internal sealed class MockReader
             [.. _fields.Texts("also").Select(name => name.Value)],
             _fields.Has("rank") ? _fields.Integer("rank", 1, MaxRank) : null,
             _plan == MockPlan.Design,
-            registers.TopicsOf(_fields, _file.Faults),
+            registers.ReadTopics(_fields, _file.Faults),
             _body.Render(opening),
-            [.. _plan.Stages.Select(stage => Stage(stage.Name, stage.Minutes, sections))],
+            [.. _plan.Stages.Select(stage => ReadStage(stage.Name, stage.Minutes, sections))],
             _body.Render(FindSection(sections, MockPlan.RedFlags).Blocks),
             _body.Render(FindSection(sections, MockPlan.Sources).Blocks));
         mock = mock with
         {
-            Diagram = Diagram(sections) ?? mock.Diagram,
+            Diagram = ReadDiagram(sections) ?? mock.Diagram,
             ShortAnswer = _fields.Has("answer") ? _fields.Text("answer") : "",
         };
         return new ReadMock(_slug, _file, _file.Faults.IsEmpty ? mock : null, [.. _body.Links]);
     }
 
     /// <summary>The diagram that the file has; null if it has none.</summary>
-    private MockDiagram? Diagram(ImmutableArray<Section> sections)
+    private MockDiagram? ReadDiagram(ImmutableArray<Section> sections)
     {
         var written = sections.Where(section => section.Name == MockPlan.Diagram).ToArray();
         if (written is [{ Blocks: [FencedCodeBlock { Info: "diagram" } code] }])
         {
-            var stages = _plan.Stages.Select(stage => (stage.Name, ItemsIn(FindSection(sections, stage.Name))));
+            var stages = _plan.Stages.Select(stage => (stage.Name, CountItems(FindSection(sections, stage.Name))));
             return new DiagramReader([.. stages], _file.Faults).Read(_body.LineOf(code) + 1, code.Lines.ToString());
         }
 
@@ -88,12 +88,12 @@ internal sealed class MockReader
     }
 
     /// <summary>Counts the anchors for diagram steps: a stage's questions, or its first list's items.</summary>
-    private int ItemsIn(Section section) =>
+    private int CountItems(Section section) =>
         section.Name is MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf
-            ? Sections(section.Blocks, PromptHeading).Count()
+            ? SplitSections(section.Blocks, PromptHeading).Count()
             : section.Blocks.OfType<ListBlock>().FirstOrDefault()?.Count ?? 0;
 
-    private MockPlan Plan()
+    private MockPlan ReadPlan()
     {
         var kind = _fields.Text("kind");
         if (kind.Length > 0 && kind != MockPlan.Design.Kind && kind != MockPlan.Round.Kind)
@@ -108,14 +108,14 @@ internal sealed class MockReader
     }
 
     /// <summary>The headings of a level, each with the blocks up to the next.</summary>
-    private IEnumerable<Section> Sections(IReadOnlyList<Block> blocks, int level)
+    private IEnumerable<Section> SplitSections(IReadOnlyList<Block> blocks, int level)
     {
         for (var i = 0; i < blocks.Count; i++)
         {
             if (blocks[i] is HeadingBlock heading && heading.Level == level)
             {
                 var rest = blocks.Skip(i + 1).TakeWhile(block => !IsHeading(block, level)).ToArray();
-                yield return new Section(PlainText.Of(heading.Inline), _body.LineOf(heading), rest);
+                yield return new Section(PlainText.Extract(heading.Inline), _body.LineOf(heading), rest);
             }
         }
     }
@@ -146,19 +146,19 @@ internal sealed class MockReader
         }
     }
 
-    private MockStage Stage(string name, int minutes, ImmutableArray<Section> sections)
+    private MockStage ReadStage(string name, int minutes, ImmutableArray<Section> sections)
     {
         var section = FindSection(sections, name);
         var isWorkedOut =
             name is not (MockPlan.Clarify or MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf);
-        var prompts = isWorkedOut ? [] : Prompts(section).ToImmutableArray();
+        var prompts = isWorkedOut ? [] : ReadPrompts(section).ToImmutableArray();
         if (!isWorkedOut && prompts.IsEmpty)
         {
             _file.Faults.Add(
                 section.Line, $"There are no questions under \"{name}\".", "Write the questions and their answers.");
         }
 
-        var text = isWorkedOut ? DocumentParts.Of(_body, section.Blocks, _file.Faults) : [];
+        var text = isWorkedOut ? DocumentParts.Split(_body, section.Blocks, _file.Faults) : [];
         if (name is MockPlan.HighLevelDesign or MockPlan.Answer && text.All(part => part is TextPart)
             && !sections.Any(other => other.Name == MockPlan.Diagram))
         {
@@ -171,17 +171,17 @@ internal sealed class MockReader
             minutes,
             text,
             prompts,
-            Points(FindSection(sections, MockPlan.Rubric), name));
+            ReadPoints(FindSection(sections, MockPlan.Rubric), name));
     }
 
-    private IEnumerable<MockPrompt> Prompts(Section section) => section.Name switch
+    private IEnumerable<MockPrompt> ReadPrompts(Section section) => section.Name switch
     {
-        MockPlan.Clarify => Items(section).Select(ReadClarification),
-        MockPlan.WhatIf => Sections(section.Blocks, PromptHeading).Select(Curveball),
-        _ => Sections(section.Blocks, PromptHeading).Select(Question),
+        MockPlan.Clarify => GetItems(section).Select(ReadClarification),
+        MockPlan.WhatIf => SplitSections(section.Blocks, PromptHeading).Select(ReadCurveball),
+        _ => SplitSections(section.Blocks, PromptHeading).Select(ReadQuestion),
     };
 
-    private static IEnumerable<ListItemBlock> Items(Section section) =>
+    private static IEnumerable<ListItemBlock> GetItems(Section section) =>
         section.Blocks.OfType<ListBlock>().SelectMany(list => list.OfType<ListItemBlock>());
 
     /// <summary>Reads what a candidate asks: a question, and the answer as a block quote below it.</summary>
@@ -190,7 +190,7 @@ internal sealed class MockReader
         if (item is [ParagraphBlock { Inline: { } question }, QuoteBlock answer])
         {
             return new MockPrompt(
-                PlainText.Of(question), _body.RenderInline([.. answer]), Levels: [], Run: null, More: null);
+                PlainText.Extract(question), _body.RenderInline([.. answer]), Levels: [], Run: null, More: null);
         }
 
         _file.Faults.Add(
@@ -199,10 +199,10 @@ internal sealed class MockReader
     }
 
     /// <summary>Reads a question of the interviewer: its last list says what each level answers.</summary>
-    private MockPrompt Question(Section section)
+    private MockPrompt ReadQuestion(Section section)
     {
         var list = section.Blocks.OfType<ListBlock>().LastOrDefault();
-        var levels = list is null ? [] : list.OfType<ListItemBlock>().Select(Level).ToImmutableArray();
+        var levels = list is null ? [] : list.OfType<ListItemBlock>().Select(ReadLevel).ToImmutableArray();
         if (!levels.Select(level => level.Level).SequenceEqual(MockPlan.Levels, StringComparer.Ordinal))
         {
             _file.Faults.Add(
@@ -223,20 +223,20 @@ internal sealed class MockReader
         blocks.ToArray() is { Length: > 0 } text ? _body.Render(text) : null;
 
     /// <summary>Takes the level off an item such as <c>**Senior:** Weighs both.</c></summary>
-    private LevelAnswer Level(ListItemBlock item)
+    private LevelAnswer ReadLevel(ListItemBlock item)
     {
         if (item is not [ParagraphBlock { Inline.FirstChild: EmphasisInline { DelimiterCount: 2 } label }, ..])
         {
             return new LevelAnswer("", RichText.Of(""));
         }
 
-        var level = PlainText.Of(label).TrimEnd(':');
+        var level = PlainText.Extract(label).TrimEnd(':');
         label.Remove();
         return new LevelAnswer(level, _body.RenderInline([.. item]));
     }
 
     /// <summary>Reads a run with its facts in backquotes, a paragraph on what it shows, and the fix.</summary>
-    private MockPrompt Curveball(Section section)
+    private MockPrompt ReadCurveball(Section section)
     {
         var codes = section.Blocks is [ParagraphBlock { Inline: { } line }, _, _, ..]
             ? line.OfType<CodeInline>().Select(code => code.Content).ToArray()
@@ -245,7 +245,7 @@ internal sealed class MockReader
             .Select(code => code[LinkUse.FactKey.Length..])
             .ToArray();
         var run = ScenarioLink.Folder + codes.FirstOrDefault();
-        if (facts.Length == 0 || Address.KindOf(run) != AddressKind.Site)
+        if (facts.Length == 0 || Address.Classify(run) != AddressKind.Site)
         {
             _file.Faults.Add(
                 section.Line,
@@ -265,10 +265,10 @@ internal sealed class MockReader
     }
 
     /// <summary>The points below the name of a stage in the rubric.</summary>
-    private ImmutableArray<RichText> Points(Section rubric, string stage)
+    private ImmutableArray<RichText> ReadPoints(Section rubric, string stage)
     {
-        var named = Items(rubric).FirstOrDefault(
-            item => item is [ParagraphBlock { Inline: { } name }, ..] && PlainText.Of(name) == stage);
+        var named = GetItems(rubric).FirstOrDefault(
+            item => item is [ParagraphBlock { Inline: { } name }, ..] && PlainText.Extract(name) == stage);
         if (named is [_, ListBlock points])
         {
             return [.. points.OfType<ListItemBlock>().Select(point => _body.RenderInline([.. point]))];

@@ -11,7 +11,7 @@ internal static class StageQuestions
     private const string Fact = "`fact: ";
 
     /// <summary>The questions, in order; a stage with too few points for a rubric gives none.</summary>
-    public static IEnumerable<Question> Of(ReadMock read, Registers registers)
+    public static IEnumerable<Question> Generate(ReadMock read, Registers registers)
     {
         if (read.Mock is not { } mock)
         {
@@ -27,7 +27,7 @@ internal static class StageQuestions
             {
                 var id = $"{Module}/{mock.Slug}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
                 var text = Text(id, mock, stage.Name, parts[0].Trim(), sections);
-                return QuestionReader.Read(id, BankFile.OfText($"questions/{id}.md", text), registers).Question;
+                return QuestionReader.Read(id, BankFile.FromText($"questions/{id}.md", text), registers).Question;
             })
             .OfType<Question>();
     }
@@ -37,7 +37,7 @@ internal static class StageQuestions
         $"""
         ---
         id: {id}
-        title: {Quoted($"{stage}: {mock.Title}")}
+        title: {Quote($"{stage}: {mock.Title}")}
         kind: open
         topic: {mock.Topics[0]}
         level: 4
@@ -59,7 +59,7 @@ internal static class StageQuestions
 
         """;
 
-    private static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+    private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
     private static string Asking(string stage, string section) => stage switch
     {
@@ -71,13 +71,13 @@ internal static class StageQuestions
         _ => "Answer as you would in an interview.",
     };
 
-    private static string Asked(string section) => Lines(section
+    private static string Asked(string section) => JoinLines(section
         .Split('\n')
         .Where(line => line.StartsWith(PromptHeading, StringComparison.Ordinal))
         .Select(line => $"- {line[PromptHeading.Length..]}"));
 
     /// <summary>Converts a section to a model answer, without fact checks or headings, which would end it.</summary>
-    private static string Answer(string section) => Lines(section
+    private static string Answer(string section) => JoinLines(section
         .Split('\n')
         .Where(line => !line.Contains(Fact, StringComparison.Ordinal))
         .Select(line => line.StartsWith(PromptHeading, StringComparison.Ordinal)
@@ -85,12 +85,12 @@ internal static class StageQuestions
             : line));
 
     /// <summary>The points below the name of a stage, as a list of their own.</summary>
-    private static string Rubric(string section, string stage) => Lines(section
+    private static string Rubric(string section, string stage) => JoinLines(section
         .Split('\n')
         .SkipWhile(line => line.TrimEnd() != $"- {stage}")
         .Skip(1)
         .TakeWhile(line => !line.StartsWith("- ", StringComparison.Ordinal))
         .Select(line => line.Length > 2 ? line[2..] : ""));
 
-    private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
+    private static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines);
 }

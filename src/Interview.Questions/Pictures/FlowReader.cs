@@ -10,9 +10,9 @@ internal static class FlowReader
 
     /// <summary>Parses a flow diagram, and reports each invalid line.</summary>
     public static FlowPart Read(ImmutableArray<PictureLine> lines, FaultList faults) =>
-        new([.. lines.Select(line => Path(line, faults)).OfType<FlowPath>()]);
+        new([.. lines.Select(line => ReadPath(line, faults)).OfType<FlowPath>()]);
 
-    private static FlowPath? Path(PictureLine line, FaultList faults)
+    private static FlowPath? ReadPath(PictureLine line, FaultList faults)
     {
         var boxes = line.Before.Split(Arrow, StringSplitOptions.TrimEntries).ToImmutableArray();
         if (boxes.Length < 2 || boxes.Any(string.IsNullOrEmpty))

@@ -13,12 +13,12 @@ internal static class PictureReader
         block is not FencedCodeBlock code ? null
         : code.Info switch
         {
-            "sequence" => SequenceReader.Read(Lines(code, body, faults), faults),
-            "flow" => FlowReader.Read(Lines(code, body, faults), faults),
+            "sequence" => SequenceReader.Read(ReadLines(code, body, faults), faults),
+            "flow" => FlowReader.Read(ReadLines(code, body, faults), faults),
             _ => null,
         };
 
-    private static ImmutableArray<PictureLine> Lines(FencedCodeBlock code, MarkdownBody body, FaultList faults)
+    private static ImmutableArray<PictureLine> ReadLines(FencedCodeBlock code, MarkdownBody body, FaultList faults)
     {
         var first = body.LineOf(code) + 1;
         ImmutableArray<PictureLine> lines =

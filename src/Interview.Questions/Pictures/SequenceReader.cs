@@ -15,7 +15,7 @@ internal static class SequenceReader
     /// <summary>Parses the lines into a trace, and reports each invalid line.</summary>
     public static SequencePart Read(ImmutableArray<PictureLine> lines, FaultList faults)
     {
-        var steps = lines.Select(line => Step(line, faults)).OfType<SequenceStep>().ToImmutableArray();
+        var steps = lines.Select(line => ReadStep(line, faults)).OfType<SequenceStep>().ToImmutableArray();
         var places = steps.SelectMany(step => step.Places).Distinct(StringComparer.Ordinal).ToImmutableArray();
         var trace = new TraceBuilder([.. places.Select(place => new Lane(place, ""))]);
         foreach (var step in steps)
@@ -26,7 +26,7 @@ internal static class SequenceReader
         return new SequencePart(trace.Build());
     }
 
-    private static SequenceStep? Step(PictureLine line, FaultList faults)
+    private static SequenceStep? ReadStep(PictureLine line, FaultList faults)
     {
         var arrow = line.Before.Split(' ').FirstOrDefault(word => word is Arrives or IsLost);
         var places = line.Before.Split($" {arrow ?? Arrives} ", StringSplitOptions.TrimEntries);

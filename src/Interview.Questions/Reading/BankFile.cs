@@ -10,7 +10,7 @@ namespace Interview.Questions.Reading;
 /// <param name="Faults">The errors found in the file.</param>
 internal sealed partial record BankFile(string Path, string Text, FaultList Faults)
 {
-    private static readonly UTF8Encoding Strict =
+    private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Whether the file has no errors so far, so that its text can be parsed.</summary>
@@ -42,7 +42,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
     }
 
     /// <summary>Creates a file from text in memory, without the bank's completeness requirements.</summary>
-    public static BankFile OfText(string path, string text) =>
+    public static BankFile FromText(string path, string text) =>
         new(path, Normalize(text), new FaultList(path, isForBank: false));
 
     private static bool IsRegister(string path) => System.IO.Path.GetExtension(path) is ".yaml" or ".tsv";
@@ -51,14 +51,14 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
     {
         var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
         return lines.Contains('\u00A0', StringComparison.Ordinal)
-            ? LineStart().Replace(lines, start => start.Value.Replace('\u00A0', ' '))
+            ? LineStartRegex().Replace(lines, start => start.Value.Replace('\u00A0', ' '))
             : lines;
     }
 
     // Some keyboards type a nonbreaking space while a modifier is held, which breaks headings and lists.
     [GeneratedRegex(
         @"^[ \t]*[-#*+>][-#*+>\[\]xX \t\u00A0]*", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
-    private static partial Regex LineStart();
+    private static partial Regex LineStartRegex();
 
     private static string Decode(byte[] bytes, FaultList faults)
     {
@@ -68,7 +68,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         {
             try
             {
-                return Normalize(Strict.GetString(bytes));
+                return Normalize(StrictUtf8.GetString(bytes));
             }
             catch (DecoderFallbackException e)
             {

@@ -30,8 +30,8 @@ internal sealed class BankReader
         var mergedStories = MergeStories(scenarios.All, stories.All);
         var registers = basics.With([.. mergedStories.Select(story => story.Story).OfType<ScenarioStory>()]);
         var glossary = Register(
-            Optional("glossary.yaml"), file => GlossaryReader.Read(file, registers), term => term.Name);
-        var terms = new Lazy<TermMarks>(() => new TermMarks(glossary.Entries));
+            ReadOptional("glossary.yaml"), file => GlossaryReader.Read(file, registers), term => term.Name);
+        var terms = new Lazy<GlossaryMarker>(() => new GlossaryMarker(glossary.Entries));
         var questions = Open("questions", (id, file) => QuestionReader.Read(id, file, registers));
         return new BankContent
         {
@@ -40,7 +40,7 @@ internal sealed class BankReader
             Reserved = Open(QuestionIds.ReservedFolder, (name, file) => ReservedQuestions.Read(name, file, registers)),
             Quizzes = Open("quizzes", (slug, file) => QuizReader.Read(slug, file, questions)),
             CoreTopics = ReadCoreTopics(registers),
-            Synonyms = Register(Optional(SynonymsReader.FileName), SynonymsReader.Read, group => group).Entries,
+            Synonyms = Register(ReadOptional(SynonymsReader.FileName), SynonymsReader.Read, group => group).Entries,
             Docs = Open("docs", DocumentReader.Read),
             Manual = manual is null ? null : new(new ContentFolders([manual]), "docs", DocumentReader.Read),
             Scenarios = scenarios,
@@ -51,7 +51,7 @@ internal sealed class BankReader
             StoryFiles = stories,
             Stories = mergedStories,
             Mocks = Open("mocks", (slug, file) => MockReader.Read(slug, file, registers)),
-            Claims = Register(Optional(ClaimsReader.FileName), ClaimsReader.Read, claim => claim.Id).Entries,
+            Claims = Register(ReadOptional(ClaimsReader.FileName), ClaimsReader.Read, claim => claim.Id).Entries,
             RegisterFaults = [.. _faults],
             Registers = registers,
         };
@@ -59,14 +59,14 @@ internal sealed class BankReader
 
     /// <summary>The last folder's list replaces the others, so that it can reorder and remove topics.</summary>
     private ImmutableArray<string> ReadCoreTopics(Registers registers) => Register(
-        [.. Optional(CoreTopicsReader.FileName).TakeLast(1)],
+        [.. ReadOptional(CoreTopicsReader.FileName).TakeLast(1)],
         file => CoreTopicsReader.Read(file, registers),
         slug => slug).Entries;
 
     private Registers ReadRegisters() => new(
-        ByModule(Register(Required("topics.yaml"), TopicsReader.Read, topic => topic.Slug)),
-        Register(Required("sources.yaml"), SourcesReader.Read, source => source.Key),
-        Register(Optional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
+        ByModule(Register(ReadRequired("topics.yaml"), TopicsReader.Read, topic => topic.Slug)),
+        Register(ReadRequired("sources.yaml"), SourcesReader.Read, source => source.Key),
+        Register(ReadOptional("misconceptions.yaml"), MisconceptionsReader.Read, misconception => misconception.Name),
         stories: []);
 
     /// <summary>Groups topics by module slug, keeping the module's first title across folders.</summary>
@@ -100,11 +100,11 @@ internal sealed class BankReader
     }
 
     /// <summary>Reads a file from every folder that has it, and records an error if none does.</summary>
-    private List<BankFile> Required(string path) =>
+    private List<BankFile> ReadRequired(string path) =>
         [.. _folders.FindFolders(path).DefaultIfEmpty(_folders.First).Select(folder => BankFile.Read(folder, path))];
 
     /// <summary>Reads an optional file from every folder that has it.</summary>
-    private List<BankFile> Optional(string path) => _folders.Has(path) ? Required(path) : [];
+    private List<BankFile> ReadOptional(string path) => _folders.Has(path) ? ReadRequired(path) : [];
 
     private ContentFiles<T> Open<T>(string folder, Func<string, BankFile, T> parse)
         where T : class => new(_folders, folder, parse);

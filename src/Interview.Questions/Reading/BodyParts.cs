@@ -28,7 +28,7 @@ internal sealed record BodyParts(
     /// <summary>Splits a body into sections, and reports missing, empty, duplicate, or unknown ones.</summary>
     /// <param name="kind">The kind that defines the additional sections, or null if it's unknown.</param>
     /// <param name="faults">Collects the errors.</param>
-    public static BodyParts Of(MarkdownBody body, IQuestionKind? kind, FaultList faults)
+    public static BodyParts Split(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {
         var (own, explainsItself) = (kind?.Sections ?? [], kind?.ExplainsItself ?? false);
         var first = body.Blocks.Count > 0 ? body.LineOf(body.Blocks[0]) : 1;
@@ -66,7 +66,7 @@ internal sealed record BodyParts(
 
     private List<Block> Section(MarkdownBody body, HeadingBlock heading, HashSet<string> seen, FaultList faults)
     {
-        var name = PlainText.Of([heading]);
+        var name = PlainText.Extract([heading]);
         var line = body.LineOf(heading);
         if (!seen.Add(name))
         {

@@ -14,16 +14,16 @@ internal static class CheckReader
         }
 
         var fields = new Fields(map, faults, ["scenario", "with", "expect"]);
-        var expect = Values(fields, "expect", faults);
+        var expect = ReadValues(fields, "expect", faults);
         if (expect.IsEmpty)
         {
             faults.Add(fields.LineOf("expect"), "The check expects nothing.", "Write expect: { fact: value }.");
         }
 
-        return new Check(fields.Text("scenario"), Values(fields, "with", faults), expect, question.LineOf("check"));
+        return new Check(fields.Text("scenario"), ReadValues(fields, "with", faults), expect, question.LineOf("check"));
     }
 
-    private static ImmutableSortedDictionary<string, string> Values(Fields fields, string key, FaultList faults)
+    private static ImmutableSortedDictionary<string, string> ReadValues(Fields fields, string key, FaultList faults)
     {
         var values = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var entry in fields.Map(key)?.Entries ?? [])

@@ -16,7 +16,7 @@ internal sealed class ContentFiles<T>
 
     public ContentFiles(ContentFolders folders, string folder, Func<string, BankFile, T> parse)
     {
-        foreach (var name in folders.Names(folder, Extension))
+        foreach (var name in folders.ListNames(folder, Extension))
         {
             var file = folders.Read($"{folder}/{name}{Extension}");
             _files.Add(name, new(() => Parse(name, file, parse)));

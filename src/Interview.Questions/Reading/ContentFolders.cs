@@ -12,7 +12,7 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
     public string First => _folders[0];
 
     /// <summary>Lists files, skipping names that start with a dot, such as macOS's <c>._name.md</c>.</summary>
-    public static IEnumerable<string> VisibleFiles(string folder, string pattern, SearchOption depth) =>
+    public static IEnumerable<string> ListVisibleFiles(string folder, string pattern, SearchOption depth) =>
         Directory.EnumerateFiles(folder, pattern, depth).Where(file =>
             !Path.GetRelativePath(folder, file).Split(Path.DirectorySeparatorChar).Any(name => name.StartsWith('.')));
 
@@ -25,21 +25,21 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
     public bool Has(string path) => FindFolders(path).Any();
 
     /// <summary>Returns a file's full path in the last folder that has it, or else in the first folder.</summary>
-    public string PathOf(string path) => Path.Combine(FolderOf(path), path);
+    public string GetPath(string path) => Path.Combine(GetFolder(path), path);
 
     /// <summary>Reads a file from the last folder that has it.</summary>
-    public BankFile Read(string path) => BankFile.Read(FolderOf(path), path);
+    public BankFile Read(string path) => BankFile.Read(GetFolder(path), path);
 
     /// <summary>Lists a subfolder's files as relative paths without extensions, in ordinal order.</summary>
-    public List<string> Names(string below, string ending) =>
+    public List<string> ListNames(string below, string ending) =>
     [
         .. _folders.Select(folder => Path.Combine(folder, below)).Where(Directory.Exists)
             .SelectMany(
-                root => VisibleFiles(root, "*" + ending, SearchOption.AllDirectories),
+                root => ListVisibleFiles(root, "*" + ending, SearchOption.AllDirectories),
                 (root, file) => Path.GetRelativePath(root, file).Replace('\\', '/')[..^ending.Length])
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
 
-    private string FolderOf(string path) => _folders.Length == 1 ? First : FindFolders(path).LastOrDefault(First);
+    private string GetFolder(string path) => _folders.Length == 1 ? First : FindFolders(path).LastOrDefault(First);
 }

@@ -15,13 +15,13 @@ internal static class DocumentParts
     /// <param name="body">The Markdown body that contains the blocks.</param>
     /// <param name="within">The blocks, in order.</param>
     /// <param name="faults">Where to report what is wrong in a picture.</param>
-    public static ImmutableArray<DocumentPart> Of(MarkdownBody body, IEnumerable<Block> within, FaultList faults)
+    public static ImmutableArray<DocumentPart> Split(MarkdownBody body, IEnumerable<Block> within, FaultList faults)
     {
         var parts = ImmutableArray.CreateBuilder<DocumentPart>();
         var blocks = new List<Block>();
         foreach (var block in within)
         {
-            if (((DocumentPart?)Figure(block) ?? PictureReader.Read(block, body, faults)) is { } figure)
+            if (((DocumentPart?)ReadFigure(block) ?? PictureReader.Read(block, body, faults)) is { } figure)
             {
                 AddText();
                 parts.Add(figure);
@@ -45,10 +45,10 @@ internal static class DocumentParts
         }
     }
 
-    private static FigurePart? Figure(Block block) =>
+    private static FigurePart? ReadFigure(Block block) =>
         MarkdownBody.LoneLink(block) is var (address, words)
         && address.StartsWith(Folder, StringComparison.Ordinal)
-        && ScenarioLink.Problems(address[Folder.Length..]).IsEmpty
+        && ScenarioLink.FindProblems(address[Folder.Length..]).IsEmpty
             ? new FigurePart(address[Folder.Length..], words)
             : null;
 }

@@ -15,7 +15,7 @@ internal static class DocumentReader
         }
 
         var fields = new Fields(markdown.FrontMatter, file.Faults, ["title", "summary"]);
-        var parts = DocumentParts.Of(markdown.Body, markdown.Body.Blocks, file.Faults);
+        var parts = DocumentParts.Split(markdown.Body, markdown.Body.Blocks, file.Faults);
         var document = new Document(slug, fields.Text("title"), fields.Text("summary"), parts);
         return new ReadDocument(slug, file, file.Faults.IsEmpty ? document : null, [.. markdown.Body.Links]);
     }

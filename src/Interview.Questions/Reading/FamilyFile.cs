@@ -22,7 +22,7 @@ internal static class FamilyFile
             return ReadQuestion.Nothing(id, file);
         }
 
-        var hash = QuestionReader.HashOf(file.Text);
+        var hash = QuestionReader.ComputeHash(file.Text);
         var family = new Family(fields.LineOf(FamilyReader.Vary), texts, text => Filled(text).Question);
         foreach (var drawn in family.InOrder(seed: 0).Select(Filled))
         {

@@ -24,7 +24,7 @@ internal static class GlossaryReader
                 continue;
             }
 
-            var term = Term(entry.Key, map, registers, file.Faults);
+            var term = ReadTerm(entry.Key, map, registers, file.Faults);
             terms.Add(term);
             foreach (var twice in term.Also.Prepend(term.Name).Where(form => !forms.Add(form)))
             {
@@ -39,7 +39,7 @@ internal static class GlossaryReader
         ];
     }
 
-    private static GlossaryTerm Term(string name, YamlMap map, Registers registers, FaultList faults)
+    private static GlossaryTerm ReadTerm(string name, YamlMap map, Registers registers, FaultList faults)
     {
         var fields = new Fields(map, faults, ["says", "topic", "also"]);
         return new GlossaryTerm(

@@ -22,20 +22,20 @@ internal static class GuideHeadings
         [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
 
     private static readonly string Advice =
-        $"The headings of a guide are {Listed(ShortHeadings)}, in this order. The last may also be \"## {AvoidInFull}\". "
-        + $"A long guide also has {Listed(LongOnlyHeadings)} before \"## {Say}\".";
+        $"The headings of a guide are {FormatList(ShortHeadings)}, in this order. The last may also be \"## {AvoidInFull}\". "
+        + $"A long guide also has {FormatList(LongOnlyHeadings)} before \"## {Say}\".";
 
     /// <summary>Whether a guide has a section that only long ones have.</summary>
     public static bool IsLong(MarkdownBody body) =>
         body.Blocks.OfType<HeadingBlock>()
-            .Any(heading => LongOnlyHeadings.Contains(PlainText.Of([heading]), StringComparer.Ordinal));
+            .Any(heading => LongOnlyHeadings.Contains(PlainText.Extract([heading]), StringComparer.Ordinal));
 
     /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
     public static void Check(MarkdownBody body, FaultList faults)
     {
         var blocks = body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup).ToArray();
-        var (names, headings) = (IsLong(body) ? LongHeadings : ShortHeadings, Sections(blocks).ToArray());
-        var written = headings.Select(heading => PlainText.Of([heading])).ToArray();
+        var (names, headings) = (IsLong(body) ? LongHeadings : ShortHeadings, FindSections(blocks).ToArray());
+        var written = headings.Select(heading => PlainText.Extract([heading])).ToArray();
         var right = written.Zip(names).TakeWhile(pair => IsExpected(pair.First, pair.Second)).Count();
         if (right < written.Length)
         {
@@ -63,17 +63,19 @@ internal static class GuideHeadings
             .FirstOrDefault() is not { } next || headings.Contains(next)))
         {
             faults.Add(
-                body.LineOf(heading), $"There is nothing under \"{PlainText.Of([heading])}\".", "Write the section.");
+                body.LineOf(heading),
+                $"There is nothing under \"{PlainText.Extract([heading])}\".",
+                "Write the section.");
         }
     }
 
     /// <summary>Returns the section headings, excluding the questions under "When they push back".</summary>
-    public static IEnumerable<HeadingBlock> Sections(IEnumerable<Block> blocks)
+    public static IEnumerable<HeadingBlock> FindSections(IEnumerable<Block> blocks)
     {
         HeadingBlock? open = null;
         foreach (var heading in blocks.OfType<HeadingBlock>())
         {
-            if (open is null || heading.Level <= open.Level || PlainText.Of([open]) != PushBack)
+            if (open is null || heading.Level <= open.Level || PlainText.Extract([open]) != PushBack)
             {
                 yield return open = heading;
             }
@@ -84,7 +86,7 @@ internal static class GuideHeadings
     public static string GetFragment(string heading) => (heading == AvoidInFull ? ShortHeadings[^1] : heading)
         .Replace("'", "", StringComparison.Ordinal).Replace(' ', '-').ToLowerInvariant();
 
-    private static string Listed(IEnumerable<string> names) =>
+    private static string FormatList(IEnumerable<string> names) =>
         string.Join(", ", names.Select(name => $"\"## {name}\""));
 
     private static bool IsExpected(string written, string name) =>

@@ -11,9 +11,9 @@ internal static class GuidePassages
     private const string EndOfBold = "</strong>";
 
     /// <summary>Splits a valid guide into sections, adjusting its heading levels in place.</summary>
-    public static ImmutableArray<GuidePassage> Of(MarkdownBody body, FaultList faults)
+    public static ImmutableArray<GuidePassage> Extract(MarkdownBody body, FaultList faults)
     {
-        var headings = GuideHeadings.Sections(body.Blocks).ToArray();
+        var headings = GuideHeadings.FindSections(body.Blocks).ToArray();
         foreach (var question in body.Blocks.OfType<HeadingBlock>().Except(headings))
         {
             question.Level = MarkdownBody.WholePage + 1;
@@ -21,16 +21,16 @@ internal static class GuidePassages
 
         return
         [
-            new GuidePassage("", "", DocumentParts.Of(body, body.Blocks.TakeWhile(IsText), faults)),
+            new GuidePassage("", "", DocumentParts.Split(body, body.Blocks.TakeWhile(IsText), faults)),
             .. from heading in headings
-               let name = PlainText.Of([heading])
+               let name = PlainText.Extract([heading])
                let blocks = body.Blocks.SkipWhile(block => block != heading).Skip(1).TakeWhile(IsText)
                select new GuidePassage(
                    name,
                    GuideHeadings.GetFragment(name),
                    name is GuideHeadings.PushBack or GuideHeadings.Numbers
                        ? [.. WithLabels(body, blocks, faults)]
-                       : DocumentParts.Of(body, blocks, faults)),
+                       : DocumentParts.Split(body, blocks, faults)),
         ];
 
         bool IsText(Block block) => block is not HeadingBlock heading || !headings.Contains(heading);
@@ -43,7 +43,7 @@ internal static class GuidePassages
         {
             if (block is ListBlock list && Labeled(body, list) is { } labeled)
             {
-                parts.AddRange([.. DocumentParts.Of(body, before, faults), labeled]);
+                parts.AddRange([.. DocumentParts.Split(body, before, faults), labeled]);
                 before.Clear();
             }
             else
@@ -52,7 +52,7 @@ internal static class GuidePassages
             }
         }
 
-        return [.. parts, .. DocumentParts.Of(body, before, faults)];
+        return [.. parts, .. DocumentParts.Split(body, before, faults)];
     }
 
     /// <summary>A list in which each item begins with a bold label, as a description list; else null.</summary>
@@ -61,7 +61,7 @@ internal static class GuidePassages
         var rows = list.Cast<ListItemBlock>().Select(item => Row(body.RenderInline([.. item]).Html)).ToArray();
         return rows.Any(row => row is null)
             ? null
-            : new TextPart(new RichText($"<dl>{string.Concat(rows)}</dl>", PlainText.Of([list])));
+            : new TextPart(new RichText($"<dl>{string.Concat(rows)}</dl>", PlainText.Extract([list])));
     }
 
     /// <summary>The colon may be bold or not.</summary>

@@ -4,7 +4,7 @@ namespace Interview.Questions.Reading;
 internal static class GuideQuestion
 {
     /// <summary>Creates the question, or returns null if the guide doesn't produce a valid one.</summary>
-    public static Question? Of(Guide guide, Topic topic, Registers registers)
+    public static Question? Create(Guide guide, Topic topic, Registers registers)
     {
         var id = $"guides/{topic.Slug.Replace('/', '-')}";
 
@@ -38,7 +38,7 @@ internal static class GuideQuestion
             {string.Join('\n', points.Select(sentence => $"- Makes this point: {sentence}"))}
 
             """;
-        return QuestionReader.Read(id, BankFile.OfText($"questions/{id}.md", text), registers).Question;
+        return QuestionReader.Read(id, BankFile.FromText($"questions/{id}.md", text), registers).Question;
 
         string Section(string heading) => string.Join("\n\n", parts
             .Where(part => part.StartsWith(heading + "\n", StringComparison.Ordinal))

@@ -15,7 +15,7 @@ internal static class GuideReader
     /// <param name="topic">The slug of the topic that its path gives it.</param>
     /// <param name="registers">The topics and sources.</param>
     /// <param name="terms">The terms that are explained in it.</param>
-    public static ReadGuide Read(string topic, BankFile file, Registers registers, TermMarks terms)
+    public static ReadGuide Read(string topic, BankFile file, Registers registers, GlossaryMarker terms)
     {
         registers.Topic(topic, line: 1, file.Faults);
         if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
@@ -24,30 +24,30 @@ internal static class GuideReader
         }
 
         // Before terms are marked: their explanations have ids, which a page can have only once.
-        var say = Sentences(markdown.Body);
+        var say = ReadSentences(markdown.Body);
         terms.Mark(markdown.Body.Blocks, topic);
         var fields = new Fields(markdown.FrontMatter, file.Faults, ["summary", "sources"]);
-        var (summary, sources) = (fields.Text("summary"), registers.Citations(fields, file.Faults));
-        var parts = DocumentParts.Of(markdown.Body, markdown.Body.Blocks, file.Faults);
+        var (summary, sources) = (fields.Text("summary"), registers.ReadCitations(fields, file.Faults));
+        var parts = DocumentParts.Split(markdown.Body, markdown.Body.Blocks, file.Faults);
         var guide = new Guide(topic, summary, sources, parts)
         {
             Text = file.Text,
             Say = say,
             IsLong = GuideHeadings.IsLong(markdown.Body),
-            Words = parts.OfType<TextPart>().Sum(part => WordCount(part.Text.Plain)),
+            Words = parts.OfType<TextPart>().Sum(part => CountWords(part.Text.Plain)),
         };
         GuideHeadings.Check(markdown.Body, file.Faults);
         CheckParts(guide, markdown.Body, file.Faults);
         return new ReadGuide(
             file,
-            file.Faults.IsEmpty ? guide with { Passages = GuidePassages.Of(markdown.Body, file.Faults) } : null,
+            file.Faults.IsEmpty ? guide with { Passages = GuidePassages.Extract(markdown.Body, file.Faults) } : null,
             [.. markdown.Body.Links]);
     }
 
-    private static ImmutableArray<RichText> Sentences(MarkdownBody body) =>
+    private static ImmutableArray<RichText> ReadSentences(MarkdownBody body) =>
     [
         .. body.Blocks
-            .SkipWhile(block => block is not HeadingBlock || PlainText.Of([block]) != GuideHeadings.Say)
+            .SkipWhile(block => block is not HeadingBlock || PlainText.Extract([block]) != GuideHeadings.Say)
             .Skip(1)
             .TakeWhile(block => block is not HeadingBlock)
             .OfType<ListBlock>()
@@ -75,7 +75,7 @@ internal static class GuideReader
         }
     }
 
-    private static int WordCount(string text) =>
+    private static int CountWords(string text) =>
         text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Count(word => word.Any(char.IsLetterOrDigit));
 }
 

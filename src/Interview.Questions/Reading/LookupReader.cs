@@ -27,7 +27,7 @@ internal static class LookupReader
             ["title", "also", "rank", "questions", "scenarios", "designs", "sources"]);
         var read = new ReadLookup(
             slug, file, Lookup: null, Needed("questions"), Needed("scenarios"), Needed("designs"), [.. body.Links]);
-        var lookup = Page(read, fields, body, registers);
+        var lookup = BuildPage(read, fields, body, registers);
         return read with { Lookup = file.Faults.IsEmpty ? lookup : null };
 
         ImmutableArray<YamlText> Needed(string key)
@@ -42,10 +42,10 @@ internal static class LookupReader
         }
     }
 
-    private static Lookup? Page(ReadLookup read, Fields fields, MarkdownBody body, Registers registers)
+    private static Lookup? BuildPage(ReadLookup read, Fields fields, MarkdownBody body, Registers registers)
     {
         var faults = read.File.Faults;
-        if (Sections(body.Blocks, MarkdownBody.WithinPage) is not
+        if (SplitSections(body.Blocks, MarkdownBody.WithinPage) is not
             [
                 (_, [ParagraphBlock lead, _, ..] top), (_, [_, ..]) first, (_, [_, ..]) second,
                 ("What they ask next", [HeadingBlock, _, ..] asked), ("Say", [_, ..] say), ("Don't say", [_, ..] avoid),
@@ -62,15 +62,15 @@ internal static class LookupReader
             Also = Values(fields.Texts("also")),
             Rank = fields.Integer("rank", 1, MaxRank),
             Lead = body.RenderInline([lead]),
-            Picture = DocumentParts.Of(body, top.Skip(1), faults),
+            Picture = DocumentParts.Split(body, top.Skip(1), faults),
             Lists = [Rendered(first), Rendered(second)],
-            FollowUps = [.. Sections(asked, MarkdownBody.WithinPage + 1).Skip(1).Select(Rendered)],
+            FollowUps = [.. SplitSections(asked, MarkdownBody.WithinPage + 1).Skip(1).Select(Rendered)],
             Say = body.Render(say),
             DontSay = body.Render(avoid),
             Questions = Values(read.Questions),
             Scenarios = Values(read.Scenarios),
             Designs = Values(read.Designs),
-            Sources = registers.Citations(fields, faults),
+            Sources = registers.ReadCitations(fields, faults),
         };
 
         (string, RichText) Rendered((string Heading, List<Block> Blocks) section) =>
@@ -81,14 +81,14 @@ internal static class LookupReader
         [.. texts.Select(text => text.Value)];
 
     /// <summary>Splits blocks at a heading level. The first section is the text before any heading.</summary>
-    private static List<(string Heading, List<Block> Blocks)> Sections(List<Block> blocks, int level)
+    private static List<(string Heading, List<Block> Blocks)> SplitSections(List<Block> blocks, int level)
     {
         List<(string Heading, List<Block> Blocks)> sections = [("", [])];
         foreach (var block in blocks.Where(block => block is not LinkReferenceDefinitionGroup))
         {
             if (block is HeadingBlock heading && heading.Level == level)
             {
-                sections.Add((PlainText.Of([heading]), []));
+                sections.Add((PlainText.Extract([heading]), []));
             }
             else
             {

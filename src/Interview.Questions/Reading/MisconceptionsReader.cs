@@ -29,7 +29,7 @@ internal static class MisconceptionsReader
                     entry.Line, $"\"{entry.Key}\" isn't a valid name.",
                         "Begin with a capital letter, and don't use periods or colons.");
             }
-            else if (!found.TryAdd(entry.Key, Misconception(entry.Key, module, repair, entry.Line, file.Faults)))
+            else if (!found.TryAdd(entry.Key, ReadMisconception(entry.Key, module, repair, entry.Line, file.Faults)))
             {
                 file.Faults.Add(
                     entry.Line, $"The misconception \"{entry.Key}\" appears twice.", "Keep one of the two.");
@@ -39,7 +39,8 @@ internal static class MisconceptionsReader
         return [.. found.Values.OrderBy(misconception => misconception.Line)];
     }
 
-    private static Misconception Misconception(string name, string module, YamlText repair, int line, FaultList faults)
+    private static Misconception ReadMisconception(
+        string name, string module, YamlText repair, int line, FaultList faults)
     {
         var text = MarkdownBody.Parse(repair.Value, repair.Line - 1, MarkdownBody.WithinPage);
         faults.Add(text.Faults);

@@ -30,9 +30,9 @@ internal static class PlanReader
             slug,
             fields.Text("title"),
             fields.Text("summary"),
-            Weekdays(fields, file.Faults),
+            ReadWeekdays(fields, file.Faults),
             markdown.Body.Render(markdown.Body.Blocks),
-            [.. days.Select(day => Day(day, markdown.Body, file.Faults))]);
+            [.. days.Select(day => ReadDay(day, markdown.Body, file.Faults))]);
         return new ReadPlan(
             slug,
             file,
@@ -43,7 +43,7 @@ internal static class PlanReader
             [.. markdown.Body.Links]);
     }
 
-    private static ImmutableArray<DayOfWeek> Weekdays(Fields fields, FaultList faults)
+    private static ImmutableArray<DayOfWeek> ReadWeekdays(Fields fields, FaultList faults)
     {
         var days = ImmutableArray.CreateBuilder<DayOfWeek>();
         foreach (var text in fields.Texts("weekdays"))
@@ -61,7 +61,7 @@ internal static class PlanReader
         return days.Count > 0 ? days.ToImmutable() : [.. Enum.GetValues<DayOfWeek>()];
     }
 
-    private static StudyDay Day(Fields day, MarkdownBody body, FaultList faults) => new(
+    private static StudyDay ReadDay(Fields day, MarkdownBody body, FaultList faults) => new(
         day.Text("title"),
         day.Integer("minutes", 1, MaxMinutes),
         [.. day.Texts("read").Select(topic => topic.Value)],

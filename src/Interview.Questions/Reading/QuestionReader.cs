@@ -26,18 +26,18 @@ internal static class QuestionReader
         MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown
             ? ReadQuestion.Nothing(id, file)
             : markdown.FrontMatter.Entries.Any(entry => entry.Key == FamilyReader.Vary)
-                && KindOf(markdown) is not CodeKind
-            ? FamilyFile.Read(id, file, markdown.FrontMatter, variant => Single(id, variant, registers))
-            : Single(id, file, markdown, registers);
+                && ReadKind(markdown) is not CodeKind
+            ? FamilyFile.Read(id, file, markdown.FrontMatter, variant => ReadSingle(id, variant, registers))
+            : ReadSingle(id, file, markdown, registers);
 
-    private static ReadQuestion Single(string id, BankFile file, Registers registers) =>
+    private static ReadQuestion ReadSingle(string id, BankFile file, Registers registers) =>
         MarkdownFile.Read(file, MarkdownBody.WithinPage) is { } markdown
-            ? Single(id, file, markdown, registers)
+            ? ReadSingle(id, file, markdown, registers)
             : ReadQuestion.Nothing(id, file);
 
-    private static ReadQuestion Single(string id, BankFile file, MarkdownFile markdown, Registers registers)
+    private static ReadQuestion ReadSingle(string id, BankFile file, MarkdownFile markdown, Registers registers)
     {
-        var kind = KindOf(markdown);
+        var kind = ReadKind(markdown);
         var keys = kind is null ? CommonKeys.AddRange(QuestionKinds.AllKeys) : CommonKeys.AddRange(kind.Keys);
         var fields = new Fields(markdown.FrontMatter, file.Faults, keys);
         var declared = fields.Text("id");
@@ -61,7 +61,7 @@ internal static class QuestionReader
             [.. misconceptions]);
     }
 
-    private static IQuestionKind? KindOf(MarkdownFile markdown) => QuestionKinds.Find(
+    private static IQuestionKind? ReadKind(MarkdownFile markdown) => QuestionKinds.Find(
         (markdown.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "kind")?.Value as YamlText)?.Value);
 
     private static Question? Question(
@@ -73,7 +73,7 @@ internal static class QuestionReader
         Registers registers,
         List<string> misconceptions)
     {
-        var parts = BodyParts.Of(body, kind, file.Faults);
+        var parts = BodyParts.Split(body, kind, file.Faults);
         var question = new QuestionFile
         {
             Fields = fields,
@@ -84,7 +84,7 @@ internal static class QuestionReader
             BodyLine = parts.FirstLine,
             Registers = registers,
             Misconceptions = misconceptions,
-            Head = question => Head(id, file.Text, question, parts, registers),
+            Head = question => ReadHead(id, file.Text, question, parts, registers),
         };
 
         // If the kind is unknown, still parse the common fields to report their errors.
@@ -96,7 +96,7 @@ internal static class QuestionReader
         return kind?.Read(question);
     }
 
-    private static QuestionHead Head(
+    private static QuestionHead ReadHead(
         string id, string text, QuestionFile file, BodyParts parts, Registers registers)
     {
         var (fields, faults) = (file.Fields, file.Faults);
@@ -111,14 +111,14 @@ internal static class QuestionReader
             registers.Topic(fields.Text("topic"), fields.LineOf("topic"), faults),
             fields.Integer("level", 1, 5),
             [.. fields.Texts("tags").Select(tag => tag.Value)],
-            registers.Citations(fields, faults),
+            registers.ReadCitations(fields, faults),
             fields.OptionalText("scenario"),
             CheckReader.Read(fields, faults),
             file.Body.Render(parts.Prompt),
             file.Body.Render(parts.Why),
             parts.CommonAnswer.Count > 0 ? file.Body.Render(parts.CommonAnswer) : null,
             text,
-            HashOf(text))
+            ComputeHash(text))
         {
             Hints = HintsReader.Read(parts.Hints, file.Body, faults),
             IsBackground = fields.IsTrue(Background),
@@ -126,7 +126,7 @@ internal static class QuestionReader
     }
 
     /// <summary>The content hash of a file.</summary>
-    public static string HashOf(string text) =>
+    public static string ComputeHash(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private static void CheckName(string id, string declared, int line, FaultList faults)

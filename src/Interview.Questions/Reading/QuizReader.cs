@@ -32,7 +32,7 @@ internal static class QuizReader
 
         var leftOut = new List<TextFault>();
         var used = new HashSet<string>(StringComparer.Ordinal);
-        var sections = fields.Maps("sections").Select(map => Section(map, file.Faults, questions, used, leftOut));
+        var sections = fields.Maps("sections").Select(map => ReadSection(map, file.Faults, questions, used, leftOut));
         var quiz = new Quiz(
             slug,
             fields.Text("title"),
@@ -49,7 +49,7 @@ internal static class QuizReader
             slug, file, isGood ? quiz : null, fields.LineOf("sections"), [.. leftOut], [.. markdown.Body.Links]);
     }
 
-    private static QuizSection Section(
+    private static QuizSection ReadSection(
         YamlMap map,
         FaultList faults,
         ContentFiles<ReadQuestion> questions,

@@ -43,7 +43,7 @@ internal sealed class Registers(
         new(topics, sources, Unknown<Misconception>() with { IsWhole = true }, stories);
 
     /// <summary>Returns the display names of a scenario's settings, from its story.</summary>
-    public SettingWords WordsOf(IScenario scenario) =>
+    public SettingWords GetWords(IScenario scenario) =>
         stories.FirstOrDefault(story => story.Slug == scenario.Id) is { } story ? new(story.Words) : SettingWords.None;
 
     public PhraseReplacer GetPhrases(IScenario scenario) =>
@@ -63,7 +63,7 @@ internal sealed class Registers(
     }
 
     /// <summary>Reads the slugs under <c>topics</c>, and reports an error if there are none.</summary>
-    public ImmutableArray<string> TopicsOf(Fields fields, FaultList faults)
+    public ImmutableArray<string> ReadTopics(Fields fields, FaultList faults)
     {
         var written = fields.Texts("topics");
         if (written.IsEmpty)
@@ -76,7 +76,7 @@ internal sealed class Registers(
     }
 
     /// <summary>Reads the citations under <c>sources</c>. The bank requires at least one.</summary>
-    public ImmutableArray<Citation> Citations(Fields fields, FaultList faults)
+    public ImmutableArray<Citation> ReadCitations(Fields fields, FaultList faults)
     {
         var written = fields.Texts("sources");
         if (written.IsEmpty)
@@ -86,7 +86,7 @@ internal sealed class Registers(
                     "Add sources: with at least one key from sources.yaml.");
         }
 
-        return [.. written.Select(source => Citation(source, faults))];
+        return [.. written.Select(source => ReadCitation(source, faults))];
     }
 
     /// <summary>
@@ -112,7 +112,7 @@ internal sealed class Registers(
     private static Register<T> Unknown<T>() => new([], FrozenDictionary<string, T>.Empty, IsWhole: false);
 
     /// <summary>A citation from its written form: a key, or a key, a comma and a place.</summary>
-    private Citation Citation(YamlText written, FaultList faults)
+    private Citation ReadCitation(YamlText written, FaultList faults)
     {
         var comma = written.Value.IndexOf(',', StringComparison.Ordinal);
         var key = comma < 0 ? written.Value : written.Value[..comma].TrimEnd();

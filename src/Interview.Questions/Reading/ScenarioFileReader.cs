@@ -32,9 +32,9 @@ internal static class ScenarioFileReader
             slug,
             fields.OptionalText("title") ?? ScenarioCatalog.Find(slug)?.Title ?? slug,
             fields.Text("summary"),
-            registers.TopicsOf(fields, file.Faults),
-            DocumentParts.Of(body, setup, file.Faults),
-            DocumentParts.Of(body, article[setup.Length..], file.Faults));
+            registers.ReadTopics(fields, file.Faults),
+            DocumentParts.Split(body, setup, file.Faults),
+            DocumentParts.Split(body, article[setup.Length..], file.Faults));
         var story = hasStory ? StoryOf(text, file, body, fields) : null;
         return new ReadScenario(slug, file, file.Faults.IsEmpty ? text : null, story, [.. body.Links]);
     }
@@ -56,7 +56,7 @@ internal static class ScenarioFileReader
     }
 
     private static bool BeginsStory(Block block) =>
-        block is HeadingBlock heading && PlainText.Of(heading.Inline) == Story;
+        block is HeadingBlock heading && PlainText.Extract(heading.Inline) == Story;
 }
 
 /// <summary>The result of parsing a scenario file.</summary>

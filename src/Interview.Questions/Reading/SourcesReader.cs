@@ -18,7 +18,7 @@ internal static class SourcesReader
         {
             if (entry.Value is YamlMap map)
             {
-                sources.Add(Source(entry.Key, map, file.Faults));
+                sources.Add(ReadSource(entry.Key, map, file.Faults));
             }
             else
             {
@@ -32,7 +32,7 @@ internal static class SourcesReader
         return [.. sources.Where(source => source.Title.Length > 0)];
     }
 
-    private static Source Source(string key, YamlMap map, FaultList faults)
+    private static Source ReadSource(string key, YamlMap map, FaultList faults)
     {
         var fields = new Fields(map, faults, ["authors", "title", "published", "url"]);
         var url = fields.OptionalText("url");
@@ -47,5 +47,5 @@ internal static class SourcesReader
 
     private static bool IsHttps(string url) =>
         url.StartsWith("https://", StringComparison.Ordinal)
-        && Rendering.Address.KindOf(url) == Rendering.AddressKind.External;
+        && Rendering.Address.Classify(url) == Rendering.AddressKind.External;
 }

@@ -18,7 +18,7 @@ internal static class TopicsReader
         {
             var fields = new Fields(map, file.Faults, ["slug", "title", "topics"]);
             var module = new Module(fields.Text("slug"), fields.Text("title"));
-            topics.AddRange(fields.Maps("topics").Select(topic => Topic(topic, module, file.Faults)));
+            topics.AddRange(fields.Maps("topics").Select(topic => ReadTopic(topic, module, file.Faults)));
         }
 
         foreach (var twice in topics.GroupBy(topic => topic.Slug, StringComparer.Ordinal).Where(g => g.Skip(1).Any()))
@@ -33,7 +33,7 @@ internal static class TopicsReader
         ];
     }
 
-    private static Topic Topic(YamlMap map, Module module, FaultList faults)
+    private static Topic ReadTopic(YamlMap map, Module module, FaultList faults)
     {
         var fields = new Fields(map, faults, ["slug", "title"]);
         return new Topic(fields.Text("slug"), fields.Text("title"), module);

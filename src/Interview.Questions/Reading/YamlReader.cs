@@ -35,28 +35,28 @@ internal sealed class YamlReader
         var reader = new YamlReader(yaml, linesBefore, faults);
         try
         {
-            return reader.Document();
+            return reader.ReadDocument();
         }
         catch (YamlException e)
         {
-            reader.Unreadable((int)e.Start.Line, e.Message.TrimEnd('.'));
+            reader.ReportUnreadable((int)e.Start.Line, e.Message.TrimEnd('.'));
         }
         catch (InvalidOperationException)
         {
             // The scanner throws this, without a position, for some unclosed brackets.
-            reader.Unreadable((int)(reader._parser.Current?.Start.Line ?? 1), "a bracket or quote is not closed");
+            reader.ReportUnreadable((int)(reader._parser.Current?.Start.Line ?? 1), "a bracket or quote is not closed");
         }
 
         return null;
     }
 
-    private void Unreadable(int line, string reason) =>
+    private void ReportUnreadable(int line, string reason) =>
         _faults.Add(
             Math.Min(line, _lines) + _linesBefore,
             $"This cannot be read as YAML: {reason}.",
             "Put quotes around a value that contains a colon followed by a space, or any of # [ ] { }.");
 
-    private YamlMap? Document()
+    private YamlMap? ReadDocument()
     {
         _parser.Consume<StreamStart>();
         if (!_parser.TryConsume<DocumentStart>(out _))
@@ -65,11 +65,11 @@ internal sealed class YamlReader
             return null;
         }
 
-        var root = Node();
+        var root = ReadNode();
         _parser.Consume<DocumentEnd>();
         if (!_parser.Accept<StreamEnd>(out _))
         {
-            _faults.Add(LineOf(_parser.Current!), "A second YAML document begins here.", "Remove the --- line.");
+            _faults.Add(GetLine(_parser.Current!), "A second YAML document begins here.", "Remove the --- line.");
         }
 
         if (root is YamlMap map)
@@ -81,27 +81,27 @@ internal sealed class YamlReader
         return null;
     }
 
-    private YamlNode Node()
+    private YamlNode ReadNode()
     {
         if (_parser.TryConsume<Scalar>(out var scalar))
         {
             var isNull = scalar.IsPlainImplicit && scalar.Value is "~" or "null";
-            return new YamlText(LineOf(scalar), isNull ? "" : scalar.Value.Trim());
+            return new YamlText(GetLine(scalar), isNull ? "" : scalar.Value.Trim());
         }
 
         if (_parser.TryConsume<SequenceStart>(out var sequence))
         {
-            return List(LineOf(sequence));
+            return List(GetLine(sequence));
         }
 
         if (_parser.TryConsume<MappingStart>(out var mapping))
         {
-            return Map(LineOf(mapping));
+            return Map(GetLine(mapping));
         }
 
         var alias = _parser.Consume<AnchorAlias>();
-        _faults.Add(LineOf(alias), $"The alias *{alias.Value} refers to another value.", "Write the value itself.");
-        return new YamlText(LineOf(alias), "");
+        _faults.Add(GetLine(alias), $"The alias *{alias.Value} refers to another value.", "Write the value itself.");
+        return new YamlText(GetLine(alias), "");
     }
 
     private YamlList List(int line)
@@ -109,7 +109,7 @@ internal sealed class YamlReader
         var items = ImmutableArray.CreateBuilder<YamlNode>();
         while (!_parser.TryConsume<SequenceEnd>(out _))
         {
-            items.Add(Node());
+            items.Add(ReadNode());
         }
 
         return new YamlList(line, items.DrainToImmutable());
@@ -121,8 +121,8 @@ internal sealed class YamlReader
         var keys = new HashSet<string>(StringComparer.Ordinal);
         while (!_parser.TryConsume<MappingEnd>(out _))
         {
-            var key = Node();
-            var value = Node();
+            var key = ReadNode();
+            var value = ReadNode();
             if (key is not YamlText { Value: var name })
             {
                 _faults.Add(key.Line, "A key is a list or has nested keys.", "Write one word before the colon.");
@@ -141,5 +141,5 @@ internal sealed class YamlReader
     }
 
     // The parser counts a NUL at the end as a line of its own.
-    private int LineOf(ParsingEvent part) => Math.Min((int)part.Start.Line, _lines) + _linesBefore;
+    private int GetLine(ParsingEvent part) => Math.Min((int)part.Start.Line, _lines) + _linesBefore;
 }

@@ -10,7 +10,7 @@ internal static class Address
     /// Browsers skip control characters and blanks inside a scheme and read a backslash as a slash, so an address with
     /// one of them is refused outright: what remains means the same to this method and to every browser.
     /// </remarks>
-    public static AddressKind KindOf(string? address)
+    public static AddressKind Classify(string? address)
     {
         if (string.IsNullOrEmpty(address) || address.Any(IsDeceptive)
             || address.StartsWith("//", StringComparison.Ordinal))
@@ -21,7 +21,7 @@ internal static class Address
         var colon = address.AsSpan().IndexOfAny(":/?#");
         if (colon >= 0 && address[colon] == ':')
         {
-            return KindOfScheme(address, address[..colon]);
+            return ClassifyScheme(address, address[..colon]);
         }
 
         return address[0] == '/' ? AddressKind.Site : AddressKind.Relative;
@@ -29,7 +29,7 @@ internal static class Address
 
     /// <summary>Determines whether a URL refers to an image on this site.</summary>
     public static bool IsOwnImage(string? address) =>
-        KindOf(address) == AddressKind.Site
+        Classify(address) == AddressKind.Site
         && (address!.StartsWith("/images/", StringComparison.Ordinal) || PictureFile.IsBesideQuestions(address))
         && !address.Contains("..", StringComparison.Ordinal);
 
@@ -40,7 +40,7 @@ internal static class Address
             ? $"{chapter}/{topic}"
             : null;
 
-    private static AddressKind KindOfScheme(string address, string scheme)
+    private static AddressKind ClassifyScheme(string address, string scheme)
     {
         if (scheme.Equals("mailto", StringComparison.OrdinalIgnoreCase))
         {

@@ -10,7 +10,7 @@ namespace Interview.Questions.Rendering;
 
 /// <summary>A parsed Markdown document. All of the bank's text is rendered through this class.</summary>
 /// <remarks>
-/// Raw HTML is escaped, custom attributes aren't supported, and <see cref="SafeTree"/> sanitizes the whole tree before
+/// Raw HTML is escaped, custom attributes aren't supported, and <see cref="MarkdownSanitizer"/> sanitizes the whole tree before
 /// rendering.
 /// </remarks>
 internal sealed class MarkdownBody
@@ -77,7 +77,7 @@ internal sealed class MarkdownBody
     public static (string Address, string Words)? LoneLink(Block block) =>
         block is ParagraphBlock { Inline: { FirstChild: LinkInline { IsImage: false, NextSibling: null } link } }
         && (link.GetDynamicUrl?.Invoke() ?? link.Url) is { } address
-            ? (address, PlainText.Of(link))
+            ? (address, PlainText.Extract(link))
             : null;
 
     /// <summary>Renders blocks as block-level HTML.</summary>
@@ -90,13 +90,13 @@ internal sealed class MarkdownBody
                 _renderer.Render(block);
             }
         });
-        return new RichText(html, PlainText.Of(blocks));
+        return new RichText(html, PlainText.Extract(blocks));
     }
 
     /// <summary>Renders a single paragraph without its <c>p</c>, so that it fits into a label.</summary>
     public RichText RenderInline(IReadOnlyList<Block> blocks) =>
         blocks is [ParagraphBlock { Inline: { } words }]
-            ? new RichText(CaptureHtml(() => _renderer.WriteChildren(words)), PlainText.Of(words).Trim())
+            ? new RichText(CaptureHtml(() => _renderer.WriteChildren(words)), PlainText.Extract(words).Trim())
             : Render(blocks);
 
     private static MarkdownPipeline NewPipeline()
@@ -119,7 +119,7 @@ internal sealed class MarkdownBody
 
     private void Clean(int topHeading)
     {
-        var tree = new SafeTree(topHeading);
+        var tree = new MarkdownSanitizer(topHeading);
         foreach (var block in Blocks)
         {
             tree.Clean(block);

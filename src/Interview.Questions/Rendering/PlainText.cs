@@ -9,7 +9,7 @@ namespace Interview.Questions.Rendering;
 internal static class PlainText
 {
     /// <summary>The words of some blocks, a line for each block.</summary>
-    public static string Of(IEnumerable<Block> blocks)
+    public static string Extract(IEnumerable<Block> blocks)
     {
         var words = new StringBuilder();
         foreach (var block in blocks)
@@ -21,7 +21,7 @@ internal static class PlainText
     }
 
     /// <summary>The words of a run of inlines.</summary>
-    public static string Of(Inline? inline)
+    public static string Extract(Inline? inline)
     {
         var words = new StringBuilder();
         Write(inline, words);
@@ -40,7 +40,7 @@ internal static class PlainText
                 words.Append('\n');
                 break;
             case TableRow row:
-                words.AppendJoin(" | ", row.Select(cell => Of([cell]))).Append('\n');
+                words.AppendJoin(" | ", row.Select(cell => Extract([cell]))).Append('\n');
                 break;
             case ContainerBlock container:
                 foreach (var child in container)

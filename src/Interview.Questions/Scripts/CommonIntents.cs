@@ -21,38 +21,39 @@ internal sealed record CommonIntents(
         ImmutableArray<Intent> intents =
         [
             .. fields.Maps("intents")
-                .Select(map => IntentOf(new Fields(map, file.Faults, ["id", "means", "words", "asked", "not", "says"])))
+                .Select(
+                    map => ReadIntent(new Fields(map, file.Faults, ["id", "means", "words", "asked", "not", "says"])))
                 .DistinctBy(intent => intent.Id, StringComparer.Ordinal),
         ];
         var replies = new StockReplies(
             Lines("unknown", "That's up to you. State your assumption and move on."),
             Lines("more", "That's all I know about it."),
             Lines("again", "As I said: {answer}"));
-        return new CommonIntents(intents, SameOf(map, file.Faults), replies, file.Faults.ToImmutableArray());
+        return new CommonIntents(intents, ReadSynonyms(map, file.Faults), replies, file.Faults.ToImmutableArray());
 
         ImmutableArray<string> Lines(string key, string otherwise) =>
-            Values(fields, key) is { IsEmpty: false } lines ? lines : [otherwise];
+            ReadValues(fields, key) is { IsEmpty: false } lines ? lines : [otherwise];
     }
 
     /// <summary>Reads an entry, here or in the file of a mock.</summary>
-    public static Intent IntentOf(Fields fields) =>
+    public static Intent ReadIntent(Fields fields) =>
         new(fields.Text("id"), fields.Text("means"), fields.Text("says"), IsFact: false)
         {
-            Asked = Values(fields, "asked"),
-            Words = Values(fields, "words"),
-            Against = Values(fields, "not"),
+            Asked = ReadValues(fields, "asked"),
+            Words = ReadValues(fields, "words"),
+            Against = ReadValues(fields, "not"),
         };
 
     /// <summary>Reads the groups below <c>same</c>, here or in the file of a mock.</summary>
-    public static ImmutableArray<ImmutableArray<string>> SameOf(YamlMap map, FaultList faults) =>
+    public static ImmutableArray<ImmutableArray<string>> ReadSynonyms(YamlMap map, FaultList faults) =>
     [
         .. from entry in map.Entries
            where entry.Key == "same"
            from words in entry.Value is YamlList groups ? groups.Items : [entry.Value]
-           let one = new YamlMap(words.Line, [new YamlEntry(words.Line, "same", words)])
-           select Values(new Fields(one, faults, ["same"]), "same"),
+           let wrapper = new YamlMap(words.Line, [new YamlEntry(words.Line, "same", words)])
+           select ReadValues(new Fields(wrapper, faults, ["same"]), "same"),
     ];
 
-    public static ImmutableArray<string> Values(Fields fields, string key) =>
+    public static ImmutableArray<string> ReadValues(Fields fields, string key) =>
         [.. fields.Texts(key).Select(text => text.Value)];
 }

@@ -74,7 +74,7 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
             return null;
         }
 
-        ImmutableArray<string> options = [prediction.Text("right"), .. CommonIntents.Values(prediction, "wrong")];
+        ImmutableArray<string> options = [prediction.Text("right"), .. CommonIntents.ReadValues(prediction, "wrong")];
         CheckOptions("prediction", options, wrongCount: options.Length - 1);
         _claims.Add(new RunClaim(prediction.LineOf("fact"), prompt.Run!, prediction.Text("fact")));
         return new Prediction(prediction.Text("ask"), options);
@@ -133,7 +133,7 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
         var merged = settings.Split('&').Concat(broken.Skip(1))
             .DistinctBy(pair => pair.Split('=')[0], StringComparer.Ordinal);
         var run = $"{broken[0]}?{string.Join('&', merged)}";
-        var problems = ScenarioLink.Problems(run);
+        var problems = ScenarioLink.FindProblems(run);
         foreach (var problem in problems)
         {
             faults.Add(fix.LineOf("settings"), problem, "Write what changes in the run, such as style=for-update.");
@@ -145,5 +145,5 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
     private Fields? ReadMap(string key, params string[] keys) =>
         entry.Map(key) is { } map ? new Fields(map, faults, keys) : null;
 
-    private static Phrases ReadPhrases(Fields fields, string key) => new(CommonIntents.Values(fields, key));
+    private static Phrases ReadPhrases(Fields fields, string key) => new(CommonIntents.ReadValues(fields, key));
 }

@@ -21,7 +21,7 @@ internal sealed class Lexicon
         {
             foreach (var term in group)
             {
-                _replacements[string.Join(' ', Stems.Of(term))] = Stems.Of(group[0]);
+                _replacements[string.Join(' ', Stems.Extract(term))] = Stems.Extract(group[0]);
             }
         }
     }

@@ -27,26 +27,26 @@ internal sealed class MockScripts
     {
         _content = content;
         _registers = registers;
-        _common = new(() => CommonIntents.Read(Optional($"{Folder}/intents.yaml", "{}")));
+        _common = new(() => CommonIntents.Read(ReadOptional($"{Folder}/intents.yaml", "{}")));
         _vectors = new(() => _content.Has(VectorsPath)
-            ? WordVectors.Read(File.ReadAllBytes(_content.PathOf(VectorsPath)))
+            ? WordVectors.Read(File.ReadAllBytes(_content.GetPath(VectorsPath)))
             : WordVectors.None);
         _current = mocks.Where(mock => mock.Mock is not null).ToFrozenDictionary(
             mock => mock.Slug,
             mock => CreateVersion(
-                mock, new(() => Optional(MockSource.ScriptPath(mock.Slug), MockSource.EmptyScript))),
+                mock, new(() => ReadOptional(MockSource.ScriptPath(mock.Slug), MockSource.EmptyScript))),
             StringComparer.Ordinal);
     }
 
     public Lexicon Lexicon =>
-        field ??= new(Optional($"{Folder}/synonyms.txt", "").Text, _vectors.Value ?? WordVectors.None);
+        field ??= new(ReadOptional($"{Folder}/synonyms.txt", "").Text, _vectors.Value ?? WordVectors.None);
 
     /// <summary>The errors in the files, including mismatches with the mock interviews.</summary>
     public IEnumerable<Fault> Faults => _common.Value.Faults
         .Concat(_current.Values.SelectMany(version => version.Parsed.Value.Faults.ToImmutableArray()))
-        .Concat(_current.Keys.SelectMany(FaultsOfExamples))
-        .Concat(Orphans("answers", ".yaml"))
-        .Concat(Orphans("questions", ".tsv"))
+        .Concat(_current.Keys.SelectMany(CheckExamples))
+        .Concat(FindOrphans("answers", ".yaml"))
+        .Concat(FindOrphans("questions", ".tsv"))
         .Concat(_vectors.Value is null
             ? [new Fault(VectorsPath, 1, "This isn't a word vector file.", "Regenerate it, or delete it.")]
             : []);
@@ -70,10 +70,10 @@ internal sealed class MockScripts
     private MockVersion? Restore(string slug, string snapshot)
     {
         var source = MockSource.Deserialize(snapshot);
-        var mock = MockReader.Read(slug, BankFile.OfText(MockSource.MockPath(slug), source.Mock), _registers.Lenient);
+        var mock = MockReader.Read(slug, BankFile.FromText(MockSource.MockPath(slug), source.Mock), _registers.Lenient);
         return mock.Mock is null
             ? null
-            : CreateVersion(mock, new(BankFile.OfText(MockSource.ScriptPath(slug), source.Script)));
+            : CreateVersion(mock, new(BankFile.FromText(MockSource.ScriptPath(slug), source.Script)));
     }
 
     private MockVersion CreateVersion(ReadMock mock, Lazy<BankFile> script) => new(
@@ -88,15 +88,15 @@ internal sealed class MockScripts
             new IntentFinder(
                 script.Intents.RemoveAll(intent => intent.Id == "several"),
                 same,
-                Examples(ExamplesFile(mock.Slug)),
+                ReadExamples(ExamplesFile(mock.Slug)),
                 _vectors.Value ?? WordVectors.None),
             script.Find("summary")));
         return (script, file.Faults);
     }
 
-    private BankFile ExamplesFile(string slug) => Optional($"{Folder}/questions/{slug}.tsv", "");
+    private BankFile ExamplesFile(string slug) => ReadOptional($"{Folder}/questions/{slug}.tsv", "");
 
-    private static List<LabeledQuestion> Examples(BankFile file)
+    private static List<LabeledQuestion> ReadExamples(BankFile file)
     {
         var examples = new List<LabeledQuestion>();
         foreach (var (index, line) in file.Text.Split('\n').Index())
@@ -122,10 +122,10 @@ internal sealed class MockScripts
         return examples;
     }
 
-    private IEnumerable<Fault> FaultsOfExamples(string slug)
+    private IEnumerable<Fault> CheckExamples(string slug)
     {
         var file = ExamplesFile(slug);
-        foreach (var example in Examples(file))
+        foreach (var example in ReadExamples(file))
         {
             if (example.Mock != slug)
             {
@@ -141,14 +141,14 @@ internal sealed class MockScripts
         return file.Faults.ToImmutableArray();
     }
 
-    private IEnumerable<Fault> Orphans(string below, string ending) =>
-        from slug in _content.Names($"{Folder}/{below}", ending)
+    private IEnumerable<Fault> FindOrphans(string below, string ending) =>
+        from slug in _content.ListNames($"{Folder}/{below}", ending)
         where !slug.Contains('/', StringComparison.Ordinal) && !_content.Has($"mocks/{slug}.md")
         select new Fault(
             $"{Folder}/{below}/{slug}{ending}", 1, $"There is no mocks/{slug}.md.", "Name the file after its mock.");
 
-    private BankFile Optional(string path, string otherwise) =>
-        _content.Has(path) ? _content.Read(path) : BankFile.OfText(path, otherwise);
+    private BankFile ReadOptional(string path, string otherwise) =>
+        _content.Has(path) ? _content.Read(path) : BankFile.FromText(path, otherwise);
 
     private sealed record MockVersion(
         MockInterview Mock, Lazy<string> Snapshot, Lazy<(MockScript Script, FaultList Faults)> Parsed);

@@ -14,7 +14,7 @@ internal sealed class Phrases
     private const int DenialReach = 3;
 
     private static readonly FrozenSet<string> Denials =
-        Stems.Of("no not never isn't doesn't don't wouldn't won't shouldn't avoid instead rather without")
+        Stems.Extract("no not never isn't doesn't don't wouldn't won't shouldn't avoid instead rather without")
             .ToFrozenSet(StringComparer.Ordinal);
 
     private readonly Lazy<ImmutableArray<Phrase>> _phrases;
@@ -23,7 +23,7 @@ internal sealed class Phrases
     public Phrases(params IEnumerable<string> written)
     {
         Written = [.. written];
-        _phrases = new(() => [.. Written.SelectMany(phrase => Phrase.Read(phrase, Stems.Of))]);
+        _phrases = new(() => [.. Written.SelectMany(phrase => Phrase.Read(phrase, Stems.Extract))]);
     }
 
     /// <summary>An empty set, which matches nothing.</summary>

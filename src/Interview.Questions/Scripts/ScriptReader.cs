@@ -31,22 +31,22 @@ internal sealed class ScriptReader
     public MockScript Read(
         CommonIntents common, Func<MockScript, ImmutableArray<ImmutableArray<string>>, QuestionMatcher> matcher)
     {
-        var same = common.Same.AddRange(CommonIntents.SameOf(_map, _faults));
-        var numbers = Entries("numbers", ["of", "unit", "from", "to", "near", "exact"]).Select(Number).ToList();
+        var same = common.Same.AddRange(CommonIntents.ReadSynonyms(_map, _faults));
+        var numbers = ReadEntries("numbers", ["of", "unit", "from", "to", "near", "exact"]).Select(ReadNumber).ToList();
         return new MockScript(script => matcher(script, same))
         {
-            Intents = Intents(common.Intents),
+            Intents = ReadIntents(common.Intents),
             Numbers = [.. numbers],
-            Points = Points(numbers),
-            Flags = [.. Entries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(Flag)],
-            Dives = Prompts(_mock.Stages[^2], "dive", ["ask", "easier", "harder"], Dive),
-            Curveballs = Prompts(_mock.Stages[^1], "curveball", CurveballReader.Keys, ReadCurveball),
+            Points = ReadPoints(numbers),
+            Flags = [.. ReadEntries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(ReadFlag)],
+            Dives = ReadPrompts(_mock.Stages[^2], "dive", ["ask", "easier", "harder"], ReadDive),
+            Curveballs = ReadPrompts(_mock.Stages[^1], "curveball", CurveballReader.Keys, ReadCurveball),
             Replies = common.Replies,
             StatedNumbers = _stated,
         };
     }
 
-    private ImmutableArray<Intent> Intents(ImmutableArray<Intent> common)
+    private ImmutableArray<Intent> ReadIntents(ImmutableArray<Intent> common)
     {
         var intents = new OrderedDictionary<string, Intent>(
             common.Select(intent => KeyValuePair.Create(intent.Id, intent)), StringComparer.Ordinal);
@@ -55,14 +55,14 @@ internal sealed class ScriptReader
             var answers = new Fields(map, _faults, intents.Keys);
             foreach (var intent in common.Where(intent => answers.Has(intent.Id)))
             {
-                intents[intent.Id] = intent with { Says = Fact(answers, intent.Id), IsFact = true };
+                intents[intent.Id] = intent with { Says = ReadFact(answers, intent.Id), IsFact = true };
             }
         }
 
         string[] keys = ["id", "file", "means", "words", "asked", "not", "says", "meets"];
-        foreach (var question in Entries("questions", keys))
+        foreach (var question in ReadEntries("questions", keys))
         {
-            var own = Question(question);
+            var own = ReadQuestion(question);
             intents[own.Id] = intents.GetValueOrDefault(own.Id) is { } known ? Merge(own, known) : own;
         }
 
@@ -71,9 +71,9 @@ internal sealed class ScriptReader
         return [.. intents.Values, .. rest.Select(prompt => FromMock(prompt.Index, prompt.Item))];
     }
 
-    private Intent Question(Fields question)
+    private Intent ReadQuestion(Fields question)
     {
-        var own = CommonIntents.IntentOf(question) with { IsFact = true };
+        var own = CommonIntents.ReadIntent(question) with { IsFact = true };
         var prompts = _mock.Stages[0].Prompts;
         var prompt = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
         if (FindIndex(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
@@ -99,15 +99,15 @@ internal sealed class ScriptReader
             Asked = [prompt.Question],
         };
 
-    private ExpectedNumber Number(Fields number) => new(
+    private ExpectedNumber ReadNumber(Fields number) => new(
         number.Text("of"),
         number.Text("unit"),
-        Value(number, "from"),
-        Value(number, "to"),
+        ReadValue(number, "from"),
+        ReadValue(number, "to"),
         ReadPhrases(number, "near"),
         number.IsTrue("exact"));
 
-    private double Value(Fields number, string key)
+    private double ReadValue(Fields number, string key)
     {
         var stated = StatedNumber.FindAll(number.Text(key));
         if (stated.Length != 1 && number.Has(key))
@@ -122,7 +122,7 @@ internal sealed class ScriptReader
     private IEnumerable<RubricPoint> Rubric => _mock.Stages.SelectMany((stage, place) =>
         stage.Rubric.Select((point, number) => new RubricPoint(place, number, point.Plain)));
 
-    private ImmutableArray<RubricPoint> Points(List<ExpectedNumber> numbers)
+    private ImmutableArray<RubricPoint> ReadPoints(List<ExpectedNumber> numbers)
     {
         var points = Rubric
             .Select(point => point with
@@ -131,9 +131,9 @@ internal sealed class ScriptReader
             })
             .ToArray();
         string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
-        foreach (var entry in Entries("points", keys))
+        foreach (var entry in ReadEntries("points", keys))
         {
-            if (Required(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } place)
+            if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } place)
             {
                 points[place] = Point(points[place], entry, numbers);
             }
@@ -161,41 +161,42 @@ internal sealed class ScriptReader
             Model = entry.OptionalText("model"),
             Unheard = entry.OptionalText("unheard"),
             Open = entry.OptionalText("open"),
-            Read = entry.Has("read") ? Topic(entry) : null,
+            Read = entry.Has("read") ? ReadTopic(entry) : null,
         };
     }
 
-    private RedFlag Flag(Fields flag) => new(
+    private RedFlag ReadFlag(Fields flag) => new(
         flag.Text("flag"),
         ReadPhrases(flag, "heard"),
         ReadPhrases(flag, "unless"),
         flag.Text("ask"),
         flag.Text("open"),
-        Topic(flag));
+        ReadTopic(flag));
 
-    private static DeepDive Dive(MockPrompt prompt, Fields? dive) => new(
+    private static DeepDive ReadDive(MockPrompt prompt, Fields? dive) => new(
         dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"));
 
     private Curveball ReadCurveball(MockPrompt prompt, Fields? entry) => entry is null
         ? new Curveball()
         : new CurveballReader(prompt, entry, _faults).Read() with
         {
-            Way = entry.Has("way") ? Fact(entry, "way") : null,
+            Way = entry.Has("way") ? ReadFact(entry, "way") : null,
         };
 
     /// <summary>Reads a value for each prompt of a stage, from the entry with its title if there is one.</summary>
-    private ImmutableArray<T> Prompts<T>(MockStage stage, string key, string[] keys, Func<MockPrompt, Fields?, T> read)
+    private ImmutableArray<T> ReadPrompts<T>(
+        MockStage stage, string key, string[] keys, Func<MockPrompt, Fields?, T> read)
     {
         var titles = stage.Prompts.Select(prompt => prompt.Question);
-        var entries = Entries($"{key}s", [key, .. keys])
-            .ToLookup(entry => Required(entry, key, titles, $"heading under \"{stage.Name}\""));
+        var entries = ReadEntries($"{key}s", [key, .. keys])
+            .ToLookup(entry => ReadRequired(entry, key, titles, $"heading under \"{stage.Name}\""));
         return [.. stage.Prompts.Select((prompt, place) => read(prompt, entries[place].FirstOrDefault()))];
     }
 
-    private IEnumerable<Fields> Entries(string key, string[] keys) =>
+    private IEnumerable<Fields> ReadEntries(string key, string[] keys) =>
         _fields.Maps(key).Select(map => new Fields(map, _faults, keys));
 
-    private int? Required(Fields entry, string key, IEnumerable<string> known, string what) =>
+    private int? ReadRequired(Fields entry, string key, IEnumerable<string> known, string what) =>
         entry.Text(key).Length > 0 ? FindIndex(entry, key, known, what) : null;
 
     /// <summary>Returns the index of the mock text that a key quotes, ignoring case and punctuation.</summary>
@@ -206,7 +207,8 @@ internal sealed class ScriptReader
             return null;
         }
 
-        var place = known.ToList().FindIndex(value => Stems.Words(value).AsSpan().SequenceEqual(Stems.Words(text)));
+        var place =
+            known.ToList().FindIndex(value => Stems.SplitWords(value).AsSpan().SequenceEqual(Stems.SplitWords(text)));
         if (place < 0)
         {
             _faults.Add(entry.LineOf(key), $"The mock has no {what} \"{text}\".", "Write it as the mock does.");
@@ -215,7 +217,7 @@ internal sealed class ScriptReader
         return place < 0 ? null : place;
     }
 
-    private string Fact(Fields fields, string key)
+    private string ReadFact(Fields fields, string key)
     {
         var says = fields.Text(key);
         CheckNumbers(says, fields.LineOf(key));
@@ -233,7 +235,7 @@ internal sealed class ScriptReader
         }
     }
 
-    private string Topic(Fields entry) => _registers.Topic(entry.Text("read"), entry.LineOf("read"), _faults);
+    private string ReadTopic(Fields entry) => _registers.Topic(entry.Text("read"), entry.LineOf("read"), _faults);
 
-    private static Phrases ReadPhrases(Fields entry, string key) => new(CommonIntents.Values(entry, key));
+    private static Phrases ReadPhrases(Fields entry, string key) => new(CommonIntents.ReadValues(entry, key));
 }

@@ -10,7 +10,7 @@ internal static partial class Stems
     public const string Gap = "…";
 
     /// <summary>The stems of the stop words. They still count when they're part of a phrase.</summary>
-    public static FrozenSet<string> StopWords { get; } = Of("""
+    public static FrozenSet<string> StopWords { get; } = Extract("""
         a an the is are was were be been it its this that these those i i'm i'll i'd we we'd you you'd he she they them
         me us my our your their of in on for with at by from as and or but so if then to do does did done don't have
         has had will would should could can may might must shall need want let lets ok okay please just also there here
@@ -22,12 +22,12 @@ internal static partial class Stems
         """).ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>The stems of a text, in order.</summary>
-    public static string[] Of(string text) => [.. Words(text).Select(Stem)];
+    public static string[] Extract(string text) => [.. SplitWords(text).Select(Stem)];
 
     /// <summary>
     /// Splits text into lowercase words without apostrophes: "What's" is "what", and 99.9 stays whole.
     /// </summary>
-    public static string[] Words(string text) =>
+    public static string[] SplitWords(string text) =>
     [
         .. Word.Matches(text.ToLowerInvariant().Replace('’', '\''))
             .Select(match => Without(match.Value, "'s", 1).Replace("'", "", StringComparison.Ordinal)),
@@ -44,7 +44,7 @@ internal static partial class Stems
         word = word is [_, _, .., 'i', 'e', 's'] ? $"{word[..^3]}y" : word;
         word = word is [.., not ('s' or 'u' or 'i'), 's'] ? word[..^1] : word;
         word = Without(word, word.EndsWith("ing", StringComparison.Ordinal) ? "ing" : "ed", 3);
-        var isDoubled = word is [_, _, .., var one, var other] && one == other && !"aeiouls".Contains(one);
+        var isDoubled = word is [_, _, .., var previous, var last] && previous == last && !"aeiouls".Contains(previous);
         word = isDoubled ? word[..^1] : word;
         return word is [_, _, _, .., 'y'] ? $"{word[..^1]}i" : Without(word, "e", 3);
     }

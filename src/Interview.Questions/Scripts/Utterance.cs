@@ -36,10 +36,11 @@ internal sealed partial class Utterance(string text)
     /// <summary>The numbers that it contains, in order.</summary>
     public ImmutableArray<StatedNumber> Numbers => field.IsDefault ? field = StatedNumber.FindAll(text) : field;
 
-    public string[] Stems => field ??= Scripts.Stems.Of(text);
+    public string[] Stems => field ??= Scripts.Stems.Extract(text);
 
     /// <summary>For each clause, the place of its first stem.</summary>
-    private int[] Clauses => field ??= Starts(Pauses.Split(text).Select(clause => Scripts.Stems.Words(clause).Length));
+    private int[] Clauses =>
+        field ??= Starts(Pauses.Split(text).Select(clause => Scripts.Stems.SplitWords(clause).Length));
 
     /// <summary>Returns the stems from the start of the clause up to an index.</summary>
     public ArraySegment<string> ClauseBefore(int place)

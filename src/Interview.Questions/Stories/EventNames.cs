@@ -22,7 +22,7 @@ internal sealed class EventNames
     {
         _trace = trace;
         _names =
-            [.. trace.Events.Select((_, index) => NamesOf(index).Distinct(StringComparer.Ordinal).ToImmutableArray())];
+            [.. trace.Events.Select((_, index) => GetNames(index).Distinct(StringComparer.Ordinal).ToImmutableArray())];
         _events = _names.SelectMany((names, index) => names.Select(name => (Name: name, Index: index)))
             .ToLookup(item => item.Name, item => item.Index, StringComparer.Ordinal);
     }
@@ -47,11 +47,11 @@ internal sealed class EventNames
     private string? Own(int index) => _names[index].FirstOrDefault(name => _events[name].Count() == 1);
 
     /// <summary>All names of an event, the plainest first.</summary>
-    private IEnumerable<string> NamesOf(int index)
+    private IEnumerable<string> GetNames(int index)
     {
         var happened = _trace.Events[index];
         string[] end = index == _trace.Events.Length - 1 ? ["end"] : [];
-        string[] named = [.. ListActions(index).Select(deed => $"{LaneOf(happened)} {deed}")];
+        string[] named = [.. ListActions(index).Select(action => $"{GetLane(happened)} {action}")];
         if (happened.AtMicroseconds is not { } at)
         {
             return [.. end, .. named];
@@ -70,7 +70,7 @@ internal sealed class EventNames
         [
             happened.Name,
             DescribeAction(happened),
-            .. arrivals.Select(arrival => $"sends to {LaneOf(arrival)}"),
+            .. arrivals.Select(arrival => $"sends to {GetLane(arrival)}"),
             .. happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane])
                 .Select(change => $"has {change.Variable} = {change.Value}"),
         ];
@@ -80,8 +80,8 @@ internal sealed class EventNames
     /// <summary>Describes an event's action. Local steps have none, since any added step would share it.</summary>
     private string? DescribeAction(TraceEvent happened) => happened switch
     {
-        { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {LaneOf(_trace.Events[sending])}",
-        { Kind: TraceEventKind.Drop, Cause: { } sending } => $"misses {LaneOf(_trace.Events[sending])}",
+        { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {GetLane(_trace.Events[sending])}",
+        { Kind: TraceEventKind.Drop, Cause: { } sending } => $"misses {GetLane(_trace.Events[sending])}",
         { Kind: TraceEventKind.Crash } => "crashes",
         { Kind: TraceEventKind.Restart } => "restarts",
         { Kind: TraceEventKind.Pause } => "pauses",
@@ -95,5 +95,5 @@ internal sealed class EventNames
         _ => null,
     };
 
-    private string LaneOf(TraceEvent happened) => _trace.Lanes[happened.Lane].Id;
+    private string GetLane(TraceEvent happened) => _trace.Lanes[happened.Lane].Id;
 }

@@ -18,5 +18,5 @@ internal sealed record EventPointer(string Text, int Line, int Moment)
         Number is not { } number ? names.Find(Text) : number < names.Count ? [number] : [];
 
     /// <summary>Returns the matching event's index, or null unless exactly one matches.</summary>
-    public int? EventIn(EventNames names) => FindIn(names) is [var only] ? only : null;
+    public int? Resolve(EventNames names) => FindIn(names) is [var only] ? only : null;
 }

@@ -33,28 +33,29 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
 
         var marks = inlines.OfType<CodeInline>().ToLookup(code => code.Content.StartsWith('@'));
         var codes = marks[false].Select(code => code.Content).ToArray();
-        var why = string.Concat(inlines.Skip(1).Where(inline => inline is not CodeInline).Select(PlainText.Of));
+        var why = string.Concat(inlines.Skip(1).Where(inline => inline is not CodeInline).Select(PlainText.Extract));
         var pointers = marks[true]
             .Select(code => new EventPointer(code.Content[1..], body.LineOf(code), index))
             .ToArray();
         Pointers.AddRange(pointers);
         var moment = new Moment(
-            PlainText.Of(happens),
+            PlainText.Extract(happens),
             string.Join(' ', why.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-            Actions(codes.Where(code => code is not ("kept" or "broken" or "asks") && TimeIn(code) is null), line),
+            ReadActions(
+                codes.Where(code => code is not ("kept" or "broken" or "asks") && ReadTime(code) is null), line),
             codes.Contains("kept") ? true : codes.Contains("broken") ? false : null,
             pointers.LastOrDefault()?.Number)
         {
-            At = codes.Max(TimeIn),
+            At = codes.Max(ReadTime),
             Asks = codes.Contains("asks"),
         };
         return pointers.LastOrDefault() is { Number: null } named
-            ? moment with { NamedEvent = Finding(named, _names) }
+            ? moment with { NamedEvent = ResolveLazily(named, _names) }
             : moment;
     }
 
     /// <summary>The number in <c>at 2.5</c>.</summary>
-    private static double? TimeIn(string code) =>
+    private static double? ReadTime(string code) =>
         code.Split(' ') is ["at", var number]
         && double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var time)
         && double.IsFinite(time)
@@ -65,10 +66,10 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
     private static Lazy<EventNames?> NamesIn(string link) =>
         new(() => ScenarioLink.RunOf(link) is { } run ? new EventNames(run.Trace) : null);
 
-    private static Lazy<int?> Finding(EventPointer pointer, Lazy<EventNames?> names) =>
-        new(() => names.Value is { } known ? pointer.EventIn(known) : null);
+    private static Lazy<int?> ResolveLazily(EventPointer pointer, Lazy<EventNames?> names) =>
+        new(() => names.Value is { } known ? pointer.Resolve(known) : null);
 
-    private ImmutableArray<StageAction> Actions(IEnumerable<string> codes, int line)
+    private ImmutableArray<StageAction> ReadActions(IEnumerable<string> codes, int line)
     {
         var actions = ImmutableArray.CreateBuilder<StageAction>();
         foreach (var code in codes)

@@ -9,21 +9,21 @@ namespace Interview.Questions.Stories;
 /// <param name="faults">Collects the errors.</param>
 internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultList faults)
 {
-    private readonly ImmutableArray<int?> _events = [.. read.Pointers.Select(pointer => pointer.EventIn(names))];
+    private readonly ImmutableArray<int?> _events = [.. read.Pointers.Select(pointer => pointer.Resolve(names))];
 
     /// <summary>Reports unknown, ambiguous, and out-of-order event references.</summary>
     public void Run()
     {
         foreach (var (index, pointer) in read.Pointers.Index())
         {
-            if ((_events[index] is null ? Unclear(index) : OutOfPlace(index)) is var (problem, advice))
+            if ((_events[index] is null ? CheckAmbiguity(index) : CheckOrder(index)) is var (problem, advice))
             {
                 faults.Add(pointer.Line, $"{read.Situation.Name}: {problem}", advice);
             }
         }
     }
 
-    private (string Problem, string Advice)? Unclear(int index)
+    private (string Problem, string Advice)? CheckAmbiguity(int index)
     {
         var pointer = read.Pointers[index];
         if (pointer.FindIn(names) is [_, _, ..] several)
@@ -41,7 +41,7 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
             Choice(Enumerable.Range(first, last - first + 1)));
     }
 
-    private (string Problem, string Advice)? OutOfPlace(int index)
+    private (string Problem, string Advice)? CheckOrder(int index)
     {
         if (index == 0 || _events[index - 1] is not { } earlier || earlier == _events[index])
         {

@@ -20,38 +20,38 @@ internal static class StageActionReader
 
         if (text.StartsWith(Cut, StringComparison.Ordinal))
         {
-            return new NetworkSplits([.. text[Cut.Length..].Split('|').Select(Names)]);
+            return new NetworkSplits([.. text[Cut.Length..].Split('|').Select(ReadNames)]);
         }
 
         var colon = text.IndexOf(':', StringComparison.Ordinal);
         if (colon < 0)
         {
-            return Change(text.Trim());
+            return ReadChange(text.Trim());
         }
 
         var (before, after) = (text[..colon], text[(colon + 1)..].Trim());
-        var shown = Shown(before, after);
+        var shown = ReadShown(before, after);
         return before.StartsWith(Outline, StringComparison.Ordinal)
-            ? new NodesOutlined(before[Outline.Length..], Names(after))
+            ? new NodesOutlined(before[Outline.Length..], ReadNames(after))
             : before.Split(" => ") is [var node, var target]
                 ? new NodePoints(node, target, shown.Text, shown.IsWrong)
-                : Message(before, after) ?? (StageAction)shown;
+                : ReadMessage(before, after) ?? (StageAction)shown;
     }
 
     /// <summary>Reads <c>Client / (S1 (leader) | S2 | S3)</c>: rows from top to bottom.</summary>
-    public static ImmutableArray<StageRow> Stage(string text) => [.. text.Split(" / ").Select(Row)];
+    public static ImmutableArray<StageRow> ReadStage(string text) => [.. text.Split(" / ").Select(ReadRow)];
 
-    private static StageRow Row(string text)
+    private static StageRow ReadRow(string text)
     {
         var row = text.Trim();
         var isCircle = row is ['(', .., ')'];
-        return new StageRow(isCircle, [.. (isCircle ? row[1..^1] : row).Split('|').Select(Node)]);
+        return new StageRow(isCircle, [.. (isCircle ? row[1..^1] : row).Split('|').Select(ReadNode)]);
     }
 
-    private static StageNode Node(string text) =>
+    private static StageNode ReadNode(string text) =>
         WithRole(text.Trim()) is var (name, role) ? new StageNode(name, role) : new StageNode(text.Trim(), "");
 
-    private static StageAction? Change(string text) => text switch
+    private static StageAction? ReadChange(string text) => text switch
     {
         [.. var node, ' ', 'd', 'o', 'w', 'n'] => new NodeRuns(node, IsUp: false),
         [.. var node, ' ', 'u', 'p'] => new NodeRuns(node, IsUp: true),
@@ -64,16 +64,17 @@ internal static class StageActionReader
         return open > 0 && text.EndsWith(')') ? (text[..open], text[(open + 2)..^1]) : null;
     }
 
-    private static MessageTravels? Message(string ends, string text) =>
-        ends.Split(" -> ") is [var from, var to] ? new MessageTravels(Names(from), Names(to), text, IsLost: false)
+    private static MessageTravels? ReadMessage(string ends, string text) =>
+        ends.Split(" -> ") is [var from, var to] ? new MessageTravels(
+            ReadNames(from), ReadNames(to), text, IsLost: false)
         : ends.Split(" -x ") is [var sender, var missed]
-            ? new MessageTravels(Names(sender), Names(missed), text, IsLost: true)
+            ? new MessageTravels(ReadNames(sender), ReadNames(missed), text, IsLost: true)
             : null;
 
-    private static NodeShows Shown(string node, string text) =>
+    private static NodeShows ReadShown(string node, string text) =>
         new(node.Trim(), text.TrimEnd('!').TrimEnd(), text.EndsWith('!'));
 
     /// <summary>The names in a list with commas.</summary>
-    public static ImmutableArray<string> Names(string text) =>
+    public static ImmutableArray<string> ReadNames(string text) =>
         [.. text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
 }

@@ -48,7 +48,7 @@ internal static class StoryChecks
                 continue;
             }
 
-            foreach (var problem in ProblemsOf(situation, run, read.Invariant))
+            foreach (var problem in FindProblems(situation, run, read.Invariant))
             {
                 faults.Add(situation.Line, problem, "Describe what happens in the run.");
             }
@@ -71,19 +71,19 @@ internal static class StoryChecks
 
     private static void Check(ReadSituation read, string slug, FaultList faults)
     {
-        foreach (var (problem, advice) in OfSettings(read, slug).Concat(OfStage(read.Situation))
-                     .Concat(OfMoments(read.Situation)))
+        foreach (var (problem, advice) in CheckSettings(read, slug).Concat(CheckStage(read.Situation))
+                     .Concat(CheckMoments(read.Situation)))
         {
             faults.Add(read.Line, $"{read.Situation.Name}: {problem}", advice);
         }
     }
 
-    private static IEnumerable<(string Problem, string Advice)> OfSettings(ReadSituation read, string slug) =>
+    private static IEnumerable<(string Problem, string Advice)> CheckSettings(ReadSituation read, string slug) =>
         read.Link.Split('?')[0] == slug
-            ? ScenarioLink.Problems(read.Link).Select(problem => (problem, "Correct the settings."))
+            ? ScenarioLink.FindProblems(read.Link).Select(problem => (problem, "Correct the settings."))
             : [($"`{read.Link}` is another scenario.", $"Write `{slug}` with its settings.")];
 
-    private static IEnumerable<(string Problem, string Advice)> OfStage(Situation situation)
+    private static IEnumerable<(string Problem, string Advice)> CheckStage(Situation situation)
     {
         var nodes = situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name).ToImmutableArray();
         foreach (var node in nodes.CountBy(node => node, StringComparer.Ordinal).Where(node => node.Value > 1))
@@ -96,14 +96,14 @@ internal static class StoryChecks
             yield return ("a row is too long.", $"A row has up to {MaxRowNodes} nodes, a circle up to {MaxCircleNodes}.");
         }
 
-        foreach (var name in situation.Moments.SelectMany(moment => moment.Actions).SelectMany(Named)
+        foreach (var name in situation.Moments.SelectMany(moment => moment.Actions).SelectMany(ListNames)
                      .Except(nodes, StringComparer.Ordinal))
         {
             yield return ($"\"{name}\" is not on the stage.", $"There are {string.Join(", ", nodes)}.");
         }
     }
 
-    private static IEnumerable<(string Problem, string Advice)> OfMoments(Situation situation)
+    private static IEnumerable<(string Problem, string Advice)> CheckMoments(Situation situation)
     {
         if (situation.Moments.Count(moment => moment.IsKept is not null) != 1)
         {
@@ -113,7 +113,7 @@ internal static class StoryChecks
         }
     }
 
-    private static IEnumerable<string> Named(StageAction action) => action switch
+    private static IEnumerable<string> ListNames(StageAction action) => action switch
     {
         MessageTravels message => message.From.Concat(message.To),
         NodeShows shown => [shown.Node],
@@ -125,7 +125,7 @@ internal static class StoryChecks
         _ => [],
     };
 
-    private static IEnumerable<string> ProblemsOf(ReadSituation read, ScenarioRun run, string? invariant)
+    private static IEnumerable<string> FindProblems(ReadSituation read, ScenarioRun run, string? invariant)
     {
         var name = read.Situation.Name;
         if (invariant is not null

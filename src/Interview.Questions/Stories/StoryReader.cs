@@ -26,7 +26,7 @@ internal sealed class StoryReader
     public StoryReader(string slug, BankFile file, MarkdownBody body, Fields fields)
     {
         (_slug, _file, _body, _fields) = (slug, file, body, fields);
-        _stage = StageActionReader.Stage(_fields.Text("stage"));
+        _stage = StageActionReader.ReadStage(_fields.Text("stage"));
     }
 
     /// <summary>The keys of the front matter that only a story has.</summary>
@@ -54,7 +54,7 @@ internal sealed class StoryReader
     /// <summary>Parses a story from Markdown blocks. The result has no story if the file has errors.</summary>
     public ReadStory Read(string title, string summary, IReadOnlyList<Block> blocks)
     {
-        var sections = Sections(blocks).ToLookup(section => section.Name is Say or Avoid);
+        var sections = SplitSections(blocks).ToLookup(section => section.Name is Say or Avoid);
         var situations = sections[false].Select(Situation).ToImmutableArray();
         if (situations.IsEmpty)
         {
@@ -68,17 +68,17 @@ internal sealed class StoryReader
             _fields.Has("rank") ? _fields.Integer("rank", 1, MaxRank) : null,
             _fields.Text("promise"),
             _fields.OptionalText("invariant"),
-            Guess(),
-            Texts("words"),
+            ReadGuess(),
+            ReadTexts("words"),
             [.. situations.Select(read => read.Situation)],
-            Quote(sections[true], Say),
-            Quote(sections[true], Avoid))
+            ReadQuote(sections[true], Say),
+            ReadQuote(sections[true], Avoid))
         {
-            Names = Texts("names"),
-            Terms = Texts("terms"),
+            Names = ReadTexts("names"),
+            Terms = ReadTexts("terms"),
             Steering = _fields.OptionalText("steering"),
             Controls = [.. ReadPairs("controls")],
-            Legend = Texts("legend"),
+            Legend = ReadTexts("legend"),
             Challenges = ScenarioCatalog.Find(_slug) is { } scenario
                 ? new ChallengeReader(scenario, _file.Faults).ReadAll(_fields)
                 : [],
@@ -87,7 +87,7 @@ internal sealed class StoryReader
             _slug, _file, _file.Faults.IsEmpty ? story : null, story.Invariant, situations, Links: []);
     }
 
-    private StoryGuess Guess()
+    private StoryGuess ReadGuess()
     {
         var choices = _fields.Texts("choices").Select(choice => choice.Value).ToImmutableArray();
         var answer = _fields.Text("answer");
@@ -100,7 +100,7 @@ internal sealed class StoryReader
         return new StoryGuess(_fields.Text("question"), choices, answer);
     }
 
-    private ImmutableSortedDictionary<string, string> Texts(string key) =>
+    private ImmutableSortedDictionary<string, string> ReadTexts(string key) =>
         ReadPairs(key).ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     private IEnumerable<KeyValuePair<string, string>> ReadPairs(string key) => (_fields.Map(key)?.Entries ?? [])
@@ -108,19 +108,19 @@ internal sealed class StoryReader
         .Select(entry => KeyValuePair.Create(entry.Key, ((YamlText)entry.Value).Value));
 
     /// <summary>The headings, each with the blocks up to the next.</summary>
-    private IEnumerable<Section> Sections(IReadOnlyList<Block> blocks)
+    private IEnumerable<Section> SplitSections(IReadOnlyList<Block> blocks)
     {
         for (var i = 0; i < blocks.Count; i++)
         {
             if (blocks[i] is HeadingBlock heading)
             {
                 var rest = blocks.Skip(i + 1).TakeWhile(block => block is not HeadingBlock).ToArray();
-                yield return new Section(PlainText.Of(heading.Inline), _body.LineOf(heading), rest);
+                yield return new Section(PlainText.Extract(heading.Inline), _body.LineOf(heading), rest);
             }
         }
     }
 
-    private RichText Quote(IEnumerable<Section> sections, string name)
+    private RichText ReadQuote(IEnumerable<Section> sections, string name)
     {
         if (sections.FirstOrDefault(section => section.Name == name) is { Blocks.Count: > 0 } section)
         {
@@ -151,7 +151,7 @@ internal sealed class StoryReader
         var situation = new Situation(
             section.Name,
             codes[0].Contains('?', StringComparison.Ordinal) ? codes[0][(codes[0].IndexOf('?') + 1)..] : "",
-            stage is null ? _stage : StageActionReader.Stage(stage[StageKey.Length..]),
+            stage is null ? _stage : StageActionReader.ReadStage(stage[StageKey.Length..]),
             [.. list.OfType<ListItemBlock>().Select(moments.Read)]);
         var fact = codes.FirstOrDefault(code => code.StartsWith(FactKey, StringComparison.Ordinal));
         return new ReadSituation(situation, section.Line, codes[0], fact?[FactKey.Length..], [.. moments.Pointers]);

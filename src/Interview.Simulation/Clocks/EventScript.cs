@@ -85,7 +85,7 @@ public sealed class EventScript
 
     private int? FindSend(ScriptEvent receipt, int position)
     {
-        if (receipt.Sends is { } sent && Events.Count(other => Same(other.Sends, sent)) > 1)
+        if (receipt.Sends is { } sent && Events.Count(other => AreEqual(other.Sends, sent)) > 1)
         {
             throw ScriptCursor.Fault(position, $"\"{sent}\" is sent more than once.");
         }
@@ -95,7 +95,8 @@ public sealed class EventScript
             return null;
         }
 
-        var sending = Enumerable.Range(0, Events.Length).Where(index => Same(Events[index].Sends, message)).ToArray();
+        var sending =
+            Enumerable.Range(0, Events.Length).Where(index => AreEqual(Events[index].Sends, message)).ToArray();
         return sending.Length > 0
             ? sending[0]
             : throw ScriptCursor.Fault(position, $"\"{message}\" is received and never sent.");
@@ -133,5 +134,5 @@ public sealed class EventScript
         return order;
     }
 
-    private static bool Same(string? one, string other) => string.Equals(one, other, StringComparison.Ordinal);
+    private static bool AreEqual(string? left, string right) => string.Equals(left, right, StringComparison.Ordinal);
 }

@@ -36,13 +36,13 @@ internal sealed class EventScriptReader(string text)
     private void ReadProcess()
     {
         var position = _cursor.SkipBlanks();
-        var name = _cursor.Name("the name of a process");
+        var name = _cursor.ReadName("the name of a process");
         if (_processes.Any(process => string.Equals(process.Name, name, StringComparison.Ordinal)))
         {
             throw ScriptCursor.Fault(position, $"there is already a process named \"{name}\".");
         }
 
-        var start = _cursor.TryTakeWord("from") ? Stamp() : default;
+        var start = _cursor.TryTakeWord("from") ? ReadStamp() : default;
         _cursor.Take(':', start == default ? "\":\" or \"from\"" : "\":\"");
         _processes.Add(new ScriptProcess(name, start));
         do
@@ -55,28 +55,28 @@ internal sealed class EventScriptReader(string text)
     private void ReadEvent()
     {
         var position = _cursor.SkipBlanks();
-        var name = _cursor.Name("the name of an event");
+        var name = _cursor.ReadName("the name of an event");
         if (_events.Any(other => string.Equals(other.Event.Name, name, StringComparison.Ordinal)))
         {
             throw ScriptCursor.Fault(position, $"there is already an event named \"{name}\".");
         }
 
-        long? reading = _cursor.TryTake('@') ? _cursor.Number("a clock reading") : null;
+        long? reading = _cursor.TryTake('@') ? _cursor.ReadNumber("a clock reading") : null;
         var read = new ScriptEvent(name, _processes.Count - 1, reading);
         if (_cursor.TryTake('('))
         {
-            read = Action(read);
+            read = ReadAction(read);
             _cursor.Take(')', "\")\"");
         }
 
         _events.Add((read, position));
     }
 
-    private ScriptEvent Action(ScriptEvent read)
+    private ScriptEvent ReadAction(ScriptEvent read)
     {
         if (_cursor.TryTakeWord("send"))
         {
-            return read with { Sends = _cursor.Name("the name of a message") };
+            return read with { Sends = _cursor.ReadName("the name of a message") };
         }
 
         if (!_cursor.TryTakeWord("receive"))
@@ -85,17 +85,17 @@ internal sealed class EventScriptReader(string text)
         }
 
         return _cursor.IsAt('(')
-            ? read with { FromOutside = Stamp() }
-            : read with { Receives = _cursor.Name("the name of a message or a stamp such as (9,5)") };
+            ? read with { FromOutside = ReadStamp() }
+            : read with { Receives = _cursor.ReadName("the name of a message or a stamp such as (9,5)") };
     }
 
-    private HybridTime Stamp()
+    private HybridTime ReadStamp()
     {
         _cursor.Take('(', "\"(\"");
-        var wall = _cursor.Number("a wall time");
+        var wall = _cursor.ReadNumber("a wall time");
         _cursor.Take(',', "\",\"");
         var position = _cursor.SkipBlanks();
-        var logical = _cursor.Number("a logical time");
+        var logical = _cursor.ReadNumber("a logical time");
         _cursor.Take(')', "\")\"");
         return logical is >= 0 and <= int.MaxValue
             ? new HybridTime(wall, (int)logical)

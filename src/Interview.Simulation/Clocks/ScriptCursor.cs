@@ -68,7 +68,7 @@ internal sealed class ScriptCursor(string text)
         return true;
     }
 
-    public string Name(string what)
+    public string ReadName(string what)
     {
         var start = SkipBlanks();
         while (_next < text.Length && IsNameCharacter(text[_next]))
@@ -79,7 +79,7 @@ internal sealed class ScriptCursor(string text)
         return _next > start ? text[start.._next] : throw Expected(what);
     }
 
-    public long Number(string what)
+    public long ReadNumber(string what)
     {
         var start = SkipBlanks();
         _next += IsAt('-') ? 1 : 0;

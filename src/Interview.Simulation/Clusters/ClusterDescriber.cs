@@ -10,7 +10,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     where TMessage : IEquatable<TMessage>
 {
     public INarratedNode<TState, TMessage> Node { get; } =
-        node as INarratedNode<TState, TMessage> ?? new PlainWords<TState, TMessage>();
+        node as INarratedNode<TState, TMessage> ?? new DefaultDescriber<TState, TMessage>();
 
     /// <summary>A lazy cache of process names, which long traces look up often.</summary>
     private readonly string?[] _lanes = new string?[options.Processes];
@@ -31,8 +31,8 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
 
     public string Name(ScheduledFault fault) => fault.Kind switch
     {
-        ClusterActionKind.Partition => Cut(fault.Cuts),
-        ClusterActionKind.ClockJump => Jump(fault.Process, fault.JumpMicroseconds),
+        ClusterActionKind.Partition => DescribeCut(fault.Cuts),
+        ClusterActionKind.ClockJump => DescribeJump(fault.Process, fault.JumpMicroseconds),
         _ => Plain(fault.Kind, fault.Process),
     };
 
@@ -41,13 +41,14 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         var process = Lane(action.Process);
         return action.Kind switch
         {
-            ClusterActionKind.Deliver => $"{process} gets {Message(state, action)} from {Lane(action.Other)}",
-            ClusterActionKind.Drop => $"{Message(state, action)} from {Lane(action.Other)} to {process} is lost",
+            ClusterActionKind.Deliver => $"{process} gets {DescribeMessage(state, action)} from {Lane(action.Other)}",
+            ClusterActionKind.Drop =>
+                $"{DescribeMessage(state, action)} from {Lane(action.Other)} to {process} is lost",
             ClusterActionKind.Duplicate =>
-                $"{Message(state, action)} from {Lane(action.Other)} to {process} will arrive once more",
+                $"{DescribeMessage(state, action)} from {Lane(action.Other)} to {process} will arrive once more",
             ClusterActionKind.FireTimer => $"{Node.DescribeTimer(action.Other)} of {process} fires",
-            ClusterActionKind.Partition => Cut(options.Partitions[action.Other]),
-            ClusterActionKind.ClockJump => Jump(action.Process, options.JumpMicroseconds),
+            ClusterActionKind.Partition => DescribeCut(options.Partitions[action.Other]),
+            ClusterActionKind.ClockJump => DescribeJump(action.Process, options.JumpMicroseconds),
             _ => Plain(action.Kind, action.Process),
         };
     }
@@ -61,11 +62,11 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         _ => "all links work again",
     };
 
-    private string Jump(int process, long microseconds) => string.Create(
+    private string DescribeJump(int process, long microseconds) => string.Create(
         CultureInfo.InvariantCulture, $"the clock of {Lane(process)} jumps by {microseconds / 1e6:0.######} s");
 
     /// <summary>Describes which links a partition cuts.</summary>
-    private string Cut(Cuts cuts)
+    private string DescribeCut(Cuts cuts)
     {
         var deaf = Enumerable.Range(0, options.Processes)
             .Where(to => cuts.Heard(to, options.Processes) < options.Processes)
@@ -76,7 +77,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     private IEnumerable<string> Unheard(Cuts cuts, int to) =>
         Enumerable.Range(0, options.Processes).Where(from => cuts.IsCut(from, to)).Select(Lane);
 
-    public string Reason(ClusterAction action, ClusterGuard guard)
+    public string DescribeReason(ClusterAction action, ClusterGuard guard)
     {
         var process = Lane(action.Process);
         return guard switch
@@ -91,7 +92,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         };
     }
 
-    public string Ignored(
+    public string DescribeIgnored(
         ClusterReactions<TState, TMessage> reactions, ClusterState<TState, TMessage> state, ClusterAction action)
     {
         if (action.Kind is not (ClusterActionKind.Deliver or ClusterActionKind.FireTimer))
@@ -104,7 +105,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
             ?? $"{Lane(action.Process)} would ignore it.";
     }
 
-    private string Message(ClusterState<TState, TMessage> state, ClusterAction action)
+    private string DescribeMessage(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         var index = state.IndexOf(action);
         return index < 0 ? "a message" : Node.Describe(state.MessageParts[index].Value.Message);

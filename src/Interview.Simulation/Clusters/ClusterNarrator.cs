@@ -10,8 +10,8 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
 {
     private readonly ClusterSystem<TState, TMessage> _system;
     private readonly ClusterReactions<TState, TMessage> _reactions;
-    private readonly ClusterDescriber<TState, TMessage> _words;
-    private readonly ClusterTraceWriter<TState, TMessage> _story;
+    private readonly ClusterDescriber<TState, TMessage> _describer;
+    private readonly ClusterTraceWriter<TState, TMessage> _writer;
     private readonly Effects<TMessage> _effects = new() { KeepsNotes = true };
 
     /// <summary>The in-flight messages and their send events, oldest first.</summary>
@@ -21,17 +21,17 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
     {
         _system = system;
         _reactions = new(system.Node, system.Options);
-        _words = new(system.Node, system.Options);
-        _story = new(_words, system.Options.Processes);
+        _describer = new(system.Node, system.Options);
+        _writer = new(_describer, system.Options.Processes);
         for (var i = 0; i < system.Options.Processes; i++)
         {
             _effects.Clear();
-            _story.Start(i, system.Node.Start(i, _effects));
+            _writer.Start(i, system.Node.Start(i, _effects));
             RecordEffects(i);
         }
     }
 
-    public Trace Build() => _story.Trace.Build();
+    public Trace Build() => _writer.Trace.Build();
 
     public void Step(
         in ClusterState<TState, TMessage> before,
@@ -45,25 +45,25 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         {
             case ClusterActionKind.Deliver:
                 var (arrived, sending) = Take(action, _system.Options.Network == Network.UnorderedDuplicating);
-                _story.Receive(process, arrived.From, arrived.Message, sending, state, reached);
+                _writer.Receive(process, arrived.From, arrived.Message, sending, state, reached);
                 break;
             case ClusterActionKind.FireTimer:
-                _story.Timer(process, action.Other, state, reached);
+                _writer.Timer(process, action.Other, state, reached);
                 break;
             case ClusterActionKind.Restart:
-                _story.Restart(process, state, reached);
+                _writer.Restart(process, state, reached);
                 break;
             case ClusterActionKind.Drop:
                 var (lost, sent) = Take(action, stays: false);
-                _story.Drop(process, lost.From, lost.Message, sent);
+                _writer.Drop(process, lost.From, lost.Message, sent);
                 break;
             case ClusterActionKind.Duplicate:
                 _inFlight.Add(Take(action, stays: true));
-                _story.AddEvent(process, TraceEventKind.Local, _words.Name(before, action));
+                _writer.AddEvent(process, TraceEventKind.Local, _describer.Name(before, action));
                 break;
             default:
-                _story.AddEvent(
-                    process, ClusterDescriber<TState, TMessage>.KindOf(action.Kind), _words.Name(before, action));
+                _writer.AddEvent(
+                    process, ClusterDescriber<TState, TMessage>.KindOf(action.Kind), _describer.Name(before, action));
                 break;
         }
 
@@ -75,12 +75,12 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
 
     private void RecordEffects(int process)
     {
-        _story.Effects(process, _effects);
+        _writer.Effects(process, _effects);
         foreach (var (to, message) in _effects.SentSpan)
         {
             var digest = new Fingerprint();
             _system.Node.AddTo(message, digest);
-            _inFlight.Add((new(process, to, message, digest.Value), _story.Send(process, to, message)));
+            _inFlight.Add((new(process, to, message, digest.Value), _writer.Send(process, to, message)));
         }
     }
 

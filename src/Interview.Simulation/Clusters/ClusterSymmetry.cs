@@ -59,15 +59,15 @@ internal sealed class ClusterSymmetry<TState, TMessage>
             }
         }
 
-        return _least.Select(other => Renumbered(state, other)).MinBy(other => other.Digest)!;
+        return _least.Select(other => Renumber(state, other)).MinBy(other => other.Digest)!;
     }
 
-    private int CompareProcesses(ClusterState<TState, TMessage> state, int one, int other)
+    private int CompareProcesses(ClusterState<TState, TMessage> state, int left, int right)
     {
         var order = 0;
         for (var number = 0; number < state.NodeParts.Length && order == 0; number++)
         {
-            order = Process(state, one, number).Digest.CompareTo(Process(state, other, number).Digest);
+            order = Process(state, left, number).Digest.CompareTo(Process(state, right, number).Digest);
         }
 
         return order;
@@ -76,7 +76,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     private Part<TState> Process(ClusterState<TState, TMessage> state, int renumbering, int number) =>
         _nodes.Of(state.NodeParts[_all[renumbering].OldOf(number)], renumbering);
 
-    private ClusterState<TState, TMessage> Renumbered(ClusterState<TState, TMessage> state, int other) => other == 0
+    private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int other) => other == 0
         ? state
         : _draft.Build(
             [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
@@ -90,7 +90,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         var next = Successors(state);
         foreach (var (other, swap) in _all.Index().Where(item => next is not null && item.Item.IsSwap))
         {
-            if (Successors(Renumbered(state, other))?.SetEquals(next!.Select(item => Renumbered(item, other))) != true)
+            if (Successors(Renumber(state, other))?.SetEquals(next!.Select(item => Renumber(item, other))) != true)
             {
                 var first = Enumerable.Range(0, swap.Numbers.Length).First(number => swap.OldOf(number) != number);
                 throw new InvalidOperationException(

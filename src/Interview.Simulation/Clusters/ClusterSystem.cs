@@ -27,7 +27,7 @@ public sealed class ClusterSystem<TState, TMessage>
 {
     private readonly ClusterDraft<TState, TMessage> _draft;
     private readonly ClusterReactions<TState, TMessage> _reactions;
-    private readonly ClusterDescriber<TState, TMessage> _words;
+    private readonly ClusterDescriber<TState, TMessage> _describer;
     private readonly ReactionCache<TState, TMessage> _known;
     private readonly List<ClusterAction> _candidates = [];
     private ClusterSymmetry<TState, TMessage>? _symmetry;
@@ -43,7 +43,7 @@ public sealed class ClusterSystem<TState, TMessage>
         _draft = new(node, options.Network);
         _reactions = new(node, Options);
         _known = new(_reactions, _draft);
-        _words = new(node, Options);
+        _describer = new(node, Options);
         Initial = Start();
     }
 
@@ -160,7 +160,7 @@ public sealed class ClusterSystem<TState, TMessage>
 
     /// <inheritdoc/>
     public string Name(in ClusterState<TState, TMessage> state, in ClusterAction action) =>
-        _words.Name(state, action);
+        _describer.Name(state, action);
 
     /// <inheritdoc/>
     public void Disabled(in ClusterState<TState, TMessage> state, ICollection<DisabledAction> into)
@@ -172,11 +172,12 @@ public sealed class ClusterSystem<TState, TMessage>
             var guard = ClusterGuards.Check(state, action, Options);
             if (guard is not ClusterGuard.Open and not ClusterGuard.NotThere)
             {
-                into.Add(new DisabledAction(_words.Name(state, action), _words.Reason(action, guard)));
+                into.Add(new DisabledAction(_describer.Name(state, action), _describer.DescribeReason(action, guard)));
             }
             else if (guard == ClusterGuard.Open && !TryApply(state, action, out _))
             {
-                into.Add(new DisabledAction(_words.Name(state, action), _words.Ignored(_reactions, state, action)));
+                into.Add(new DisabledAction(
+                    _describer.Name(state, action), _describer.DescribeIgnored(_reactions, state, action)));
             }
         }
     }

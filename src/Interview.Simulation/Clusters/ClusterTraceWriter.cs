@@ -9,7 +9,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
-    private readonly ClusterDescriber<TState, TMessage> _words;
+    private readonly ClusterDescriber<TState, TMessage> _describer;
     private readonly List<StateChange>[] _shown;
     private readonly long[] _operations;
     private readonly List<StateChange> _changes = [];
@@ -17,7 +17,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
 
     public ClusterTraceWriter(ClusterDescriber<TState, TMessage> words, int processes)
     {
-        _words = words;
+        _describer = words;
         _operations = new long[processes];
         _shown = new List<StateChange>[processes];
         Trace = new TraceBuilder([.. Enumerable.Range(0, processes).Select(words.Node.Lane)]);
@@ -25,7 +25,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
 
     private ClusterTraceWriter(ClusterTraceWriter<TState, TMessage> other)
     {
-        (_words, _operations, Trace) = (other._words, [.. other._operations], other.Trace.Copy());
+        (_describer, _operations, Trace) = (other._describer, [.. other._operations], other.Trace.Copy());
         _shown = Array.ConvertAll(other._shown, shown => new List<StateChange>(shown));
     }
 
@@ -37,11 +37,11 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     public void Start(int process, in TState state)
     {
         _shown[process] = [];
-        _words.Node.Describe(process, state, _shown[process]);
+        _describer.Node.Describe(process, state, _shown[process]);
         if (_shown[process].Count > 0)
         {
             Trace.Add(
-                process, TraceEventKind.Local, Sentence($"{_words.Lane(process)} starts"), [.. _shown[process]]);
+                process, TraceEventKind.Local, Sentence($"{_describer.Lane(process)} starts"), [.. _shown[process]]);
         }
     }
 
@@ -49,25 +49,27 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
         Trace.Receive(
             process,
             sending,
-            Sentence($"{_words.Lane(process)} gets {_words.Node.Describe(message)} from {_words.Lane(from)}"),
+            Sentence(
+                $"{_describer.Lane(process)} gets {_describer.Node.Describe(message)} from {_describer.Lane(from)}"),
             Changes(process, before, after));
 
     public void Timer(int process, int timer, in TState before, in TState after) => Trace.Add(
         process,
         TraceEventKind.Timer,
-        Sentence($"{_words.Node.DescribeTimer(timer)} of {_words.Lane(process)} fires"),
+        Sentence($"{_describer.Node.DescribeTimer(timer)} of {_describer.Lane(process)} fires"),
         Changes(process, before, after));
 
     public void Restart(int process, in TState before, in TState after) => Trace.Add(
         process,
         TraceEventKind.Restart,
-        Sentence($"{_words.Lane(process)} is back with what it had stored"),
+        Sentence($"{_describer.Lane(process)} is back with what it had stored"),
         Changes(process, before, after));
 
     public void Drop(int process, int from, in TMessage message, int sending) => Trace.Drop(
         process,
         sending,
-        Sentence($"{_words.Node.Describe(message)} from {_words.Lane(from)} to {_words.Lane(process)} is lost"));
+        Sentence(
+            $"{_describer.Node.Describe(message)} from {_describer.Lane(from)} to {_describer.Lane(process)} is lost"));
 
     public void AddEvent(int process, TraceEventKind kind, string text) =>
         Trace.Add(process, kind, Sentence($"{text}"));
@@ -82,14 +84,14 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
                 _operations[process] = happened.Value;
             }
 
-            var operation = _words.Node.DescribeOperation(_operations[process]);
+            var operation = _describer.Node.DescribeOperation(_operations[process]);
             var text = happened.IsReturn
-                ? $"gets {_words.Node.DescribeResult(_operations[process], happened.Value)} for {operation}"
+                ? $"gets {_describer.Node.DescribeResult(_operations[process], happened.Value)} for {operation}"
                 : $"begins {operation}";
             AddEvent(
                 process,
                 happened.IsReturn ? TraceEventKind.Return : TraceEventKind.Invoke,
-                $"{_words.Lane(process)} {text}");
+                $"{_describer.Lane(process)} {text}");
         }
 
         for (var i = 0; i < effects.NoteSpan.Length; i++)
@@ -109,10 +111,10 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
         var sending = Trace.Add(
             process,
             TraceEventKind.Send,
-            Sentence($"{_words.Lane(process)} sends {_words.Node.Describe(message)} to {_words.Lane(to)}"));
+            Sentence($"{_describer.Lane(process)} sends {_describer.Node.Describe(message)} to {_describer.Lane(to)}"));
 
         // This is the only record of the recipient if the message is still in flight when the run ends.
-        Trace.Name($"sends to {_words.Lane(to)}");
+        Trace.Name($"sends to {_describer.Lane(to)}");
         return sending;
     }
 
@@ -137,7 +139,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
         var shown = _shown[process];
         _next.Clear();
         _changes.Clear();
-        _words.Node.Describe(process, after, _next);
+        _describer.Node.Describe(process, after, _next);
         for (var i = 0; i < _next.Count; i++)
         {
             if (i >= shown.Count || _next[i] != shown[i])

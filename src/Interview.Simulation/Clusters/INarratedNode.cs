@@ -47,7 +47,7 @@ public interface INarratedNode<TState, TMessage>
 }
 
 /// <summary>Default trace text for nodes that don't provide their own.</summary>
-internal sealed class PlainWords<TState, TMessage> : INarratedNode<TState, TMessage>
+internal sealed class DefaultDescriber<TState, TMessage> : INarratedNode<TState, TMessage>
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {

@@ -64,9 +64,9 @@ internal sealed class InFlightMessages<TMessage>(Network network)
 
     private int IndexOf(ClusterAction action) => IndexOf(CollectionsMarshal.AsSpan(_messages), action);
 
-    private bool ComesBefore(in Envelope<TMessage> one, in Envelope<TMessage> sent)
+    private bool ComesBefore(in Envelope<TMessage> queued, in Envelope<TMessage> sent)
     {
-        var order = one.CompareTo(sent);
-        return order < 0 || (network == Network.Ordered && one.IsOnLinkOf(sent));
+        var order = queued.CompareTo(sent);
+        return order < 0 || (network == Network.Ordered && queued.IsOnLinkOf(sent));
     }
 }

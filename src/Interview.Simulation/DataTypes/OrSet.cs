@@ -45,5 +45,5 @@ public sealed record OrSet<T> : IMergeable<OrSet<T>>
     /// <inheritdoc/>
     public OrSet<T> Merge(OrSet<T> other) => new(_store.Merge(other._store));
 
-    private static bool AreEqual(T one, T other) => EqualityComparer<T>.Default.Equals(one, other);
+    private static bool AreEqual(T left, T right) => EqualityComparer<T>.Default.Equals(left, right);
 }

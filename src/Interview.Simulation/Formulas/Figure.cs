@@ -8,23 +8,23 @@ internal static class Figure
     /// <summary>
     /// Formats a number with up to six significant digits, such as <c>0.634</c>, <c>8420</c> or <c>1.01e-6</c>.
     /// </summary>
-    public static string Of(double number)
+    public static string Format(double number)
     {
         var size = Math.Abs(number);
         return size is 0 or (>= 1e-4 and < 1e9)
-            ? Of(Math.Round(number, Math.Clamp(5 - Exponent(size), 0, 10)), 10)
+            ? Format(Math.Round(number, Math.Clamp(5 - Exponent(size), 0, 10)), 10)
             : number.ToString("0.####e0", CultureInfo.InvariantCulture);
     }
 
     /// <summary>Formats a fraction as a decimal with up to six significant digits.</summary>
-    public static string Of(Fraction number) => Of(number.ToDouble());
+    public static string Format(Fraction number) => Format(number.ToDouble());
 
     /// <summary>Formats a number with at most the given decimal places and no trailing zeros.</summary>
-    public static string Of(double number, int digits) =>
+    public static string Format(double number, int digits) =>
         number.ToString($"0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a number with at most the given decimal places and no trailing zeros.</summary>
-    public static string Of(decimal number, int digits) =>
+    public static string Format(decimal number, int digits) =>
         number.ToString($"0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
     /// <summary>
@@ -34,7 +34,7 @@ internal static class Figure
         number.ToString($"#,0.{new string('#', digits)}", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a fraction such as 0.4176 as <c>41.76%</c>, with at most the given decimal places.</summary>
-    public static string Percent(double share, int digits) => $"{Of(100 * share, digits)}%";
+    public static string Percent(double share, int digits) => $"{Format(100 * share, digits)}%";
 
     private static int Exponent(double size) => size == 0 ? 0 : (int)Math.Floor(Math.Log10(size));
 }

@@ -54,9 +54,9 @@ internal sealed class Configurations<TState>(int words)
         Array.Resize(ref _states, capacity);
         Array.Resize(ref _done, checked(capacity * words));
         _slots = new int[2 * capacity];
-        for (var one = 0; one < _count; one++)
+        for (var index = 0; index < _count; index++)
         {
-            _slots[FreeSlot(_keys[one])] = one + 1;
+            _slots[FreeSlot(_keys[index])] = index + 1;
         }
     }
 

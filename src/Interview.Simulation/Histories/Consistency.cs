@@ -103,8 +103,8 @@ public static class Consistency
     public static AnomalyReport ListAppend(IReadOnlyList<Transaction> transactions)
     {
         var history = new ListHistory(transactions);
-        var direct = DirectAnomalies.Of(history).ToArray();
-        var edges = Dependencies.Of(history, history.Keys.Where(history.HasOrder));
+        var direct = DirectAnomalies.Find(history).ToArray();
+        var edges = Dependencies.Find(history, history.Keys.Where(history.HasOrder));
         return new AnomalyReport(
             [
                 .. direct.Concat(new CycleSearch(transactions, edges).Find())

@@ -66,7 +66,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
             return parts.Select(part => rule.Find(model, GetOperations(part), budget.CreateChild(maxStates)));
         }
 
-        var searches = Array.ConvertAll(parts, part => new SearchAhead(
+        var searches = Array.ConvertAll(parts, part => new SpeculativeSearch(
             own => rule.Find(model, GetOperations(part), own), budget.CreateIndependent(maxStates)));
         Processors.RunParallel(searches.Length, processor => searches[processor].Run());
         return searches.Select(searche => searche.Charge(budget));

@@ -43,7 +43,7 @@ public sealed partial record HistoryFile(
         if (isEdn || EventText.IsLog(text))
         {
             var events = new EventText(text);
-            var pairs = new EventPairs(events, isEdn ? events.Maps() : events.Lines());
+            var pairs = new EventPairs(events, isEdn ? events.ReadMaps() : events.ReadLines());
             var operations = pairs.Read();
             var file = pairs.HasTexts ? OfTexts(operations) : Of(operations, initial ?? "nil");
             return file with { ClientWord = "process" };
@@ -81,7 +81,7 @@ public sealed partial record HistoryFile(
 
     /// <summary>Explains in one sentence why the given operations contradict each other.</summary>
     /// <param name="core">The conflicting operations from a check of this history.</param>
-    public string Explain(IllegalCore core) => new Contradiction(this, core).Sentence();
+    public string Explain(IllegalCore core) => new Contradiction(this, core).Explain();
 
     /// <summary>
     /// Formats a time in this history's notation: an integer, or ISO 8601 (in UTC if the input had offsets).

@@ -66,7 +66,7 @@ internal sealed class NextOperations
 
     private int At(int place) => place == Head ? Processes.None : place;
 
-    private int Compare(int one, int other) => (_calls[one], one).CompareTo((_calls[other], other));
+    private int Compare(int left, int right) => (_calls[left], left).CompareTo((_calls[right], right));
 
     private void Insert(int operation, int after)
     {

@@ -30,15 +30,16 @@ public static class ObjectKinds
     public static ObjectKind Of(IEnumerable<Operation<Request, string>> history)
     {
         var requests = history.Select(operation => operation.Input).ToList();
-        var telling = requests.Where(input => Of(input.Verb) is not null).DistinctBy(input => Of(input.Verb)).ToArray();
-        if (telling is [var first, var second, ..])
+        var distinctKinds =
+            requests.Where(input => Of(input.Verb) is not null).DistinctBy(input => Of(input.Verb)).ToArray();
+        if (distinctKinds is [var first, var second, ..])
         {
             throw new FormatException(
                 $"All objects in a history must have the same type, but “{first}” is for a {Word(first)} and "
                 + $"“{second}” is for a {Word(second)}.");
         }
 
-        var kind = telling is [var only] ? Of(only.Verb)!.Value : ObjectKind.Register;
+        var kind = distinctKinds is [var only] ? Of(only.Verb)!.Value : ObjectKind.Register;
         return kind == ObjectKind.Queue && requests.Exists(input => input.Verb == Verb.Read)
             ? throw new FormatException("A queue doesn't support read. Use dequeue.")
             : kind;

@@ -12,14 +12,14 @@ internal sealed class ProcessCounts
     private readonly ulong[] _words;
 
     /// <summary>Gives each process its bits.</summary>
-    /// <param name="most">Each process's total number of operations.</param>
-    public ProcessCounts(IReadOnlyList<int> most)
+    /// <param name="maxCounts">Each process's total number of operations.</param>
+    public ProcessCounts(IReadOnlyList<int> maxCounts)
     {
-        _places = new (int, ulong)[most.Count];
+        _places = new (int, ulong)[maxCounts.Count];
         var (word, bit) = (0, 0);
-        for (var process = 0; process < most.Count; process++)
+        for (var process = 0; process < maxCounts.Count; process++)
         {
-            var bits = BitOperations.Log2((uint)most[process]) + 1;
+            var bits = BitOperations.Log2((uint)maxCounts[process]) + 1;
             (word, bit) = bit + bits > BitsInWord ? (word + 1, 0) : (word, bit);
             _places[process] = (word, 1UL << bit);
             bit += bits;

@@ -55,6 +55,6 @@ public interface ISystem<TState, TAction>
     /// speed.
     /// </remarks>
     int BytesOf(in TState state) => RuntimeHelpers.IsReferenceOrContainsReferences<TState>()
-        ? Unsafe.SizeOf<TState>() + Math.Max(256, Weight.Of(state, this, static system => system.Initial))
+        ? Unsafe.SizeOf<TState>() + Math.Max(256, ObjectSize.Measure(state, this, static system => system.Initial))
         : Unsafe.SizeOf<TState>();
 }

@@ -123,11 +123,11 @@ public sealed class TwoPhaseCommit
     }
 
     /// <inheritdoc/>
-    public string Name(in TwoPhaseState state, in TwoPhaseAction action) => TwoPhaseWords.Name(action);
+    public string Name(in TwoPhaseState state, in TwoPhaseAction action) => TwoPhaseText.Name(action);
 
     /// <inheritdoc/>
     public void Disabled(in TwoPhaseState state, ICollection<DisabledAction> into) =>
-        TwoPhaseWords.Disabled(state, Managers, into);
+        TwoPhaseText.Disabled(state, Managers, into);
 
     /// <inheritdoc/>
     public INarrator<TwoPhaseState, TwoPhaseAction> Narrate() => new TwoPhaseNarrator(Managers);

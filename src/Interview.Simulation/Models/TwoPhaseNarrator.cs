@@ -19,14 +19,14 @@ internal sealed class TwoPhaseNarrator : INarrator<TwoPhaseState, TwoPhaseAction
         [
             new Lane("TM", "transaction manager"),
             .. Enumerable.Range(0, managers)
-                .Select(manager => new Lane(TwoPhaseWords.NameOf(manager), "resource manager")),
+                .Select(manager => new Lane(TwoPhaseText.NameOf(manager), "resource manager")),
         ]);
     }
 
     public void Step(in TwoPhaseState before, in TwoPhaseAction action, in TwoPhaseState after)
     {
         var lane = action.Manager + 1;
-        var text = TwoPhaseWords.Name(action);
+        var text = TwoPhaseText.Name(action);
         switch (action.Kind)
         {
             case TwoPhaseActionKind.DecideCommit or TwoPhaseActionKind.DecideAbort:

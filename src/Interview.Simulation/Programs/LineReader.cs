@@ -63,7 +63,7 @@ internal sealed class LineReader(string line, int number)
         }
     }
 
-    public string Name(string meaning)
+    public string ReadName(string meaning)
     {
         SkipBlanks();
         var end = _at;
@@ -82,7 +82,7 @@ internal sealed class LineReader(string line, int number)
         return name;
     }
 
-    public long Number()
+    public long ReadNumber()
     {
         SkipBlanks();
         var end = _at < line.Length && line[_at] == '-' ? _at + 1 : _at;
@@ -102,18 +102,18 @@ internal sealed class LineReader(string line, int number)
         return value;
     }
 
-    public Expression Expression()
+    public Expression ReadExpression()
     {
-        Expression expression = Term();
+        Expression expression = ReadTerm();
         while (true)
         {
             if (TryTake("+"))
             {
-                expression = new Sum(expression, Term());
+                expression = new Sum(expression, ReadTerm());
             }
             else if (TryTake("-"))
             {
-                expression = new Difference(expression, Term());
+                expression = new Difference(expression, ReadTerm());
             }
             else
             {
@@ -122,9 +122,9 @@ internal sealed class LineReader(string line, int number)
         }
     }
 
-    public Condition Condition()
+    public Condition ReadCondition()
     {
-        var left = Expression();
+        var left = ReadExpression();
         Comparison? sign = true switch
         {
             _ when TryTake("!=") => Comparison.NotEqual,
@@ -136,7 +136,7 @@ internal sealed class LineReader(string line, int number)
             _ => null,
         };
         return sign is { } found
-            ? new Condition(left, found, Expression())
+            ? new Condition(left, found, ReadExpression())
             : throw Expected("one of the operators = != < <= > >=");
     }
 
@@ -147,12 +147,12 @@ internal sealed class LineReader(string line, int number)
     public FormatException Fault(int at, string text) => new(
         string.Create(CultureInfo.InvariantCulture, $"Line {number}, column {at + 1}: {text}"));
 
-    private Term Term()
+    private Term ReadTerm()
     {
         var at = At;
         return at < line.Length && (char.IsAsciiDigit(line[at]) || line[at] == '-')
-            ? new Literal(Number())
-            : new Named(Name("a name or a number"));
+            ? new Literal(ReadNumber())
+            : new Named(ReadName("a name or a number"));
     }
 
     private void SkipBlanks()

@@ -43,7 +43,7 @@ internal sealed class ProgramParser(string text)
     {
         try
         {
-            return Program();
+            return ParseProgram();
         }
         catch (ProgramRuleException broken)
         {
@@ -52,7 +52,7 @@ internal sealed class ProgramParser(string text)
         }
     }
 
-    private ConcurrentProgram Program() => new(
+    private ConcurrentProgram ParseProgram() => new(
         _variables.ToImmutable(),
         _mutexes.ToImmutable(),
         _counters.ToImmutable(),
@@ -75,45 +75,45 @@ internal sealed class ProgramParser(string text)
         if (line.TryTake("thread"))
         {
             _places.Add(new ProgramPlace(_threads.Count), (line, at));
-            _threads.Add((line.Name("the name of the thread"), ImmutableArray.CreateBuilder<ProgramStep>()));
+            _threads.Add((line.ReadName("the name of the thread"), ImmutableArray.CreateBuilder<ProgramStep>()));
             line.ExpectEnd();
         }
         else if (_threads.Count == 0)
         {
-            Declaration(line);
+            ParseDeclaration(line);
             line.ExpectEnd();
         }
         else
         {
-            Step(line);
+            ParseStep(line);
         }
     }
 
-    private void Declaration(LineReader line)
+    private void ParseDeclaration(LineReader line)
     {
         if (line.TryTake("shared"))
         {
             _variablePlaces.Add((line, line.At));
-            var name = line.Name("the name of a shared variable");
+            var name = line.ReadName("the name of a shared variable");
             line.Expect("=", "and its initial value");
-            _variables.Add(new SharedVariable(name, line.Number()));
+            _variables.Add(new SharedVariable(name, line.ReadNumber()));
         }
         else if (line.TryTake("mutex"))
         {
             _mutexPlaces.Add((line, line.At));
-            _mutexes.Add(line.Name("the name of a mutex"));
+            _mutexes.Add(line.ReadName("the name of a mutex"));
         }
         else if (line.TryTake("counter"))
         {
             _counterPlaces.Add((line, line.At));
-            _counters.Add(line.Name("the name of a counter"));
+            _counters.Add(line.ReadName("the name of a counter"));
         }
         else if (_promise.Count == 0 && line.TryTake("promise"))
         {
             _places.Add(new ProgramPlace(-1), (line, line.At));
             do
             {
-                _promise.Add(line.Condition());
+                _promise.Add(line.ReadCondition());
             }
             while (line.TryTake("and"));
         }
@@ -125,7 +125,7 @@ internal sealed class ProgramParser(string text)
         }
     }
 
-    private void Step(LineReader line)
+    private void ParseStep(LineReader line)
     {
         var (thread, steps) = (_threads.Count - 1, _threads[^1].Steps);
         var statements = ImmutableArray.CreateBuilder<Statement>();

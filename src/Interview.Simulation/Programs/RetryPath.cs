@@ -6,7 +6,7 @@ namespace Interview.Simulation.Programs;
 internal static class RetryPath
 {
     /// <summary>All statements from the last read of the expected local up to the compare-and-set.</summary>
-    public static ImmutableArray<Statement> Of(ThreadProgram thread, CompareAndSet swap)
+    public static ImmutableArray<Statement> Find(ThreadProgram thread, CompareAndSet swap)
     {
         var all = thread.Steps.SelectMany(step => step.Statements).ToImmutableArray();
         var end = IndexOf(all, swap);

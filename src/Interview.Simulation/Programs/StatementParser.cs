@@ -11,14 +11,14 @@ internal static class StatementParser
         _ when line.TryTake("read") => Read(line),
         _ when line.TryTake("write") => Write(line),
         _ when line.TryTake("update") => Update(line),
-        _ when line.TryTake("compare-and-set") => Swap(line),
-        _ when line.TryTake("compute") => Compute(line),
-        _ when line.TryTake("require") => new Require(line.Condition()),
-        _ when line.TryTake("lock") => new Acquire(line.Name("the name of a mutex")),
-        _ when line.TryTake("unlock") => new Release(line.Name("the name of a mutex")),
-        _ when line.TryTake("begin") => new Begin(Level(line)),
+        _ when line.TryTake("compare-and-set") => ParseSwap(line),
+        _ when line.TryTake("compute") => ParseCompute(line),
+        _ when line.TryTake("require") => new Require(line.ReadCondition()),
+        _ when line.TryTake("lock") => new Acquire(line.ReadName("the name of a mutex")),
+        _ when line.TryTake("unlock") => new Release(line.ReadName("the name of a mutex")),
+        _ when line.TryTake("begin") => new Begin(ParseLevel(line)),
         _ when line.TryTake("commit") => new Commit(),
-        _ when line.TryTake("count") => Count(line),
+        _ when line.TryTake("count") => ParseCount(line),
         _ when line.TryTake("crash") => new Crash(),
         _ when line.TryTake("skip") => new Skip(),
         _ => throw line.Expected(
@@ -28,9 +28,9 @@ internal static class StatementParser
 
     private static Statement Read(LineReader line)
     {
-        var variable = line.Name(Variable);
+        var variable = line.ReadName(Variable);
         line.Expect("->", "and a local variable");
-        var local = line.Name(Local);
+        var local = line.ReadName(Local);
         if (!line.TryTake("for"))
         {
             return new Read(variable, local);
@@ -42,26 +42,26 @@ internal static class StatementParser
 
     private static Write Write(LineReader line)
     {
-        var variable = line.Name(Variable);
+        var variable = line.ReadName(Variable);
         line.Expect("=", "and the new value");
-        return new Write(variable, line.Expression());
+        return new Write(variable, line.ReadExpression());
     }
 
     private static Update Update(LineReader line)
     {
-        var variable = line.Name(Variable);
+        var variable = line.ReadName(Variable);
         line.Expect("=", "and the new value");
-        var value = line.Expression();
-        return new Update(variable, value, line.TryTake("when") ? line.Condition() : null);
+        var value = line.ReadExpression();
+        return new Update(variable, value, line.TryTake("when") ? line.ReadCondition() : null);
     }
 
-    private static CompareAndSet Swap(LineReader line)
+    private static CompareAndSet ParseSwap(LineReader line)
     {
-        var variable = line.Name(Variable);
+        var variable = line.ReadName(Variable);
         line.Expect("from", "and the local variable with the expected value");
-        var expected = line.Name(Local);
+        var expected = line.ReadName(Local);
         line.Expect("to", "and the new value");
-        var value = line.Expression();
+        var value = line.ReadExpression();
         line.Expect("or", "and \"stop\" or \"retry\"");
         if (line.TryTake("retry"))
         {
@@ -72,14 +72,14 @@ internal static class StatementParser
         return new CompareAndSet(variable, expected, value, Loss.Stop);
     }
 
-    private static Compute Compute(LineReader line)
+    private static Compute ParseCompute(LineReader line)
     {
-        var local = line.Name(Local);
+        var local = line.ReadName(Local);
         line.Expect("=", "and its value");
-        return new Compute(local, line.Expression());
+        return new Compute(local, line.ReadExpression());
     }
 
-    private static IsolationLevel Level(LineReader line) => true switch
+    private static IsolationLevel ParseLevel(LineReader line) => true switch
     {
         _ when line.TryTake("read-committed") => IsolationLevel.ReadCommitted,
         _ when line.TryTake("snapshot") => IsolationLevel.Snapshot,
@@ -88,9 +88,9 @@ internal static class StatementParser
         _ => throw line.Expected("read-committed, snapshot, mysql-repeatable-read or serializable"),
     };
 
-    private static Statement Count(LineReader line)
+    private static Statement ParseCount(LineReader line)
     {
-        var counter = line.Name("the name of a counter");
+        var counter = line.ReadName("the name of a counter");
         return line.TryTake("once") ? new CountOnce(counter) : new Count(counter);
     }
 }

@@ -101,7 +101,7 @@ internal sealed class StatementRun(ConcurrentProgram program, Counting counting,
             return new(state.With(thread, back), Describe($"{lost}, and goes back to read again"), GoesBack: true);
         }
 
-        var again = RetryPath.Of(program.Threads[thread], swap)
+        var again = RetryPath.Find(program.Threads[thread], swap)
             .Aggregate(state, (before, statement) => Execute(before, thread, statement).State);
         var won = Store(again, thread, swap.Variable, swap.Value, guard);
         return won with { Text = Describe($"{lost}, reads again and {won.Text}") };

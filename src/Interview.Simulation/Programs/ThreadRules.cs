@@ -113,7 +113,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"\"{swap.Expected}\" must come from a read of \"{swap.Variable}\" to be read again.";
         }
 
-        return RetryPath.Of(program.Threads[thread], swap).All(statement => statement is Read or Compute or Skip)
+        return RetryPath.Find(program.Threads[thread], swap).All(statement => statement is Read or Compute or Skip)
             ? null
             : "Only read, compute, and skip are allowed between a read and the compare-and-set that retries it.";
     }

@@ -20,7 +20,7 @@ internal sealed record NearValue(string Text, decimal Distance)
     {
         WholeNumber whole => Numbers(whole.Min, whole.Max, present, isWhole: true),
         DecimalNumber number => Numbers(number.Min, number.Max, present, isWhole: false),
-        OneOf one => Words(one.Values, present),
+        OneOf choice => Words(choice.Values, present),
         _ => Words([Switch.Off, Switch.On], present),
     };
 

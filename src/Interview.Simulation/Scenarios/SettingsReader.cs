@@ -27,10 +27,10 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             values.Add(parameter switch
             {
                 WholeNumber whole => Whole(whole, text),
-                DecimalNumber number => Decimal(number, text),
-                Switch one => ReadOption(one, [Switch.Of(one.Default), Switch.Of(!one.Default)], text),
+                DecimalNumber number => ReadDecimal(number, text),
+                Switch option => ReadOption(option, [Switch.Of(option.Default), Switch.Of(!option.Default)], text),
                 OneOf { IsValidCustomValue: { } isValid } when text is not null && isValid(text) => text,
-                OneOf one => ReadOption(one, one.Values, text),
+                OneOf option => ReadOption(option, option.Values, text),
                 _ =>
                     throw new InvalidOperationException($"{parameter.GetType().Name} isn't a known kind of parameter."),
             });
@@ -88,7 +88,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         return value;
     }
 
-    private string Decimal(DecimalNumber parameter, string? text)
+    private string ReadDecimal(DecimalNumber parameter, string? text)
     {
         var (name, value) = (GetDisplayName(parameter.Name), parameter.Default);
         const NumberStyles Styles = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;

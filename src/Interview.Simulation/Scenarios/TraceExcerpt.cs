@@ -13,7 +13,7 @@ internal static class TraceExcerpt
     /// and losses, because a message is kept or omitted as a whole.
     /// </param>
     /// <param name="broken">The violation's time, lane, and description, or null if there is none.</param>
-    public static Trace Of(
+    public static Trace Build(
         Trace trace, Func<TraceEvent, TraceEvent?, bool> isShown, (long AtMicroseconds, int Lane, string Text)? broken)
     {
         var builder = new TraceBuilder(trace.Lanes);

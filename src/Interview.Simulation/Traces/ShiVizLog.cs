@@ -75,7 +75,7 @@ public sealed class ShiVizLog
 
     /// <summary>Converts the run to a trace in causal order, as <see cref="ShiVizText.Read"/> does.</summary>
     /// <exception cref="FormatException">The clocks are inconsistent. The message gives the line.</exception>
-    public Trace ToTrace() => ShiVizOrder.TraceOf(_events);
+    public Trace ToTrace() => ShiVizOrder.BuildTrace(_events);
 
     private static string? TrimToNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 

@@ -5,36 +5,36 @@ namespace Interview.Simulation.Traces;
 /// <summary>Sorts logged events into causal order and infers their causes from vector clocks.</summary>
 internal static class ShiVizOrder
 {
-    public static Trace TraceOf(List<LoggedEvent> logged)
+    public static Trace BuildTrace(List<LoggedEvent> logged)
     {
         string[] hosts = [.. logged.Select(other => other.Host).Distinct(StringComparer.Ordinal)];
         Check(logged, hosts);
         var lanes = hosts.Index().ToDictionary(host => host.Item, host => host.Index, StringComparer.Ordinal);
-        var order = Sorted(
-            [.. logged.Select((one, place) => new Stamped(one, place, lanes[one.Host], StampOf(one, lanes)))],
+        var order = Sort(
+            [.. logged.Select((entry, place) => new Stamped(entry, place, lanes[entry.Host], StampOf(entry, lanes)))],
             hosts.Length);
         var ofLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
         int[][] places = [.. hosts.Select((_, lane) => ofLane[lane].ToArray())];
-        var causes = order.Select(stamped => CauseOf(stamped, order, places)).ToArray();
+        var causes = order.Select(stamped => FindCause(stamped, order, places)).ToArray();
         var sendings = causes.OfType<int>().ToHashSet();
         return new Trace(
             [.. hosts.Select(host => new Lane(host, "process"))],
             [
-                .. order.Select((one, i) => new TraceEvent(
-                    one.Lane,
+                .. order.Select((entry, i) => new TraceEvent(
+                    entry.Lane,
                     causes[i] is not null
                         ? TraceEventKind.Receive
                         : sendings.Contains(i) ? TraceEventKind.Send : TraceEventKind.Local,
-                    one.Logged.Text,
+                    entry.Logged.Text,
                     causes[i],
-                    one.Stamp)),
+                    entry.Stamp)),
             ]);
     }
 
-    private static ImmutableArray<int> StampOf(LoggedEvent one, Dictionary<string, int> lanes)
+    private static ImmutableArray<int> StampOf(LoggedEvent entry, Dictionary<string, int> lanes)
     {
         var stamp = new int[lanes.Count];
-        foreach (var (host, time) in one.Clock)
+        foreach (var (host, time) in entry.Clock)
         {
             stamp[lanes[host]] = time;
         }
@@ -69,7 +69,7 @@ internal static class ShiVizOrder
     }
 
     /// <summary>Sorts events causally, preserving log order where possible.</summary>
-    private static List<Stamped> Sorted(Stamped[] logged, int lanes)
+    private static List<Stamped> Sort(Stamped[] logged, int lanes)
     {
         Stamped[][] ofLane =
         [
@@ -92,11 +92,11 @@ internal static class ShiVizOrder
         return sorted;
     }
 
-    private static bool IsReady(Stamped one, int[] done)
+    private static bool IsReady(Stamped entry, int[] done)
     {
         for (var lane = 0; lane < done.Length; lane++)
         {
-            if (lane != one.Lane && done[lane] < one.Stamp[lane])
+            if (lane != entry.Lane && done[lane] < entry.Stamp[lane])
             {
                 return false;
             }
@@ -106,12 +106,12 @@ internal static class ShiVizOrder
     }
 
     /// <summary>Returns the index of the latest remote event that this event newly observes, or null.</summary>
-    private static int? CauseOf(Stamped one, List<Stamped> order, int[][] places)
+    private static int? FindCause(Stamped entry, List<Stamped> order, int[][] places)
     {
-        var before = one.Stamp[one.Lane] > 1 ? order[places[one.Lane][one.Stamp[one.Lane] - 2]] : null;
+        var before = entry.Stamp[entry.Lane] > 1 ? order[places[entry.Lane][entry.Stamp[entry.Lane] - 2]] : null;
         return Enumerable.Range(0, places.Length)
-            .Where(lane => lane != one.Lane && one.Stamp[lane] > (before?.Stamp[lane] ?? 0))
-            .Max(lane => (int?)places[lane][one.Stamp[lane] - 1]);
+            .Where(lane => lane != entry.Lane && entry.Stamp[lane] > (before?.Stamp[lane] ?? 0))
+            .Max(lane => (int?)places[lane][entry.Stamp[lane] - 1]);
     }
 
     private sealed record Stamped(LoggedEvent Logged, int Place, int Lane, ImmutableArray<int> Stamp);

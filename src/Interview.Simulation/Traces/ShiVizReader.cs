@@ -143,9 +143,9 @@ internal sealed class ShiVizReader(string log)
             Expect(cursor, ':', "a colon");
             cursor.SkipBlanks();
             place = cursor.Position;
-            var (least, expected) = host == own ? (1, "a whole number, 1 or more") : (0, "a whole number, 0 or more");
+            var (min, expected) = host == own ? (1, "a whole number, 1 or more") : (0, "a whole number, 0 or more");
             var time = cursor.ReadInteger(expected);
-            clock.Add(time >= least && time <= int.MaxValue
+            clock.Add(time >= min && time <= int.MaxValue
                 ? (host, (int)time)
                 : throw cursor.FaultAt(place, expected));
             cursor.SkipBlanks();

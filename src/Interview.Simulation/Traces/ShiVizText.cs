@@ -23,7 +23,7 @@ public static class ShiVizText
             var clock = happened.Stamp.Index()
                 .Where(entry => entry.Item > 0)
                 .Select(entry => string.Create(
-                    CultureInfo.InvariantCulture, $"{Quoted(Host(trace, entry.Index))}:{entry.Item}"));
+                    CultureInfo.InvariantCulture, $"{Quote(Host(trace, entry.Index))}:{entry.Item}"));
             text.Append(Host(trace, happened.Lane)).Append(" {").AppendJoin(", ", clock).Append("}\n")
                 .Append(happened.Text.ReplaceLineEndings(" ")).Append('\n');
         }
@@ -40,12 +40,12 @@ public static class ShiVizText
     /// that it observes is the send.
     /// </returns>
     /// <exception cref="FormatException">The log is malformed. The message gives the line and column.</exception>
-    public static Trace Read(string text) => ShiVizOrder.TraceOf(new ShiVizReader(text).Read());
+    public static Trace Read(string text) => ShiVizOrder.BuildTrace(new ShiVizReader(text).Read());
 
     private static string Host(Trace trace, int lane) =>
         string.Concat(trace.Lanes[lane].Id.Select(character => char.IsWhiteSpace(character) ? '_' : character));
 
-    private static string Quoted(string name)
+    private static string Quote(string name)
     {
         var quoted = new StringBuilder("\"");
         foreach (var character in name)

@@ -55,9 +55,9 @@ internal sealed class SpaceTimePlan
         var first = _trace.Events.FirstOrDefault()?.AtMicroseconds ?? 0;
         for (var i = 0; i < along.Length; i++)
         {
-            var least = i == 0 ? _options.EventDistance : along[i - 1] + _options.EventDistance;
+            var min = i == 0 ? _options.EventDistance : along[i - 1] + _options.EventDistance;
             var time = (_trace.Events[i].AtMicroseconds - first) / MicrosecondsInSecond * _options.SecondLength ?? 0;
-            along[i] = Math.Max(least, _options.EventDistance + time);
+            along[i] = Math.Max(min, _options.EventDistance + time);
         }
 
         return along;
@@ -96,11 +96,11 @@ internal sealed class SpaceTimePlan
     {
         var caused = _trace.Events.Select(happened => happened.Cause).OfType<int>().ToHashSet();
         return
-            from one in _trace.Events.Index()
-            where one.Item.Kind == TraceEventKind.Send && !caused.Contains(one.Index)
-            let across = Across(one.Item.Lane) + (_options.LaneDistance / 4)
-            let end = At(_along[one.Index] + (_options.EventDistance / 2), across)
-            select new MessageArrow(one.Index, null, Place(one.Index), end, MessageFate.UnderWay);
+            from entry in _trace.Events.Index()
+            where entry.Item.Kind == TraceEventKind.Send && !caused.Contains(entry.Index)
+            let across = Across(entry.Item.Lane) + (_options.LaneDistance / 4)
+            let end = At(_along[entry.Index] + (_options.EventDistance / 2), across)
+            select new MessageArrow(entry.Index, null, Place(entry.Index), end, MessageFate.UnderWay);
     }
 
     private IEnumerable<StateSpan> Spans()

@@ -59,8 +59,8 @@ public static class TraceQueries
         }
 
         var same = 0;
-        var most = Math.Min(trace.Events.Length, other.Events.Length);
-        while (same < most && AreSame(trace.Events[same], other.Events[same]))
+        var shared = Math.Min(trace.Events.Length, other.Events.Length);
+        while (same < shared && AreSame(trace.Events[same], other.Events[same]))
         {
             same++;
         }
@@ -68,8 +68,8 @@ public static class TraceQueries
         return same == trace.Events.Length && same == other.Events.Length ? null : same;
     }
 
-    private static bool AreSame(TraceEvent one, TraceEvent other) =>
-        (one.Lane, one.Kind, one.Text, one.Cause, one.AtMicroseconds)
-            == (other.Lane, other.Kind, other.Text, other.Cause, other.AtMicroseconds)
-        && one.Changes.SequenceEqual(other.Changes);
+    private static bool AreSame(TraceEvent left, TraceEvent right) =>
+        (left.Lane, left.Kind, left.Text, left.Cause, left.AtMicroseconds)
+            == (right.Lane, right.Kind, right.Text, right.Cause, right.AtMicroseconds)
+        && left.Changes.SequenceEqual(right.Changes);
 }

@@ -42,8 +42,8 @@ internal static class AccountServices
             .AddScoped<EmailChange>()
             .AddScoped<Authenticator>()
             .AddScoped<SecondFactorSetup>()
-            .AddSingleton(SecondFactorRule.Of(configuration))
-            .AddSingleton(SignInRule.Of(configuration))
+            .AddSingleton(SecondFactorRule.Read(configuration))
+            .AddSingleton(SignInRule.Read(configuration))
             .AddScoped<ProviderSignIn>()
             .AddScoped<ProviderEmailSync>()
             .AddScoped<AccountMerge>()
@@ -58,7 +58,7 @@ internal static class AccountServices
                     ((HttpContext)context.Resource!).RequestServices.GetRequiredService<TimeProvider>())));
         services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 210_000) // OWASP, for SHA-512
             .Configure<DataProtectionTokenProviderOptions>(links => links.TokenLifespan = TimeSpan.FromHours(3))
-            .Configure<IdentityPasskeyOptions>(passkeys => PasskeyRules.Apply(passkeys, SiteUrl.Of(configuration)));
+            .Configure<IdentityPasskeyOptions>(passkeys => PasskeyRules.Apply(passkeys, SiteUrl.Read(configuration)));
         services.AddSignInSteps(configuration);
         return services.AddEmails(configuration, environment);
     }
@@ -84,7 +84,7 @@ internal static class AccountServices
         this IServiceCollection services, IConfiguration configuration, IHostEnvironment environment)
     {
         var folder = configuration["Mail:Folder"] ?? (environment.IsDevelopment() ? "mails" : null);
-        IEmailTransport? delivery = EmailSettings.Of(configuration) is { } server ? new SmtpEmailTransport(server)
+        IEmailTransport? delivery = EmailSettings.Read(configuration) is { } server ? new SmtpEmailTransport(server)
             : folder is not null ? new FolderEmailTransport(configuration.ResolvePath(folder))
             : null;
         if (delivery is not null)
@@ -92,9 +92,9 @@ internal static class AccountServices
             services.AddSingleton(delivery);
         }
 
-        var signUp = SignUpRule.Of(configuration, sendsEmails: delivery is not null);
+        var signUp = SignUpRule.Read(configuration, sendsEmails: delivery is not null);
         return services
-            .AddSingleton(SiteUrl.Of(configuration))
+            .AddSingleton(SiteUrl.Read(configuration))
             .AddSingleton(signUp)
             .AddSingleton(new CompanySignInRule(configuration, signUp))
             .AddSingleton<EmailOutbox>()

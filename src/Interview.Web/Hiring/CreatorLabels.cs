@@ -6,14 +6,14 @@ namespace Interview.Web.Hiring;
 internal static class CreatorLabels
 {
     /// <summary>The creator, formatted to start a sentence.</summary>
-    public static string FormatSubject(Maker maker) => maker.Email ?? "A deleted user";
+    public static string FormatSubject(GrantCreator creator) => creator.Email ?? "A deleted user";
 
     /// <summary>Formats a creator's byline, such as <c>by name@example.org</c>.</summary>
-    public static string FormatByline(Maker maker) => $"by {maker.Email ?? "someone whose account is gone"}";
+    public static string FormatByline(GrantCreator creator) => $"by {creator.Email ?? "someone whose account is gone"}";
 
     /// <summary>Summarizes a member's leftover items, such as <c>1 API key and 2 links to results</c>.</summary>
-    public static string DescribeLeftovers(IEnumerable<Leftover> leftovers) =>
-        leftovers.CountBy(leftover => leftover.Kind).Select(kind => FormatCount(kind.Key, kind.Value)).ToArray() switch
+    public static string DescribeOrphanedGrants(IEnumerable<OrphanedGrant> grants) =>
+        grants.CountBy(grant => grant.Kind).Select(kind => FormatCount(kind.Key, kind.Value)).ToArray() switch
         {
             [var first, var second] => $"{first} and {second}",
             [_, _, .., var last] all => $"{string.Join(", ", all[..^1])}, and {last}",
@@ -21,14 +21,14 @@ internal static class CreatorLabels
         };
 
     /// <summary>Formats a count of leftover items, such as <c>2 API keys</c>.</summary>
-    public static string FormatCount(LeftoverKind kind, int count)
+    public static string FormatCount(GrantKind kind, int count)
     {
         var s = count == 1 ? "" : "s";
         return kind switch
         {
-            LeftoverKind.Key => $"{count} API key{s}",
-            LeftoverKind.ReportLink => $"{count} link{s} to results",
-            LeftoverKind.Webhook => $"{count} webhook{s}",
+            GrantKind.Key => $"{count} API key{s}",
+            GrantKind.ReportLink => $"{count} link{s} to results",
+            GrantKind.Webhook => $"{count} webhook{s}",
             _ => $"{count} rule{s} for company sign-in",
         };
     }

@@ -64,7 +64,7 @@ internal static class TeamRefusals
             + "without a link.",
         [TeamOutcome.TooManyDecisionEmails] =
             $"You can email up to {Numbers.FormatCount(InvitationEmails.PerDay)} decisions a day.",
-        [TeamOutcome.InvalidEstimate] = $"Enter an estimate from 0 to {EstimateSheet.OutOf}.",
+        [TeamOutcome.InvalidEstimate] = $"Enter an estimate from 0 to {EstimateOverview.OutOf}.",
         [TeamOutcome.EstimatesComplete] = "You've finished your estimates. You can change them, but not withdraw them.",
         [TeamOutcome.InvalidPassingScore] = "Enter a passing score above 0 and up to the maximum score.",
         [TeamOutcome.GradeNotNeeded] = "This answer doesn't need another grade.",

@@ -8,8 +8,8 @@ namespace Interview.Benchmarks.Apps;
 /// <summary>A server process on a free loopback port. Disposing stops the process.</summary>
 internal sealed class AppProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly Process _process;
 
@@ -48,7 +48,7 @@ internal sealed class AppProcess : IAsyncDisposable
     }
 
     /// <summary>Forces a garbage collection and returns the resident memory, in bytes.</summary>
-    public async Task<long> Settled(CancellationToken cancel)
+    public async Task<long> MeasureMemoryAfterCollection(CancellationToken cancel)
     {
         await ForcedCollection.Collect(Id, cancel);
         return ResidentBytes;
@@ -79,7 +79,7 @@ internal sealed class AppProcess : IAsyncDisposable
         process.BeginErrorReadLine();
         try
         {
-            await FirstPage(process, address, cancel);
+            await WaitForFirstPage(process, address, cancel);
             return new AppProcess(process, address, watch.Elapsed);
         }
         catch
@@ -98,10 +98,10 @@ internal sealed class AppProcess : IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    private static async Task FirstPage(Process process, Uri address, CancellationToken cancel)
+    private static async Task WaitForFirstPage(Process process, Uri address, CancellationToken cancel)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        enough.CancelAfter(MaxStart);
+        enough.CancelAfter(StartTimeout);
         using var client = new HttpClient();
         while (!process.HasExited)
         {
@@ -113,7 +113,7 @@ internal sealed class AppProcess : IAsyncDisposable
             }
             catch (HttpRequestException refused) when (refused.InnerException is SocketException)
             {
-                await Task.Delay(BetweenTries, enough.Token);
+                await Task.Delay(PollInterval, enough.Token);
             }
         }
 

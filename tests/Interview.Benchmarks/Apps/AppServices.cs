@@ -9,7 +9,7 @@ namespace Interview.Benchmarks.Apps;
 internal static class AppServices
 {
     /// <summary>Builds the services and migrates the database.</summary>
-    public static async Task<ServiceProvider> On(
+    public static async Task<ServiceProvider> Create(
         DatabaseOptions database, QuestionBank bank, CancellationToken cancel)
     {
         var services = new ServiceCollection()

@@ -14,7 +14,7 @@ internal sealed class Peer(string variable)
     private readonly string? _program = Environment.GetEnvironmentVariable(variable);
 
     /// <summary>The reason that the comparison has no result.</summary>
-    public string Silence => _program is null ? $"{variable} names no program" : "over 1 minute or 4 GB";
+    public string SkipReason => _program is null ? $"{variable} names no program" : "over 1 minute or 4 GB";
 
     /// <summary>
     /// Runs the program and returns its output as words, or null if it isn't configured or exceeds 1 minute or 4 GB.

@@ -7,10 +7,10 @@ namespace Interview.Benchmarks.Circuits;
 internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
 {
     /// <summary>The number of events per user before measuring starts, so that every user has answered.</summary>
-    public const int EventsBefore = 12;
+    public const int WarmUpEvents = 12;
 
     private const int OpenedAtOnce = 8;
-    private const int CircuitsAnAddress = 900;
+    private const int CircuitsPerAddress = 900;
 
     private readonly ConcurrentBag<Circuit> _circuits = [];
     private int _opened;
@@ -45,12 +45,12 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
     private async Task Open(CancellationToken cancel)
     {
         // 127.0.0.1, 127.0.0.2, ...: all of them are this machine.
-        var host = 1 + (Interlocked.Increment(ref _opened) / CircuitsAnAddress);
+        var host = 1 + (Interlocked.Increment(ref _opened) / CircuitsPerAddress);
         using var visitor = new Visitor(site, new IPAddress([127, 0, 0, (byte)host]));
         var page = await walk.Load(visitor, cancel);
         var circuit = await Circuit.Open(page, visitor, walk.Acts[0].Event, cancel);
         _circuits.Add(circuit);
-        for (var i = 0; i < EventsBefore; i++)
+        for (var i = 0; i < WarmUpEvents; i++)
         {
             await SendNext(circuit, cancel);
         }

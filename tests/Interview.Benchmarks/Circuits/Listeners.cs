@@ -15,7 +15,7 @@ internal sealed class Listeners
     /// <summary>Applies the changes in a render batch.</summary>
     public void Follow(RenderBatch batch)
     {
-        var gone = batch.GoneListeners();
+        var gone = batch.DisposedListeners();
         foreach (var (place, _) in _first.Where(listener => gone.Contains(listener.Value)))
         {
             _first.TryRemove(place, out _);

@@ -72,7 +72,7 @@ internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Returns the IDs of the disposed listeners.</summary>
-    public List<long> GoneListeners()
+    public List<long> DisposedListeners()
     {
         var gone = new List<long>();
         var part = Part(3);

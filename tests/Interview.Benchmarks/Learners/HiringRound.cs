@@ -25,7 +25,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
 
     private static readonly string Text = string.Concat(Enumerable.Repeat("I'd write both to an outbox first. ", 20));
 
-    private readonly Random _chance = new(1);
+    private readonly Random _random = new(1);
     private readonly List<Guid> _members = [];
     private Guid _team;
     private Guid _assessment;
@@ -36,7 +36,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     /// <summary>Simulates the round and returns the URL of its ranking.</summary>
     public async Task<string> Play(QuestionBank bank, int candidates)
     {
-        await Found();
+        await CreateTeam();
         var asked = bank.Questions.OfType<OpenQuestion>().Take(Written)
             .Concat<Question>(bank.Questions.OfType<SingleChoiceQuestion>().Take(Questions - Written - 2));
         SetPart[] parts =
@@ -46,7 +46,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         foreach (
             var (member, slot) in _members.SelectMany(_ => Enumerable.Range(0, Questions), (one, slot) => (one, slot)))
         {
-            await Of<Estimates>().Save(member, _team, _assessment, slot, _chance.Next(2, 6), cancel);
+            await GetService<Estimates>().Save(member, _team, _assessment, slot, _random.Next(2, 6), cancel);
         }
 
         await AddCandidates(candidates);
@@ -54,55 +54,56 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     }
 
     public async Task<string?> CreateApiKey() =>
-        (await Of<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
+        (await GetService<ApiKeys>().Create(_members[0], _team, "Benchmark", ApiScopes.ReadResults, cancel)).Value;
 
     /// <summary>Has more candidates finish, and grades their answers.</summary>
     public async Task AddCandidates(int count)
     {
         var people = Enumerable.Range(_invited + 1, count)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"));
-        foreach (var link in (await Of<Candidates>().Invite(
+        foreach (var link in (await GetService<Candidates>().Invite(
             _members[0], _team, _assessment, [.. people], cancel)).Value!)
         {
-            await Sit(link.Key);
+            await TakeAssessment(link.Key);
         }
 
         _invited += count;
     }
 
-    private async Task Found()
+    private async Task CreateTeam()
     {
         _members.Add(await HiringTeam.Register(services, HiringTeam.Owner, cancel));
-        _team = (await Of<Organizations>().Create(_members[0], "Team", cancel)).Value;
+        _team = (await GetService<Organizations>().Create(_members[0], "Team", cancel)).Value;
         foreach (var number in Enumerable.Range(1, 2))
         {
             _members.Add(await HiringTeam.Register(services, $"reviewer-{number}@example.org", cancel));
-            var key = await Of<Organizations>().Invite(_members[0], _team, TeamRole.Reviewer, cancel);
-            await Of<Organizations>().Join(_members[^1], key!, cancel);
+            var key = await GetService<Organizations>().Invite(_members[0], _team, TeamRole.Reviewer, cancel);
+            await GetService<Organizations>().Join(_members[^1], key!, cancel);
         }
     }
 
-    private async Task Sit(string key)
+    private async Task TakeAssessment(string key)
     {
-        var browser = await Of<VisitorAccounts>().Create(cancel);
-        var candidate = await Of<AssessmentSeats>().Start(key, browser, cancel);
-        var (learner, session) = (await Of<AssessmentSeats>().Find(browser, candidate!.Value, cancel))!;
+        var browser = await GetService<VisitorAccounts>().Create(cancel);
+        var candidate = await GetService<AssessmentSeats>().Start(key, browser, cancel);
+        var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate!.Value, cancel))!;
         foreach (var place in Enumerable.Range(0, Questions))
         {
-            var text = place < Written ? OpenQuestion.Submission("", Text) : $"{_chance.Next(2)}";
-            await Of<QuizSessions>().Answer(new Submission(learner, session, place, 1, text, Certainty: null), cancel);
+            var text = place < Written ? OpenQuestion.Submission("", Text) : $"{_random.Next(2)}";
+            await GetService<QuizSessions>()
+                .Answer(new Submission(learner, session, place, 1, text, Certainty: null), cancel);
         }
 
-        await Of<QuizSessions>().Finish(learner, session, cancel);
+        await GetService<QuizSessions>().Finish(learner, session, cancel);
         foreach (
             var (member, place) in _members.Skip(1)
                 .SelectMany(_ => Enumerable.Range(0, Written), (one, at) => (one, at)))
         {
-            await Of<BlindGrading>()
-                .SaveGrade(member, _team, _assessment, session, new(place, [_chance.Next(2)]), cancel);
+            await GetService<BlindGrading>()
+                .SaveGrade(member, _team, _assessment, session, new(place, [_random.Next(2)]), cancel);
         }
     }
 
-    private T Of<T>()
+    private T GetService<T>()
         where T : notnull => services.GetRequiredService<T>();
 }

@@ -28,7 +28,7 @@ internal static class HiringTeam
     /// <returns>Each candidate's invitation URL.</returns>
     public static async Task<string[]> Invite(DatabaseOptions database, int candidates, CancellationToken cancel)
     {
-        await using var services = await AppServices.On(
+        await using var services = await AppServices.Create(
             database, QuestionBank.Load(PublishedApps.Content), cancel);
         var owner = await Register(services, Owner, cancel);
         var created = await services.GetRequiredService<Organizations>().Create(owner, "Team", cancel);

@@ -8,7 +8,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
     private const int Days = 365;
 
     /// <summary>The number of answers per day, which is ten million a year for 1,000 learners.</summary>
-    public const int AnswersADay = 28;
+    public const int AnswersPerDay = 28;
 
     private const string SessionColumns =
         "id, user_id, quiz, title, mode, asks_certainty, started_at, deadline, finished_at, position";
@@ -24,7 +24,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
     private long _ids;
 
     /// <summary>The number of answers per learner.</summary>
-    public const int AnswersEach = Days * AnswersADay;
+    public const int AnswersPerLearner = Days * AnswersPerDay;
 
     /// <summary>Inserts filler learners, who never sign in.</summary>
     public async Task<Guid[]> AddLearners(BulkDatabase database, int count, CancellationToken cancel)
@@ -65,12 +65,12 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         await database.Add("sessions", SessionColumns, sessions.Select(session => new object?[]
         {
             session.Id, learner, "practice", "Practice", "Practice", true, session.Start, null,
-            session.Start.AddMinutes(AnswersADay), AnswersADay - 1,
+            session.Start.AddMinutes(AnswersPerDay), AnswersPerDay - 1,
         }), cancel);
 
         var asked = (
             from session in sessions
-            from place in Enumerable.Range(0, AnswersADay)
+            from place in Enumerable.Range(0, AnswersPerDay)
             select (session, place, Question: bank.Questions[chance.Next(bank.Questions.Length)])).ToArray();
         await database.Add("session_items", ItemColumns, asked.Select(item => new object?[]
         {

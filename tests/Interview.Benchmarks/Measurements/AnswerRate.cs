@@ -22,7 +22,7 @@ internal static class AnswerRate
     {
         var bank = QuestionBank.Load(PublishedApps.Content);
         var quiz = bank.Quizzes.First(quiz => quiz.Questions.All(question => AnAnswer(question) is not null));
-        await using var services = await AppServices.On(apps.NewDatabase(), bank, cancel);
+        await using var services = await AppServices.Create(apps.NewDatabase(), bank, cancel);
         foreach (var writers in new[] { 64, 256 })
         {
             yield return await Measure(services, quiz, writers, cancel);
@@ -50,10 +50,10 @@ internal static class AnswerRate
         var times = await Task.WhenAll(writers.Select(writer => writer.Answer(writer.Sessions[warm..], cancel)));
         var seconds = watch.Elapsed.TotalSeconds;
         var all = times.SelectMany(ofOne => ofOne).ToArray();
-        var (rate, worst) = (all.Length / seconds, all.At(1));
+        var (rate, worst) = (all.Length / seconds, all.Quantile(1));
         return new Figure(
             $"durable answers, {count} writers, SQLite",
-            $"{rate:N0} a second; p50 {all.At(0.5):0.0} ms, p99 {all.At(0.99):0.0} ms, worst {worst:0.0} ms",
+            $"{rate:N0} a second; p50 {all.Quantile(0.5):0.0} ms, p99 {all.Quantile(0.99):0.0} ms, worst {worst:0.0} ms",
             Goal.AtLeast(rate, 10_000, "a second"),
             Goal.AtMost(worst, 100, "ms", "worst"));
     }

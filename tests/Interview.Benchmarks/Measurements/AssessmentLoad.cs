@@ -38,10 +38,10 @@ internal static class AssessmentLoad
                 return await Start(new Uri(app.Address, invitation), attempts, cancel);
             }));
             var waits = each.SelectMany(ofOne => ofOne).ToArray();
-            var worst = waits.At(1);
+            var worst = waits.Quantile(1);
             yield return new Figure(
                 $"{Candidates} candidates start within a minute: the wait for each page and the first answer",
-                $"p50 {waits.At(0.5):0.0} ms, p99 {waits.At(0.99):0.0} ms, worst {worst:0.0} ms",
+                $"p50 {waits.Quantile(0.5):0.0} ms, p99 {waits.Quantile(0.99):0.0} ms, worst {worst:0.0} ms",
                 Goal.AtMost(worst, 1000, "ms", "worst"));
         }
         finally

@@ -23,7 +23,7 @@ internal static class BankLoad
         }
 
         yield return new Figure(
-            $"reading {Questions} question files", $"first {times[0]:0} ms, median {times.At(0.5):0} ms");
+            $"reading {Questions} question files", $"first {times[0]:0} ms, median {times.Quantile(0.5):0} ms");
         await Task.CompletedTask;
     }
 

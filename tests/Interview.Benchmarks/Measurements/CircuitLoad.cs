@@ -23,7 +23,7 @@ internal static class CircuitLoad
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var (floorKilobytes, floor) = await OfTemplate(apps, Some, cancel);
+        var (floorKilobytes, floor) = await MeasureTemplate(apps, Some, cancel);
         await using var app = await apps.Interview(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Quiz);
         var kilobytes = await Fill(crowd, app, Some, cancel);
@@ -31,15 +31,15 @@ internal static class CircuitLoad
         {
             Template = $"{floorKilobytes:0} KB",
         };
-        yield return Events($"{Some} circuits, quiz", 1, await Burden.Of(app, crowd, 1, cancel), floor);
+        yield return Events($"{Some} circuits, quiz", 1, await Burden.Measure(app, crowd, 1, cancel), floor);
     }
 
     /// <summary>Runs the measurement at a single server's target capacity.</summary>
     public static async IAsyncEnumerable<Figure> MeasureCrowd(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var floors = await Burdens(await apps.Template(cancel), Walk.Counter, cancel);
-        var burdens = await Burdens(await apps.Interview(cancel), Walk.Quiz, cancel);
+        var floors = await MeasureLoads(await apps.Template(cancel), Walk.Counter, cancel);
+        var burdens = await MeasureLoads(await apps.Interview(cancel), Walk.Quiz, cancel);
         foreach (var (count, burden, floor) in Crowds.Zip(burdens, floors))
         {
             yield return Events($"{count:N0} circuits, quiz", Pause, burden, floor);
@@ -51,7 +51,7 @@ internal static class CircuitLoad
     }
 
     /// <summary>Measures the load at each crowd size, and then stops the server.</summary>
-    private static async Task<List<Burden>> Burdens(AppProcess server, Walk walk, CancellationToken cancel)
+    private static async Task<List<Burden>> MeasureLoads(AppProcess server, Walk walk, CancellationToken cancel)
     {
         await using var app = server;
         await using var crowd = new Crowd(app.Address, walk);
@@ -59,36 +59,36 @@ internal static class CircuitLoad
         foreach (var (before, count) in Crowds.Prepend(0).Zip(Crowds))
         {
             await crowd.Grow(count - before, cancel);
-            burdens.Add(await Burden.Of(app, crowd, Pause, cancel));
+            burdens.Add(await Burden.Measure(app, crowd, Pause, cancel));
         }
 
         return burdens;
     }
 
-    private static async Task<(double Kilobytes, Burden Burden)> OfTemplate(
+    private static async Task<(double Kilobytes, Burden Burden)> MeasureTemplate(
         PublishedApps apps, int count, CancellationToken cancel)
     {
         await using var app = await apps.Template(cancel);
         await using var crowd = new Crowd(app.Address, Walk.Counter);
-        return (await Fill(crowd, app, count, cancel), await Burden.Of(app, crowd, 1, cancel));
+        return (await Fill(crowd, app, count, cancel), await Burden.Measure(app, crowd, 1, cancel));
     }
 
     /// <summary>Adds users and returns the memory per user, in kilobytes.</summary>
     private static async Task<double> Fill(Crowd crowd, AppProcess app, int count, CancellationToken cancel)
     {
         await crowd.Grow(First, cancel);
-        var before = await app.Settled(cancel);
+        var before = await app.MeasureMemoryAfterCollection(cancel);
         await crowd.Grow(count - First, cancel);
-        return (await app.Settled(cancel) - before) / (count - First) / 1e3;
+        return (await app.MeasureMemoryAfterCollection(cancel) - before) / (count - First) / 1e3;
     }
 
     private static Figure Events(string name, int pause, Burden burden, Burden floor) => new(
         $"{name}, an event every {(pause == 1 ? "second" : $"{pause} seconds")} each",
-        burden.Said,
+        burden.Summary,
         Goal.None(burden.Events.Errors, "errors"),
-        Goal.AtMost(burden.Events.Ms.At(0.99), 200, "ms", "p99"))
+        Goal.AtMost(burden.Events.Ms.Quantile(0.99), 200, "ms", "p99"))
     {
-        Template = floor.Said,
+        Template = floor.Summary,
     };
 
     /// <summary>The server load caused by events from many circuits.</summary>
@@ -97,11 +97,11 @@ internal static class CircuitLoad
     /// <param name="WorkMicroseconds">The server's CPU time per event, across all cores.</param>
     private sealed record Burden(double ServerMegabytes, Timed Events, double WorkMicroseconds)
     {
-        public string Said =>
-            $"p50 {Events.Ms.At(0.5):0.0} ms, p99 {Events.Ms.At(0.99):0.0} ms, {Events.Errors} errors, "
+        public string Summary =>
+            $"p50 {Events.Ms.Quantile(0.5):0.0} ms, p99 {Events.Ms.Quantile(0.99):0.0} ms, {Events.Errors} errors, "
             + $"server's work {WorkMicroseconds:0} µs an event";
 
-        public static async Task<Burden> Of(AppProcess app, Crowd crowd, int pause, CancellationToken cancel)
+        public static async Task<Burden> Measure(AppProcess app, Crowd crowd, int pause, CancellationToken cancel)
         {
             var turns = Math.Max(Length / pause, Walk.Quiz.Acts.Length);
             var work = app.ProcessorTime;

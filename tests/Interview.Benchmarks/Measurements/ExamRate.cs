@@ -16,7 +16,7 @@ internal static class ExamRate
     private const int WarmUps = 8;
 
     /// <summary>Two events (answer and advance) per remaining question, with no advance after the last.</summary>
-    private const int Turns = (2 * Questions) - Crowd.EventsBefore - 1;
+    private const int Turns = (2 * Questions) - Crowd.WarmUpEvents - 1;
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
@@ -41,7 +41,7 @@ internal static class ExamRate
         var events = await crowd.Rush(Turns, cancel);
         var seconds = watch.Elapsed.TotalSeconds;
         var answers = await Count(saved, cancel) - before;
-        var (late, worst) = (events.Ms.At(0.99), events.Ms.At(1));
+        var (late, worst) = (events.Ms.Quantile(0.99), events.Ms.Quantile(1));
         return new Figure(
             $"durable answers, {Learners} live exams, SQLite",
             $"{answers / seconds:N0} a second; an event p99 {late:0.0} ms, worst {worst:0.0} ms",

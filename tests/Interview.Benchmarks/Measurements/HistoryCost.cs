@@ -69,8 +69,8 @@ internal static class HistoryCost
                 times.Add((await Time(client, path, few, cancel), await Time(client, path, many, cancel)));
             }
 
-            var fewMs = times.Select(time => time.Few).At(0.5);
-            var manyMs = times.Select(time => time.Many).At(0.5);
+            var fewMs = times.Select(time => time.Few).Quantile(0.5);
+            var manyMs = times.Select(time => time.Many).Quantile(0.5);
             var share = 1000 / manyMs / templateRate;
             yield return new Figure(
                 $"{path} after an answer, 1,000 and 100,000 answers, {options.Provider}",
@@ -90,7 +90,7 @@ internal static class HistoryCost
         {
             foreach (var (path, _) in Pages)
             {
-                await PageRate.Load.On(new Uri(app.Address, path), cookie, core: null, cancel);
+                await PageRate.Load.Measure(new Uri(app.Address, path), cookie, core: null, cancel);
             }
         }
     }
@@ -101,7 +101,7 @@ internal static class HistoryCost
         var rate = 0.0;
         for (var round = 0; round < WarmupRounds * Pages.Length; round++)
         {
-            rate = Math.Max(rate, (await PageRate.Load.On(template.Address, null, null, cancel)).PerSecond);
+            rate = Math.Max(rate, (await PageRate.Load.Measure(template.Address, null, null, cancel)).PerSecond);
         }
 
         return rate;
@@ -116,7 +116,7 @@ internal static class HistoryCost
         {
             var cookie = await YearOfAnswers.StartPlan(app, cancel);
             var newest = await database.Read<Guid>("SELECT id FROM users ORDER BY created_at DESC LIMIT 1", cancel);
-            await practice.Add(database, newest.Single(), seed, cancel, answers / YearOfPractice.AnswersADay);
+            await practice.Add(database, newest.Single(), seed, cancel, answers / YearOfPractice.AnswersPerDay);
             group.Add(newest.Single(), cookie);
         }
 

@@ -30,7 +30,7 @@ internal static class JudgeSpeed
         foreach (var round in new[] { "in a new process", "again" })
         {
             var runs = cases.ConvertAll(each => (each.exercise.Name, Run: Timed(() => each.exercise.Judge(each.code))));
-            var (median, slowest) = (runs.Select(each => each.Run.Ms).At(0.5), runs.MaxBy(each => each.Run.Ms));
+            var (median, slowest) = (runs.Select(each => each.Run.Ms).Quantile(0.5), runs.MaxBy(each => each.Run.Ms));
             yield return new Figure(
                 $"{cases.Count} solutions and mistakes, {round}",
                 $"median {median:0} ms, slowest {slowest.Run.Ms:0} ms ({slowest.Name}), "

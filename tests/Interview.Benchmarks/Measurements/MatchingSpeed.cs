@@ -19,7 +19,8 @@ internal static class MatchingSpeed
         yield return new Figure(
             $"memory for {bank.Mocks.Length} mocks", $"{megabytes:0.0} MB", Goal.AtMost(megabytes, 30, "MB"));
         yield return new Figure(
-            "learning a mock, once for each process", $"median {learning.At(0.5):0} ms, slowest {learning.Max():0} ms");
+            "learning a mock, once for each process",
+            $"median {learning.Quantile(0.5):0} ms, slowest {learning.Max():0} ms");
 
         var times = new List<double>();
         foreach (var mock in bank.Mocks)
@@ -32,8 +33,8 @@ internal static class MatchingSpeed
 
         yield return new Figure(
             $"an answer, of {times.Count:N0}",
-            $"median {times.At(0.5):0.0} ms, p99 {times.At(0.99):0.0} ms, slowest {times.Max():0.0} ms",
-            Goal.AtMost(times.At(0.99), 20, "ms", "p99"));
+            $"median {times.Quantile(0.5):0.0} ms, p99 {times.Quantile(0.99):0.0} ms, slowest {times.Max():0.0} ms",
+            Goal.AtMost(times.Quantile(0.99), 20, "ms", "p99"));
     }
 
     private static double Timed(Action work)

@@ -27,9 +27,9 @@ internal static class MockRoomLoad
         try
         {
             await Open(rooms, app, First, cancel);
-            var before = await app.Settled(cancel);
+            var before = await app.MeasureMemoryAfterCollection(cancel);
             await Open(rooms, app, Count, cancel);
-            var each = (await app.Settled(cancel) - before) / (Count - First);
+            var each = (await app.MeasureMemoryAfterCollection(cancel) - before) / (Count - First);
             yield return new Figure("memory an open mock interview, two pages", $"{each / 1e3:0} KB");
 
             Func<int, Task>[] says = [.. rooms.Select<MockRoom, Func<int, Task>>(room => _ => room.Say(cancel))];
@@ -39,7 +39,7 @@ internal static class MockRoomLoad
             var rate = lines.Ms.Count / watch.Elapsed.TotalSeconds;
             yield return new Figure(
                 $"{Count} mock interviews, a line a second each, until both pages show it",
-                $"{rate:0} lines a second, p50 {lines.Ms.At(0.5):0.0} ms, p99 {lines.Ms.At(0.99):0.0} ms, "
+                $"{rate:0} lines a second, p50 {lines.Ms.Quantile(0.5):0.0} ms, p99 {lines.Ms.Quantile(0.99):0.0} ms, "
                     + $"{lines.Errors} errors",
                 Goal.None(lines.Errors, "errors"));
         }

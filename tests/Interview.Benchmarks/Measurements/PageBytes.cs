@@ -24,12 +24,12 @@ internal static class PageBytes
         foreach (var page in Pages(quiz, scenario))
         {
             var address = new Uri(interview.Address, page.Path);
-            var view = await View.Of(browser, address, visitor, page.Ready, cancel);
+            var view = await View.Measure(browser, address, visitor, page.Ready, cancel);
             var floor = page.Ready is null ? still : live;
             yield return new Figure(
                 $"first view: {page.Name}",
                 $"{view}",
-                Goal.AtMost(view.Kilobytes, page.MostKilobytes, "KB"),
+                Goal.AtMost(view.Kilobytes, page.MaxKilobytes, "KB"),
                 Goal.AtMost(view.Requests, 16, "requests"))
             {
                 Template = $"{floor}",
@@ -73,16 +73,16 @@ internal static class PageBytes
         await using var app = await apps.Template(cancel);
         using var visitor = new Visitor(app.Address);
         return (
-            await View.Of(browser, app.Address, visitor, ready: null, cancel),
-            await View.Of(browser, new Uri(app.Address, "/counter"), visitor, Counts, cancel));
+            await View.Measure(browser, app.Address, visitor, ready: null, cancel),
+            await View.Measure(browser, new Uri(app.Address, "/counter"), visitor, Counts, cancel));
     }
 
     /// <summary>A page to measure.</summary>
-    /// <param name="MostKilobytes">The download budget.</param>
+    /// <param name="MaxKilobytes">The download budget.</param>
     /// <param name="Ready">
     /// A JavaScript condition that's true once the page is interactive, or null to skip timing.
     /// </param>
-    private sealed record Page(string Name, string Path, int MostKilobytes, string? Ready = null);
+    private sealed record Page(string Name, string Path, int MaxKilobytes, string? Ready = null);
 
     /// <summary>The measurements of a page load.</summary>
     /// <param name="Kilobytes">The transfer size.</param>
@@ -94,7 +94,7 @@ internal static class PageBytes
         /// <param name="ready">
         /// A JavaScript condition that's true once the page is interactive, or null to skip timing.
         /// </param>
-        public static async Task<View> Of(
+        public static async Task<View> Measure(
             IBrowser browser, Uri page, Visitor visitor, string? ready, CancellationToken cancel)
         {
             var cookies = visitor.Cookies.Select(cookie => new Cookie
@@ -103,20 +103,20 @@ internal static class PageBytes
                 Value = cookie.Value,
                 Url = page.GetLeftPart(UriPartial.Authority),
             }).ToArray();
-            var (kilobytes, requests) = await Loaded(browser, page, cookies, cancel);
+            var (kilobytes, requests) = await MeasureTransfer(browser, page, cookies, cancel);
             var times = new List<double>();
             for (var i = 0; ready is not null && i < Views; i++)
             {
                 times.Add(await LiveTime(browser, page, cookies, ready, cancel));
             }
 
-            return new View(kilobytes, requests, times.DefaultIfEmpty().At(0.5));
+            return new View(kilobytes, requests, times.DefaultIfEmpty().Quantile(0.5));
         }
 
         /// <inheritdoc/>
         public override string ToString() => $"{Kilobytes:0.0} KB, {Requests} requests";
 
-        private static async Task<(double Kilobytes, int Requests)> Loaded(
+        private static async Task<(double Kilobytes, int Requests)> MeasureTransfer(
             IBrowser browser, Uri page, Cookie[] cookies, CancellationToken cancel)
         {
             await using var context = await browser.NewContextAsync();

@@ -27,16 +27,16 @@ internal static partial class PageRate
             yield return new Figure(
                 $"{reading}",
                 $"{load} ({share:0.000} of the template)",
-                Goal.AtLeast(share, reading.LeastShare, "of the template"))
+                Goal.AtLeast(share, reading.MinShare, "of the template"))
             {
                 Template = $"{floor}",
             };
         }
 
         var (latest, late, beside) =
-            (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(item => item.Load.LateMs);
+            (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(item => item.Load.P99Ms);
         yield return new Figure(
-            $"server on one core, the highest p99: {latest}", $"{late}", Goal.AtMost(late.LateMs, 15, "ms", "p99"))
+            $"server on one core, the highest p99: {latest}", $"{late}", Goal.AtMost(late.P99Ms, 15, "ms", "p99"))
         {
             Template = $"{beside}",
         };
@@ -51,10 +51,10 @@ internal static partial class PageRate
         var all = readings.Select(reading => (Reading: reading, Loads: new List<Load>())).ToList();
         for (var round = 0; round < WarmUps + Rounds; round++)
         {
-            floor.Add(await Load.On(template.Address, cookie: null, core, cancel));
+            floor.Add(await Load.Measure(template.Address, cookie: null, core, cancel));
             foreach (var ((page, cookie), loads) in all)
             {
-                loads.Add(await Load.On(new Uri(interview.Address, page.Path), cookie, core, cancel));
+                loads.Add(await Load.Measure(new Uri(interview.Address, page.Path), cookie, core, cancel));
             }
         }
 
@@ -64,37 +64,37 @@ internal static partial class PageRate
     /// <summary>A page, as a new visitor reads it, or with the cookie of someone with a year of answers.</summary>
     private sealed record Reading(ReadingPage Page, string? Cookie)
     {
-        public double LeastShare => Cookie is not null && Page.Path is "/" or "/practice" ? 0.1 : 0.3;
+        public double MinShare => Cookie is not null && Page.Path is "/" or "/practice" ? 0.1 : 0.3;
 
         /// <inheritdoc/>
         public override string ToString() => $"{Page.Name}, {(Cookie is null ? "new visitor" : "learner")}";
     }
 
     /// <summary>The result of a wrk run.</summary>
-    internal sealed partial record Load(double PerSecond, double LateMs)
+    internal sealed partial record Load(double PerSecond, double P99Ms)
     {
         private const string OtherCore = "1";
 
         /// <summary>Returns the median result, excluding warm-ups.</summary>
         public static Load Typical(List<Load> loads) => new(
-            loads.Skip(WarmUps).Select(load => load.PerSecond).At(0.5),
-            loads.Skip(WarmUps).Select(load => load.LateMs).At(0.5));
+            loads.Skip(WarmUps).Select(load => load.PerSecond).Quantile(0.5),
+            loads.Skip(WarmUps).Select(load => load.P99Ms).Quantile(0.5));
 
-        public static async Task<Load> On(Uri page, string? cookie, int? core, CancellationToken cancel)
+        public static async Task<Load> Measure(Uri page, string? cookie, int? core, CancellationToken cancel)
         {
             string[] header = cookie is null ? [] : ["-H", $"Cookie: {cookie}"];
             string[] wrk = ["wrk", "-t1", "-c16", "-d2s", "--latency", .. header, page.AbsoluteUri];
             var output = core is null
                 ? await Tool.Run(wrk[0], wrk[1..], cancel)
                 : await Tool.Run("taskset", ["-c", OtherCore, .. wrk], cancel);
-            var (rate, late) = (RateLine.Match(output), LateLine.Match(output));
+            var (rate, late) = (RateLine.Match(output), P99Line.Match(output));
             return rate.Success && late.Success && !output.Contains("Non-2xx", StringComparison.Ordinal)
                 ? new Load(Number(rate), Number(late) * Milliseconds(late.Groups["unit"].Value))
                 : throw new NotMeasuredException($"wrk gives no clear figure for {page}: {output}");
         }
 
         /// <inheritdoc/>
-        public override string ToString() => $"{PerSecond:N0} a second, p99 {LateMs:0.0} ms";
+        public override string ToString() => $"{PerSecond:N0} a second, p99 {P99Ms:0.0} ms";
 
         private static double Number(Match line) => double.Parse(line.Groups["it"].Value, CultureInfo.InvariantCulture);
 
@@ -104,6 +104,6 @@ internal static partial class PageRate
         private static partial Regex RateLine { get; }
 
         [GeneratedRegex(@"99%\s+(?<it>[\d.]+)(?<unit>us|ms|s)", RegexOptions.None, 1000)]
-        private static partial Regex LateLine { get; }
+        private static partial Regex P99Line { get; }
     }
 }

@@ -31,7 +31,7 @@ internal static class PairingSpeed
         yield return Rules("from Los Angeles to Sydney", number => Zones[number % Zones.Length], now);
         yield return Rules("of one office", _ => Zones[0], now);
 
-        await using var services = await AppServices.On(
+        await using var services = await AppServices.Create(
             apps.NewDatabase(), QuestionBank.Load(PublishedApps.Content), cancel);
         var (profiles, matchmaker) =
             (services.GetRequiredService<PartnerProfiles>(), services.GetRequiredService<Matchmaker>());
@@ -68,16 +68,16 @@ internal static class PairingSpeed
 
         return new Figure(
             $"pairing {People:N0} people {where}",
-            $"{pairs} pairs, p50 {times.At(0.5):0} ms, slowest {times.Max():0} ms",
+            $"{pairs} pairs, p50 {times.Quantile(0.5):0} ms, slowest {times.Max():0} ms",
             Goal.AtMost(times.Max(), 1000, "ms", "slowest"));
     }
 
-    private static int LevelOf(int number) => SeededChance.Below(3, (ulong)number, 0);
+    private static int LevelOf(int number) => SeededRandom.Below(3, (ulong)number, 0);
 
     /// <summary>Three hours on about half of the next seven evenings.</summary>
     private static IEnumerable<DateTime> HoursOf(int number, DateTimeOffset now) =>
         from day in Enumerable.Range(1, 7)
-        where SeededChance.Below(2, (ulong)number, (ulong)day) == 0
+        where SeededRandom.Below(2, (ulong)number, (ulong)day) == 0
         from hour in Enumerable.Range(17 + (number % 3), 3)
         select now.Date.AddDays(day).AddHours(hour);
 }

@@ -42,7 +42,7 @@ internal static class PorcupineComparison
             var name = $"{histories} × {operations:N0} operations, {clients} clients, keys: {keys}"
                 + (hasAppends ? ", with append" : "");
             yield return theirs is null
-                ? new Figure($"check: {name}", $"{ours:0.0} ms; Porcupine: {porcupine.Silence}")
+                ? new Figure($"check: {name}", $"{ours:0.0} ms; Porcupine: {porcupine.SkipReason}")
                 : Of(name, ours, theirs);
         }
     }

@@ -33,7 +33,7 @@ internal static class RankingSpeed
         PublishedApps apps, QuestionBank bank, int candidates, CancellationToken cancel)
     {
         var database = apps.NewDatabase();
-        await using var services = await AppServices.On(database, bank, cancel);
+        await using var services = await AppServices.Create(database, bank, cancel);
         var round = new HiringRound(services, cancel);
         var ranking = await round.Play(bank, PlayedCandidates);
         await CandidateCopier.Copy(database.ConnectionString, PlayedCandidates, candidates, cancel);
@@ -83,6 +83,6 @@ internal static class RankingSpeed
             times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
         }
 
-        return times.Skip(Warmups).At(0.5);
+        return times.Skip(Warmups).Quantile(0.5);
     }
 }

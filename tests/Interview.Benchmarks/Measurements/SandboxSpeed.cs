@@ -32,7 +32,7 @@ internal static class SandboxSpeed
                 times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
             }
 
-            var median = times.Skip(Warmups).At(0.5);
+            var median = times.Skip(Warmups).Quantile(0.5);
             yield return new Figure(
                 $"ten minutes of five servers, {run}", $"{median:0.0} ms", Goal.AtMost(median, 50, "ms", "p50"));
         }

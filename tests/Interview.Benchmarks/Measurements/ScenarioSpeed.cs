@@ -22,7 +22,7 @@ internal static class ScenarioSpeed
         {
             foreach (var scenario in scenarios)
             {
-                var visit = await Visit.Of(app.Address, scenario.Id, cancel);
+                var visit = await Visit.Measure(app.Address, scenario.Id, cancel);
 
                 // The first round is a warm-up.
                 visits.AddRange(round == 0 ? [] : [visit]);
@@ -36,19 +36,19 @@ internal static class ScenarioSpeed
     private static Figure Of(string what, List<Visit> visits, Func<Visit, double> time)
     {
         var scenarios = visits.GroupBy(visit => visit.Scenario, StringComparer.Ordinal)
-            .Select(ofOne => (Id: ofOne.Key, Ms: ofOne.Select(time).At(0.5)))
+            .Select(ofOne => (Id: ofOne.Key, Ms: ofOne.Select(time).Quantile(0.5)))
             .ToArray();
         var slowest = scenarios.MaxBy(scenario => scenario.Ms);
         return new Figure(
             $"{scenarios.Length} scenarios, {what}",
-            $"median {scenarios.Select(scenario => scenario.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
+            $"median {scenarios.Select(scenario => scenario.Ms).Quantile(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
             Goal.AtMost(slowest.Ms, MaxMs, "ms"));
     }
 
     /// <summary>The load times of a scenario's default run and of a steered run.</summary>
     private sealed record Visit(string Scenario, double PageMs, double SteeredMs)
     {
-        public static async Task<Visit> Of(Uri site, string scenario, CancellationToken cancel)
+        public static async Task<Visit> Measure(Uri site, string scenario, CancellationToken cancel)
         {
             using var visitor = new Visitor(site);
             return new Visit(

@@ -48,8 +48,8 @@ internal static class SearchTime
         var warm = times.Skip(Searches.Length).ToList();
         yield return new Figure(
             $"search in {Questions:N0} questions",
-            $"median {warm.At(0.5):0.0} ms, p95 {warm.At(0.95):0.0} ms",
-            Goal.AtMost(warm.At(0.95), 20, "ms", "p95"));
+            $"median {warm.Quantile(0.5):0.0} ms, p95 {warm.Quantile(0.95):0.0} ms",
+            Goal.AtMost(warm.Quantile(0.95), 20, "ms", "p95"));
     }
 
     private static Task<string> Page(HttpClient reader, string search, CancellationToken cancel) =>

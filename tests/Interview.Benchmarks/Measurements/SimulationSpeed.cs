@@ -79,7 +79,7 @@ internal static class SimulationSpeed
         var slowest = times.MaxBy(time => time.Ms);
         return new Figure(
             $"{times.Length} scenarios with their default settings",
-            $"median {times.Select(time => time.Ms).At(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
+            $"median {times.Select(time => time.Ms).Quantile(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
             Goal.AtMost(slowest.Ms, 100, "ms"));
     }
 
@@ -91,6 +91,6 @@ internal static class SimulationSpeed
             var watch = Stopwatch.StartNew();
             scenario.Run(settings, (ulong)seed);
             return watch.Elapsed.TotalMilliseconds;
-        }).ToArray().At(0.5);
+        }).ToArray().Quantile(0.5);
     }
 }

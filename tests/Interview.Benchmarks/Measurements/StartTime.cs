@@ -81,6 +81,6 @@ internal static class StartTime
             times.Add(app.StartTime.TotalMilliseconds);
         }
 
-        return times.At(0.5);
+        return times.Quantile(0.5);
     }
 }

@@ -67,7 +67,7 @@ internal static class WidgetSpeed
         {
             await page.GotoAsync(new Uri(app.Address, $"/scenarios/{scenario.Id}").ToString());
             await page.WaitForSelectorAsync(".widget-picture svg:not(:empty)");
-            results.Add((scenario.Id, (await page.EvaluateAsync<double[]>(UseControls)).At(0.95)));
+            results.Add((scenario.Id, (await page.EvaluateAsync<double[]>(UseControls)).Quantile(0.95)));
         }
 
         var byFeatured = results.ToLookup(result => Featured.Contains(result.Id, StringComparer.Ordinal));
@@ -77,7 +77,7 @@ internal static class WidgetSpeed
         }
 
         var slowest = byFeatured[false].MaxBy(result => result.P95);
-        var median = byFeatured[false].Select(result => result.P95).At(0.5);
+        var median = byFeatured[false].Select(result => result.P95).Quantile(0.5);
         yield return new Figure(
             "other scenarios: change to paint",
             $"p95 {median:0} ms for the median, {slowest.P95:0} ms for the slowest ({slowest.Id})",

@@ -18,9 +18,9 @@ internal sealed partial class MockRoom : IAsyncDisposable
     private readonly CancellationTokenSource _end = new();
     private LivePage _page = null!;
     private Task _following = Task.CompletedTask;
-    private TaskCompletionSource _isHeard = new();
+    private TaskCompletionSource _received = new();
     private string _words = "";
-    private int _said;
+    private int _messageCount;
 
     private MockRoom(Uri site)
     {
@@ -49,9 +49,9 @@ internal sealed partial class MockRoom : IAsyncDisposable
     public async Task Say(CancellationToken cancel)
     {
         // Set the expected text first. It hasn't been sent yet, so a page in flight can't contain it.
-        _words = $"This is line {++_said}.";
-        _isHeard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var heard = _isHeard.Task;
+        _words = $"This is line {++_messageCount}.";
+        _received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var heard = _received.Task;
         await _candidate.Submit(_page, $"{Address}/act", new() { ["act"] = "say", ["text"] = _words }, cancel);
         await await Task.WhenAny(heard, _following).WaitAsync(cancel);
     }
@@ -89,7 +89,7 @@ internal sealed partial class MockRoom : IAsyncDisposable
             last = change.Data;
             if (page.Html.Contains(_words, StringComparison.Ordinal))
             {
-                _isHeard.TrySetResult();
+                _received.TrySetResult();
             }
         }
 

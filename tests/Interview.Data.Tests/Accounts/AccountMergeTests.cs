@@ -127,7 +127,7 @@ public abstract class AccountMergeTests(Database database)
         await database.CandidateInterviews.Create(
             user, team.Id, candidate.Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
         await database.Mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");
         await database.SignIn(user, visitor.User);
         await database.Settings.Save(user, new LearnerSettings(), Cancel);

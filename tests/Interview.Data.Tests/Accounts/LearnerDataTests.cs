@@ -56,7 +56,7 @@ public abstract class LearnerDataTests(Database database)
     [Fact]
     public async Task An_exam_tells_its_scores_at_its_end()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "1");
 
         var before = JsonSerializer.Serialize(Assert.Single((await Rows(learner.User))["answers"]));
@@ -83,10 +83,10 @@ public abstract class LearnerDataTests(Database database)
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        await round.Note(MockRole.Interviewer, MockEventKind.Said, "Why a queue");
-        await round.Write(MockRole.Interviewer, MockPaper.Private, "Hesitant");
-        await round.Note(MockRole.Candidate, MockEventKind.Said, "Backpressure");
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "Backpressure");
+        await round.AddEvent(MockRole.Interviewer, MockEventKind.Said, "Why a queue");
+        await round.Write(MockRole.Interviewer, MockDocument.Private, "Hesitant");
+        await round.AddEvent(MockRole.Candidate, MockEventKind.Said, "Backpressure");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "Backpressure");
 
         var export = JsonSerializer.Serialize(await Rows(round.Interviewer));
 
@@ -111,10 +111,10 @@ public abstract class LearnerDataTests(Database database)
     {
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "In time");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "In time");
         await round.Clock(MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromHours(1));
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "Afterthought");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "Afterthought");
 
         var export = JsonSerializer.Serialize((await Rows(round.Candidate))["notes of mock interviews"]);
 
@@ -137,7 +137,7 @@ public abstract class LearnerDataTests(Database database)
     /// <summary>A learner with a row in every table.</summary>
     private async Task<Learner> WithEverything()
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await owner.Answers(0, "1");
         await database.Settings.Save(owner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Kept.SaveNote(owner.User, "question/a/b", "A note", Learner.Cancel);
@@ -155,8 +155,9 @@ public abstract class LearnerDataTests(Database database)
         await database.Mocks.Add(
             owner.User, mock, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel);
         await database.MockDocuments.Write(
-            owner.User, mock, MockPaper.Notes, "Written over", basedOn: null, Learner.Cancel);
-        await database.MockDocuments.Write(owner.User, mock, MockPaper.Notes, "A note", basedOn: null, Learner.Cancel);
+            owner.User, mock, MockDocument.Notes, "Written over", basedOn: null, Learner.Cancel);
+        await database.MockDocuments.Write(
+            owner.User, mock, MockDocument.Notes, "A note", basedOn: null, Learner.Cancel);
         await TalksToTeam(owner.User);
         await database.Register(owner.User);
         await database.SignIn(owner.User);
@@ -179,10 +180,10 @@ public abstract class LearnerDataTests(Database database)
     private async Task InterviewPartners(Guid interviewer)
     {
         var round = await Round.Between(database, await database.Visitors.Create(Learner.Cancel), interviewer);
-        await round.Write(MockRole.Interviewer, MockPaper.Private, "A note");
+        await round.Write(MockRole.Interviewer, MockDocument.Private, "A note");
         await using var node = await Club.Node(database, PartnerScope.Everyone);
         var matches = new QuickMatch(node);
-        var match = await matches.Hold(interviewer, await matches.Account());
+        var match = await matches.PlayRound(interviewer, await matches.Account());
         await node.GetRequiredService<MatchFeedback>()
             .Send(interviewer, match, new(default, ["Scope", "API"], "Estimates", "caching", ""), Learner.Cancel);
     }
@@ -211,7 +212,7 @@ public abstract class LearnerDataTests(Database database)
             OrganizationId = team,
             UserId = learner,
             Id = Guid.NewGuid(),
-            Kind = News.ApprovalDue,
+            Kind = NoticeKinds.ApprovalDue,
             Subject = Guid.NewGuid(),
             DueAt = database.Clock.Now,
         });

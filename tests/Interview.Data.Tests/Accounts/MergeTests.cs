@@ -13,28 +13,29 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task Registering_keeps_what_the_visitor_did_where_it_is()
     {
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");
 
         await database.Register(visitor.User);
 
-        Assert.Equal(1, Assert.Single((await visitor.LooksBack()).Entries).Answered);
+        Assert.Equal(1, Assert.Single((await visitor.GetHistory()).Entries).Answered);
     }
 
     [Fact]
     public async Task Signing_in_adds_what_the_visitor_did_to_what_the_account_has()
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await owner.Answers(0, "0");
         await database.Register(owner.User);
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");
         await visitor.Answers(1, "1");
-        await database.Cards.Answer(visitor.User, (await visitor.Sees()).Items[2].Question, "1", null, Learner.Cancel);
+        await database.Cards.Answer(
+            visitor.User, (await visitor.GetSession()).Items[2].Question, "1", null, Learner.Cancel);
 
         await database.SignIn(owner.User, visitor.User);
 
-        Assert.Equal([1, 2], (await owner.LooksBack()).Entries.Select(run => run.Answered).Order());
+        Assert.Equal([1, 2], (await owner.GetHistory()).Entries.Select(run => run.Answered).Order());
         Assert.Equal(4, await Answers(owner.User));
         Assert.False(await database.Visitors.Exists(visitor.User, Learner.Cancel));
     }
@@ -42,7 +43,8 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task Of_two_drafts_of_one_form_the_later_one_stays()
     {
-        var (owner, visitor) = ((await Learner.Practising(database)).User, (await Learner.Practising(database)).User);
+        var (owner, visitor) =
+            ((await Learner.StartPractice(database)).User, (await Learner.StartPractice(database)).User);
         await database.Register(owner);
         await database.Drafts.Write(owner, "note", new("Earlier", 0), Learner.Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -56,9 +58,9 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task A_run_under_way_goes_on_in_the_account()
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");
 
         await database.SignIn(owner.User, visitor.User);
@@ -71,7 +73,7 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task The_visitors_interview_counts_where_the_account_knows_of_none()
     {
-        var (owner, visitor) = (await Learner.Practising(database), await Learner.Practising(database));
+        var (owner, visitor) = (await Learner.StartPractice(database), await Learner.StartPractice(database));
         await database.Register(owner.User);
         await database.Settings.Save(owner.User, new LearnerSettings { DailyQuestions = 30 }, Learner.Cancel);
         var interview = new LearnerSettings { InterviewOn = new DateOnly(2026, 4, 1), Level = InterviewLevel.Staff };
@@ -87,7 +89,7 @@ public abstract class MergeTests(Database database)
     [InlineData(30, 30)]
     public async Task The_visitors_settings_come_along_unless_the_account_has_its_own(int? own, int then)
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await database.Settings.Save(visitor, new LearnerSettings { DailyQuestions = 5 }, Learner.Cancel);
@@ -109,7 +111,7 @@ public abstract class MergeTests(Database database)
         bool isStopped, string then)
     {
         var dates = new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All);
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
         await database.Plans.Follow(owner.User, "old", dates, null, "UTC", Learner.Cancel);
         var calendar = await database.Calendars.FindKey(owner.User, Learner.Cancel);
@@ -130,23 +132,23 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task Two_sign_ins_at_once_count_nothing_twice()
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");
 
         await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => database.SignIn(owner.User, visitor.User)));
 
         Assert.Equal(1, await Answers(owner.User));
-        Assert.Equal(2, (await owner.LooksBack()).Total);
+        Assert.Equal(2, (await owner.GetHistory()).Total);
     }
 
     [Fact]
     public async Task An_answer_that_was_said_to_be_saved_while_somebody_signed_in_is_in_the_account()
     {
-        var owner = await Learner.Practising(database);
+        var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
 
         var answers = Enumerable.Range(0, 4).Select(async index =>
         {
@@ -168,22 +170,22 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task Signing_in_with_another_account_moves_nothing()
     {
-        var first = await Learner.Practising(database);
+        var first = await Learner.StartPractice(database);
         await database.Register(first.User);
-        var second = await Learner.Practising(database);
+        var second = await Learner.StartPractice(database);
         await database.Register(second.User);
 
         await database.SignIn(second.User, first.User);
 
-        Assert.Equal(1, (await first.LooksBack()).Total);
-        Assert.Equal(1, (await second.LooksBack()).Total);
+        Assert.Equal(1, (await first.GetHistory()).Total);
+        Assert.Equal(1, (await second.GetHistory()).Total);
     }
 
     [Fact]
     public async Task Of_two_who_ask_for_an_address_at_once_one_gets_it()
     {
         var address = $"{Guid.NewGuid():n}@example.org";
-        var learners = new[] { await Learner.Practising(database), await Learner.Practising(database) };
+        var learners = new[] { await Learner.StartPractice(database), await Learner.StartPractice(database) };
 
         var results = await Task.WhenAll(learners.Select(it => database.Register(it.User, address)));
 

@@ -8,7 +8,7 @@ namespace Interview.Data.Tests.Accounts;
 /// <summary>Finds the columns that can hold a person's ID. Every ID column counts unless it's excluded here.</summary>
 internal static class PersonColumns
 {
-    private static readonly string[] OfThings =
+    private static readonly string[] NonPersonColumns =
     [
         "assessment_id", "organization_id", "session_id", "set_id", "item_id", "webhook_id", "notices.subject",
         "match_id", "round_id", "users.answer_revision",
@@ -21,7 +21,7 @@ internal static class PersonColumns
     public static async Task<Dictionary<string, int>> Count(InterviewDb db, Guid person)
     {
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var (table, column) in Of(db.Model))
+        foreach (var (table, column) in ListColumns(db.Model))
         {
             var query = $$"""SELECT CAST(count(*) AS integer) AS "Value" FROM {{table}} WHERE "{{column}}" = {0}""";
             counts[$"{table}.{column}"] = await db.Database.SqlQueryRaw<int>(query, person).SingleAsync(Learner.Cancel);
@@ -30,7 +30,7 @@ internal static class PersonColumns
         return counts;
     }
 
-    private static IEnumerable<(string Table, string Column)> Of(IModel model) =>
+    private static IEnumerable<(string Table, string Column)> ListColumns(IModel model) =>
         from type in model.GetEntityTypes()
         where !type.IsOwned()
         from property in type.GetProperties()
@@ -38,6 +38,6 @@ internal static class PersonColumns
         let column = property.GetColumnName()
         where (Nullable.GetUnderlyingType(property.ClrType) ?? property.ClrType) == typeof(Guid)
             && (column != "id" || table is "users" or "accounts")
-            && !OfThings.Intersect([column, $"{table}.{column}"], StringComparer.Ordinal).Any()
+            && !NonPersonColumns.Intersect([column, $"{table}.{column}"], StringComparer.Ordinal).Any()
         select (table, column);
 }

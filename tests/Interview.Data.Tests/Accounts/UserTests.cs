@@ -89,7 +89,7 @@ public abstract class UserTests(Database database)
 
         Assert.Null(await database.Organizations.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
-        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<Leftovers>()
+        Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<OrphanedGrants>()
             .Keep(team.Curator, team.Id, team.Owner, Cancel));
         Assert.NotNull(await database.Keys.Find(key, Cancel));
     }

@@ -10,7 +10,7 @@ public abstract class KeptItemTests(Database database)
     private const string Quorum = "question/replication/quorum-overlap";
     private const string Lag = "guide/replication/lag";
 
-    private KeptItems Kept => database.Kept;
+    private SavedItemStore Kept => database.Kept;
 
     [Fact]
     public async Task A_bookmark_a_note_and_a_read_mark_are_kept_on_one_item_and_are_the_learners_own()
@@ -21,7 +21,7 @@ public abstract class KeptItemTests(Database database)
         await Kept.MarkRead(user, [Lag], true, Learner.Cancel);
         await Kept.SaveNote(user, Lag, "Ask about log positions.", Learner.Cancel);
 
-        Assert.Equal([new KeptItem(Lag, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
+        Assert.Equal([new SavedItem(Lag, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
         Assert.Equal("Ask about log positions.", (await Kept.GetNotes(user, [Lag, Quorum], Learner.Cancel))[Lag]);
         Assert.Empty(await Kept.ListForUser(other, Learner.Cancel));
         Assert.Empty(await Kept.GetNotes(other, [Lag], Learner.Cancel));
@@ -62,7 +62,7 @@ public abstract class KeptItemTests(Database database)
     public async Task A_note_that_is_too_long_is_refused_and_the_earlier_one_stays()
     {
         var user = await Visitor();
-        var longest = new string('x', KeptItems.MaxNoteLength);
+        var longest = new string('x', SavedItemStore.MaxNoteLength);
         Assert.Equal(NoteOutcome.Succeeded, await Kept.SaveNote(user, Quorum, longest, Learner.Cancel));
 
         Assert.Equal(NoteOutcome.TooLong, await Kept.SaveNote(user, Quorum, longest + "x", Learner.Cancel));
@@ -80,7 +80,7 @@ public abstract class KeptItemTests(Database database)
             Kept.MarkRead(user, [Quorum], true, Learner.Cancel),
             Kept.SaveNote(user, Quorum, "A note", Learner.Cancel));
 
-        Assert.Equal([new KeptItem(Quorum, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
+        Assert.Equal([new SavedItem(Quorum, true, true, true)], await Kept.ListForUser(user, Learner.Cancel));
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public abstract class KeptItemTests(Database database)
         await database.SignIn(owner, visitor);
 
         Assert.Equal(
-            [new KeptItem(Lag, false, true, false), new KeptItem(Quorum, true, false, true)],
+            [new SavedItem(Lag, false, true, false), new SavedItem(Quorum, true, false, true)],
             (await Kept.ListForUser(owner, Learner.Cancel)).OrderBy(kept => kept.Item, StringComparer.Ordinal));
         Assert.Equal(
             "From my laptop\n\nFrom my phone", (await Kept.GetNotes(owner, [Quorum], Learner.Cancel))[Quorum]);

@@ -34,7 +34,7 @@ public abstract class AssessedCodeTests(Database database)
 
         var item = await Answer(team, attempt);
         Assert.Equal((code, verdict, score), (item.Response, item.Verdict, item.Score));
-        Assert.Equal(1, await Told(team));
+        Assert.Equal(1, await CountNotifications(team));
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public abstract class AssessedCodeTests(Database database)
 
         await database.TimedEvents.PublishDue(Learner.Cancel);
 
-        Assert.Equal((1, 1), ((await Answer(team, attempt)).Score, await Told(team)));
+        Assert.Equal((1, 1), ((await Answer(team, attempt)).Score, await CountNotifications(team)));
     }
 
     [Theory]
@@ -95,7 +95,7 @@ public abstract class AssessedCodeTests(Database database)
         Assert.Equal(
             TeamOutcome.StillJudging,
             await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
-        Assert.Equal(0, await Told(team));
+        Assert.Equal(0, await CountNotifications(team));
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public abstract class AssessedCodeTests(Database database)
         Assert.Empty(await database.Log.ListForUser(attempt.Seat.Learner, Learner.Cancel));
         Assert.Equal(1, waiting.ReviewsMissing);
 
-        ReviewMark[] right = [new(0, [0])];
+        RubricGrade[] right = [new(0, [0])];
         Assert.Equal(
             TeamOutcome.Succeeded,
             await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, right, "", Learner.Cancel));
@@ -205,7 +205,7 @@ public abstract class AssessedCodeTests(Database database)
     private async Task Submit(Attempt attempt, Judgment? judgment)
     {
         await using var server =
-            await database.Start(services => services.AddSingleton<IJudgeQueue>(new Says(judgment)));
+            await database.Start(services => services.AddSingleton<IJudgeQueue>(new StubJudgeQueue(judgment)));
         await server.GetRequiredService<QuizSessions>()
             .Finish(attempt.Seat.Learner, attempt.Seat.Session, Learner.Cancel);
     }
@@ -213,7 +213,7 @@ public abstract class AssessedCodeTests(Database database)
     private async Task<AttemptItem> Answer(Team team, Attempt attempt) =>
         (await database.TeamReports.GetReport(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
 
-    private async Task<int> Told(Team team) =>
+    private async Task<int> CountNotifications(Team team) =>
         (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!
             .Count(delivery => delivery.Event == "candidate.finished");
 
@@ -226,7 +226,7 @@ public abstract class AssessedCodeTests(Database database)
     /// <summary>
     /// A stub queue that returns the same judgment for all code, or acts busy if the judgment is null.
     /// </summary>
-    private sealed class Says(Judgment? judgment) : IJudgeQueue
+    private sealed class StubJudgeQueue(Judgment? judgment) : IJudgeQueue
     {
         public Task<T?> Run<T>(Guid? asker, Func<CancellationToken, T> work, CancellationToken cancel)
             where T : class => Task.FromResult(judgment as T);

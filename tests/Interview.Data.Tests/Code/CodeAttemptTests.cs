@@ -29,7 +29,7 @@ public abstract class CodeAttemptTests(Database database)
             [("b\n", Verdict.Holds), ("a\n", Verdict.Stuck)],
             attempts.Select(attempt => (attempt.Code, attempt.Verdict)));
         Assert.Equal(
-            new ExerciseStanding(2, IsSolved: true, database.Clock.Now),
+            new ExerciseStatus(2, IsSolved: true, database.Clock.Now),
             (await Attempts.GetStandings(user, Learner.Cancel))[CodeSamples.Id]);
     }
 

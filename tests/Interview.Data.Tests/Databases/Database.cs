@@ -58,7 +58,7 @@ public abstract class Database : IAsyncLifetime
 
     public SavedSettings Settings => Services.GetRequiredService<SavedSettings>();
 
-    public KeptItems Kept => Services.GetRequiredService<KeptItems>();
+    public SavedItemStore Kept => Services.GetRequiredService<SavedItemStore>();
 
     public FormDrafts Drafts => Services.GetRequiredService<FormDrafts>();
 
@@ -132,7 +132,7 @@ public abstract class Database : IAsyncLifetime
 
     public ApiKeys Keys => Services.GetRequiredService<ApiKeys>();
 
-    public RepeatableInvitations Repeatable => Services.GetRequiredService<RepeatableInvitations>();
+    public IdempotentInvitations Repeatable => Services.GetRequiredService<IdempotentInvitations>();
 
     public WebhookEndpoints Webhooks => Services.GetRequiredService<WebhookEndpoints>();
 

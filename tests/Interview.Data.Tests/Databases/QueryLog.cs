@@ -12,7 +12,7 @@ internal sealed class QueryLog : DbCommandInterceptor
     private readonly ConcurrentQueue<string> _queries = new();
 
     /// <summary>Runs an action on a separate node and returns the queries that it sent.</summary>
-    public static async Task<IReadOnlyList<string>> Of<TService>(Database database, Func<TService, Task> work)
+    public static async Task<IReadOnlyList<string>> Capture<TService>(Database database, Func<TService, Task> work)
         where TService : notnull
     {
         var log = new QueryLog();

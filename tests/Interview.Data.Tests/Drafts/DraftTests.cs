@@ -34,9 +34,9 @@ public abstract class DraftTests(Database database)
             await Answers.Annotate(learner.User, learner.Session, 0, Certainty.High, Limit, Cancel));
 
         await Type(learner, Right, basedOn: 1);
-        var whole = (await learner.Sees()).Items[0];
+        var whole = (await learner.GetSession()).Items[0];
         await Type(learner, "no idea", basedOn: 2);
-        var unreadable = (await learner.Sees()).Items[0];
+        var unreadable = (await learner.GetSession()).Items[0];
 
         Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Certainty));
         Assert.Equal((null, new UncountedText("no idea", Late: null)), (unreadable.Answer, unreadable.Uncounted));
@@ -49,7 +49,7 @@ public abstract class DraftTests(Database database)
 
         await Type(learner, Right, basedOn: 0);
 
-        var item = (await learner.Sees()).Items[0];
+        var item = (await learner.GetSession()).Items[0];
         Assert.Equal((new Draft(Right, 1), null), (item.Draft, item.Answer));
     }
 
@@ -64,7 +64,7 @@ public abstract class DraftTests(Database database)
 
         await Type(learner, Right, basedOn: 1);
 
-        var item = (await learner.Sees()).Items[0];
+        var item = (await learner.GetSession()).Items[0];
         Assert.Equal((answer, late), (item.Answer!.Response, (int?)item.Uncounted?.Late?.TotalSeconds));
     }
 
@@ -77,7 +77,7 @@ public abstract class DraftTests(Database database)
 
         await Type(learner, Right, basedOn: 0);
 
-        var session = await learner.Sees();
+        var session = await learner.GetSession();
         Assert.Equal((session.Deadline, null), (session.FinishedAt, session.Items[0].Answer));
     }
 
@@ -130,7 +130,7 @@ public abstract class DraftTests(Database database)
 
     private async Task<Learner> Start(QuizMode mode)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         var quiz = Learner.FourQuestions(database) with
         {
             TimeLimit = Limit,

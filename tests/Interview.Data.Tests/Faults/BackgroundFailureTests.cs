@@ -102,7 +102,7 @@ public abstract class BackgroundFailureTests(Database database)
         await AssertOnlyOneItemIsDelayed<Matchmaker>(
             matchmaker => matchmaker.Match(Cancel), async () => 2 - await proposals.CountAsync(Cancel));
 
-        club.PassTo(Club.Evening);
+        club.AdvanceTo(Club.Evening);
         await AssertOnlyOneItemIsDelayed<MatchUpkeep>(
             upkeep => upkeep.Advance(Cancel), () => proposals.CountAsync(Cancel));
     }
@@ -114,12 +114,12 @@ public abstract class BackgroundFailureTests(Database database)
         await using var node = await InterceptedNode.Start(database);
         await club.Seeker("Ana", Club.Evening);
         await club.Seeker("Ben", Club.Evening);
-        await club.Of<Matchmaker>().Match(Cancel);
+        await club.GetService<Matchmaker>().Match(Cancel);
 
         node.FailNextTransaction();
         await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
         var first = Assert.Single(await database.Delivers());
-        node.BeforeTransaction.Enqueue(() => club.Of<MatchUpkeep>().SendNotifications(Write, Cancel));
+        node.BeforeTransaction.Enqueue(() => club.GetService<MatchUpkeep>().SendNotifications(Write, Cancel));
         await node.Get<MatchUpkeep>().SendNotifications(Write, Cancel);
 
         Assert.NotEqual(first.Address, Assert.Single(await database.Delivers()).Address, StringComparer.Ordinal);
@@ -155,9 +155,9 @@ public abstract class BackgroundFailureTests(Database database)
     private async Task FinishTwoAttempts()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
-        await round.Hears(["0"]);
-        await round.Hears(["1"]);
+        var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
+        await round.AddAttempt(["0"]);
+        await round.AddAttempt(["1"]);
     }
 }
 

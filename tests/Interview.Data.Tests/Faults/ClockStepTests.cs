@@ -14,9 +14,9 @@ public abstract class ClockStepTests(Database database)
     [InlineData(-1)]
     public async Task Once_the_clock_is_right_again_an_exam_has_its_answers_and_the_time_it_had(int hours)
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0.25");
-        var deadline = (await learner.Sees()).Deadline;
+        var deadline = (await learner.GetSession()).Deadline;
 
         database.Clock.Advance(hours * Hour);
         var meanwhile = await learner.Answers(1, "0.5");
@@ -24,7 +24,7 @@ public abstract class ClockStepTests(Database database)
 
         Assert.Equal(hours > 0 ? AnswerOutcome.Closed : AnswerOutcome.Saved, meanwhile.Outcome);
         Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1", attempt: 2)).Outcome);
-        var exam = await learner.Sees();
+        var exam = await learner.GetSession();
         Assert.Equal((deadline, null), (exam.Deadline, exam.FinishedAt));
         Assert.Equal(1, exam.Items[0].Answer!.Score);
     }
@@ -32,7 +32,7 @@ public abstract class ClockStepTests(Database database)
     [Fact]
     public async Task The_last_try_counts_whatever_the_clock_said()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0.25");
         database.Clock.Advance(-Hour);
         await learner.Answers(0, "1", attempt: 2);
@@ -40,7 +40,7 @@ public abstract class ClockStepTests(Database database)
 
         Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
 
-        var answer = (await learner.Sees()).Items[0].Answer!;
+        var answer = (await learner.GetSession()).Items[0].Answer!;
         Assert.Equal((2, 1.0), (answer.Try, answer.Score));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class ExamTakers
         var learners = new Learner[count];
         for (var i = 0; i < count; i++)
         {
-            learners[i] = await Learner.InAnExam(database);
+            learners[i] = await Learner.StartExam(database);
         }
 
         return new ExamTakers(database, learners);
@@ -91,5 +91,5 @@ internal sealed class ExamTakers
     }
 
     private static async Task<int> NextTry(Learner learner) =>
-        ((await learner.Sees()).Items[0].Answer?.Try ?? 0) + 1;
+        ((await learner.GetSession()).Items[0].Answer?.Try ?? 0) + 1;
 }

@@ -12,7 +12,7 @@ namespace Interview.Data.Tests.Formats;
 internal static class StoredRows
 {
     /// <summary>Longer values are abbreviated to a prefix, length, and hash.</summary>
-    private const int LongestShown = 90;
+    private const int MaxValueLength = 90;
 
     public static async Task<IReadOnlyList<string>> Read(InterviewDb db, CancellationToken cancel)
     {
@@ -75,9 +75,9 @@ internal static class StoredRows
     private static string Shorten(string text)
     {
         var line = text.ReplaceLineEndings(" ");
-        return line.Length <= LongestShown && line == text
+        return line.Length <= MaxValueLength && line == text
             ? text
-            : $"{line[..Math.Min(line.Length, LongestShown / 2)]}… ({text.Length} characters, SHA-256 "
+            : $"{line[..Math.Min(line.Length, MaxValueLength / 2)]}… ({text.Length} characters, SHA-256 "
                 + $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..16]})";
     }
 }

@@ -11,7 +11,7 @@ public abstract class AnswerLogTests(Database database)
     [Fact]
     public async Task It_has_every_answer_in_order_with_what_practice_needs()
     {
-        var learner = await Learner.SayingHowSure(database);
+        var learner = await Learner.StartWithConfidence(database);
         var start = database.Clock.Now;
         await learner.Answers(0, "0.5", certainty: Certainty.High);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -19,7 +19,7 @@ public abstract class AnswerLogTests(Database database)
             new Submission(learner.User, learner.Session, 1, 1, "1", Certainty.Low) { Took = TimeSpan.FromSeconds(20) },
             Learner.Cancel);
 
-        var questions = (await learner.Sees()).Items;
+        var questions = (await learner.GetSession()).Items;
         Assert.Equal(
             [
                 new PastAnswer(questions[0].Question.Id, start, 0.5, 0.5, Certainty.High),
@@ -32,7 +32,7 @@ public abstract class AnswerLogTests(Database database)
     [Fact]
     public async Task An_exam_that_runs_says_nothing_and_then_only_the_last_answer()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
         await learner.Answers(0, "1", attempt: 2);
 
@@ -47,7 +47,7 @@ public abstract class AnswerLogTests(Database database)
     {
         var practice = await Learner.Start(database, QuizMode.Practice, asksCertainty: false);
         await practice.Answers(0, "0");
-        var exam = await Learner.InAnExam(database);
+        var exam = await Learner.StartExam(database);
         await exam.Answers(0, "0");
         database.Clock.Advance(TimeSpan.FromMinutes(-5));
         await practice.Answers(0, "1", attempt: 2);
@@ -63,10 +63,10 @@ public abstract class AnswerLogTests(Database database)
     [Fact]
     public async Task Nobody_reads_the_answers_of_another()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "1");
 
-        Assert.Empty(await database.Log.ListForUser((await Learner.Practising(database)).User, Learner.Cancel));
+        Assert.Empty(await database.Log.ListForUser((await Learner.StartPractice(database)).User, Learner.Cancel));
     }
 }
 

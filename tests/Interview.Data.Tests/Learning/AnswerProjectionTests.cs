@@ -29,7 +29,7 @@ public abstract class AnswerProjectionTests(Database database)
     {
         using var projection = CreateProjection();
         var random = new Random(seed);
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         for (var step = 0; step < 80; step++)
         {
             var version = await database.Log.GetVersion(learner.User, Cancel);
@@ -51,7 +51,7 @@ public abstract class AnswerProjectionTests(Database database)
     public async Task Each_old_answer_is_applied_once()
     {
         using var projection = CreateProjection();
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         for (var place = 0; place < 4; place++)
         {
             await learner.Answers(place, "1");
@@ -76,7 +76,7 @@ public abstract class AnswerProjectionTests(Database database)
             TracksAnswerRevisions = false,
         });
         await db.SaveChangesAsync(Cancel);
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "1");
         database.Clock.Advance(TimeSpan.FromDays(3));
         await Read(projection, learner.User);
@@ -96,7 +96,7 @@ public abstract class AnswerProjectionTests(Database database)
         switch (random.Next(12))
         {
             case 0:
-                var late = new OfflineTry(Guid.NewGuid(), null, TimeSpan.FromMinutes(random.Next(15_000)));
+                var late = new OfflineAttempt(Guid.NewGuid(), null, TimeSpan.FromMinutes(random.Next(15_000)));
                 await database.Cards.AnswerOffline(learner.User, question, new CardAnswer(response), late, Cancel);
                 break;
             case 1 or 2:
@@ -131,7 +131,7 @@ public abstract class AnswerProjectionTests(Database database)
     {
         var visitor = await Learner.Start(database, mode, asksCertainty: false);
         await visitor.Answers(0, "0");
-        var late = new OfflineTry(Guid.NewGuid(), null, TimeSpan.FromDays(9));
+        var late = new OfflineAttempt(Guid.NewGuid(), null, TimeSpan.FromDays(9));
         await database.Cards.AnswerOffline(visitor.User, SelfGraded.Ask("projected/q0"), new("1"), late, Cancel);
         await using var db = database.Context();
         await LearnerTables.MoveRows(db, visitor.User, learner.User);

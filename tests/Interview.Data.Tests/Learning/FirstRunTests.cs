@@ -44,7 +44,7 @@ public abstract class FirstRunTests(Database database)
 
     private async Task<Learner> Start(Quiz quiz)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         return learner.With(
             await database.Sessions.Start(learner.User, quiz, QuizMode.Practice, asksCertainty: false, Learner.Cancel));
     }

@@ -11,10 +11,10 @@ public abstract class QuestionRatingTests(Database database)
     [Fact]
     public async Task Questions_that_are_answered_wrong_prove_to_be_hard_and_a_second_rebuild_changes_nothing()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0");
         await learner.Answers(1, "1");
-        var (hard, easy, unmet) = (await learner.Sees()).Items is var items
+        var (hard, easy, unmet) = (await learner.GetSession()).Items is var items
             ? (items[0].Question.Id, items[1].Question.Id, items[2].Question.Id)
             : default;
 

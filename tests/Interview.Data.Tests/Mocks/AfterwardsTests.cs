@@ -69,7 +69,7 @@ public abstract class AfterwardsTests(Database database)
     [Fact]
     public async Task An_interview_is_deleted_with_its_candidate()
     {
-        var round = await Held();
+        var round = await CreateFinishedRound();
 
         await database.Data.Delete(round.Candidate, Learner.Cancel);
 
@@ -82,7 +82,7 @@ public abstract class AfterwardsTests(Database database)
     [Fact]
     public async Task Only_the_candidate_deletes_an_interview_for_both()
     {
-        var round = await Held();
+        var round = await CreateFinishedRound();
         Assert.Equal(MockOutcome.NotFound, await Sessions.Delete(round.Interviewer, round.Id, Learner.Cancel));
 
         Assert.Equal(MockOutcome.Succeeded, await Sessions.Delete(round.Candidate, round.Id, Learner.Cancel));
@@ -95,7 +95,7 @@ public abstract class AfterwardsTests(Database database)
     [Fact]
     public async Task An_interviewer_who_leaves_takes_their_private_notes_and_leaves_the_rest()
     {
-        var round = await Held();
+        var round = await CreateFinishedRound();
 
         await database.Data.Delete(round.Interviewer, Learner.Cancel);
 
@@ -104,7 +104,7 @@ public abstract class AfterwardsTests(Database database)
         var papers = await db.MockPapers.Where(paper => paper.SessionId == round.Id)
             .Select(paper => paper.Paper)
             .ToListAsync(Learner.Cancel);
-        Assert.Equal([MockPaper.Notes], papers);
+        Assert.Equal([MockDocument.Notes], papers);
     }
 
     [Fact]
@@ -126,12 +126,12 @@ public abstract class AfterwardsTests(Database database)
     private Task<Guid> Visitor() => database.Visitors.Create(Learner.Cancel);
 
     /// <summary>Creates a finished interview with notes from both participants.</summary>
-    private async Task<Round> Held()
+    private async Task<Round> CreateFinishedRound()
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "A cache");
-        await round.Write(MockRole.Interviewer, MockPaper.Private, "Forgot the hot keys.");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "A cache");
+        await round.Write(MockRole.Interviewer, MockDocument.Private, "Forgot the hot keys.");
         await round.Clock(MockEventKind.Ended);
         return round;
     }

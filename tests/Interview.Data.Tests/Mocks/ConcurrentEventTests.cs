@@ -17,7 +17,7 @@ public abstract class ConcurrentEventTests(Database database)
 
         var slow = Task.Run(() => database.Mocks.Add(round.Candidate, round.Id, Reply, Learner.Cancel), Learner.Cancel);
         await computing.Task;
-        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Candidate, MockEventKind.Said, "Hello"));
+        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Candidate, MockEventKind.Said, "Hello"));
         written.Set();
 
         Assert.Equal(MockOutcome.Succeeded, await slow);

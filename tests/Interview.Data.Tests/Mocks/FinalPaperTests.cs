@@ -8,12 +8,12 @@ namespace Interview.Data.Tests.Mocks;
 public abstract class FinalPaperTests(Database database)
 {
     [Theory]
-    [InlineData(MockPaper.Notes)]
-    [InlineData(MockPaper.Sizing)]
-    [InlineData(MockPaper.Results)]
-    [InlineData(MockPaper.Board)]
-    [InlineData(MockPaper.Code)]
-    public async Task A_save_in_flight_counts_and_later_text_is_kept_apart(MockPaper paper)
+    [InlineData(MockDocument.Notes)]
+    [InlineData(MockDocument.Sizing)]
+    [InlineData(MockDocument.Results)]
+    [InlineData(MockDocument.Board)]
+    [InlineData(MockDocument.Code)]
+    public async Task A_save_in_flight_counts_and_later_text_is_kept_apart(MockDocument paper)
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
@@ -32,15 +32,15 @@ public abstract class FinalPaperTests(Database database)
     public async Task Restoring_a_version_after_the_end_does_not_count()
     {
         var round = await Round.Alone(database);
-        var first = await round.Write(MockRole.Candidate, MockPaper.Notes, "The first design");
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "Final");
+        var first = await round.Write(MockRole.Candidate, MockDocument.Notes, "The first design");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "Final");
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
 
         await database.MockDocuments.Restore(
-            round.Candidate, round.Id, MockPaper.Notes, first.Value!.Number, Learner.Cancel);
+            round.Candidate, round.Id, MockDocument.Notes, first.Value!.Number, Learner.Cancel);
 
-        var stored = (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes];
+        var stored = (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes];
         Assert.Equal(("Final", "The first design"), (stored.Text, stored.LateText));
     }
 
@@ -50,11 +50,11 @@ public abstract class FinalPaperTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         Assert.Equal(
-            MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
+            MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Reviewed, "result {}"));
 
-        await round.Write(MockRole.Candidate, MockPaper.Notes, "The rubric");
+        await round.Write(MockRole.Candidate, MockDocument.Notes, "The rubric");
 
-        var stored = (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes];
+        var stored = (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes];
         Assert.Equal(("", "The rubric"), (stored.Text, stored.LateText));
     }
 
@@ -65,9 +65,9 @@ public abstract class FinalPaperTests(Database database)
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         database.Clock.Advance(TimeSpan.FromHours(1));
 
-        await round.Write(MockRole.Interviewer, MockPaper.Private, "Hire");
+        await round.Write(MockRole.Interviewer, MockDocument.Private, "Hire");
 
-        Assert.Equal("Hire", (await round.PapersOf(MockRole.Interviewer))[MockPaper.Private].Text);
+        Assert.Equal("Hire", (await round.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
     }
 }
 

@@ -14,9 +14,9 @@ public abstract class FollowTests(Database database)
     {
         var round = await Round.WithPartner(database);
 
-        await Follower.Hears(database.Mocks, round, () => round.Clock(MockEventKind.Started));
-        await Follower.Hears(
-            database.Mocks, round, () => round.Write(MockRole.Candidate, MockPaper.Notes, "A cache"));
+        await Follower.AssertNotified(database.Mocks, round, () => round.Clock(MockEventKind.Started));
+        await Follower.AssertNotified(
+            database.Mocks, round, () => round.Write(MockRole.Candidate, MockDocument.Notes, "A cache"));
     }
 
     [Fact]
@@ -28,7 +28,8 @@ public abstract class FollowTests(Database database)
             host, "chat", InterviewLevel.Senior, 45, new Partner(MockRole.Interviewer), Learner.Cancel);
         var key = (await sessions.Find(host, id, Learner.Cancel))!.InviteKey!;
 
-        await Follower.Hears(sessions, host, id, () => database.MockInvitations.Join(partner, key, Learner.Cancel));
+        await Follower.AssertNotified(
+            sessions, host, id, () => database.MockInvitations.Join(partner, key, Learner.Cancel));
     }
 
     [Fact]
@@ -38,7 +39,8 @@ public abstract class FollowTests(Database database)
 
         var numbers = database.Mocks.WatchChanges(await Visitor(), round.Id, Learner.Cancel);
 
-        Assert.Empty(await numbers.ToListAsync(Learner.Cancel).AsTask().WaitAsync(Follower.Patience, Learner.Cancel));
+        Assert.Empty(
+            await numbers.ToListAsync(Learner.Cancel).AsTask().WaitAsync(Follower.WaitTimeout, Learner.Cancel));
     }
 
     [Fact]
@@ -51,7 +53,7 @@ public abstract class FollowTests(Database database)
             .GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await leaving.MoveNextAsync());
 
-        await Follower.Hears(database.Mocks, round, async () =>
+        await Follower.AssertNotified(database.Mocks, round, async () =>
         {
             var waiting = leaving.MoveNextAsync().AsTask();
             await gone.CancelAsync();

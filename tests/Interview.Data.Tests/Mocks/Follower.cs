@@ -7,14 +7,14 @@ namespace Interview.Data.Tests.Mocks;
 internal static class Follower
 {
     /// <summary>Long enough for a busy machine.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Makes a change and asserts that the candidate is notified.</summary>
-    public static Task Hears(MockSessions sessions, Round round, Func<Task> change) =>
-        Hears(sessions, round.Candidate, round.Id, change);
+    public static Task AssertNotified(MockSessions sessions, Round round, Func<Task> change) =>
+        AssertNotified(sessions, round.Candidate, round.Id, change);
 
     /// <summary>Makes a change and asserts that the given person is notified.</summary>
-    public static async Task Hears(MockSessions sessions, Guid person, Guid id, Func<Task> change)
+    public static async Task AssertNotified(MockSessions sessions, Guid person, Guid id, Func<Task> change)
     {
         await using var numbers = sessions.WatchChanges(person, id, Learner.Cancel).GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await numbers.MoveNextAsync());
@@ -23,7 +23,7 @@ internal static class Follower
 
         await change();
 
-        Assert.True(await next.WaitAsync(Patience, Learner.Cancel));
+        Assert.True(await next.WaitAsync(WaitTimeout, Learner.Cancel));
         Assert.True(numbers.Current > before, $"{numbers.Current} came after {before}.");
     }
 }

@@ -8,11 +8,11 @@ namespace Interview.Data.Tests.Mocks;
 public abstract class PaperTests(Database database)
 {
     [Theory]
-    [InlineData(MockPaper.Notes, MockRole.Candidate, MockRole.Interviewer)]
-    [InlineData(MockPaper.Sizing, MockRole.Candidate, MockRole.Interviewer)]
-    [InlineData(MockPaper.Board, MockRole.Candidate, MockRole.Interviewer)]
-    [InlineData(MockPaper.Private, MockRole.Interviewer, MockRole.Candidate)]
-    public async Task A_paper_belongs_to_one_of_the_two(MockPaper paper, MockRole owner, MockRole other)
+    [InlineData(MockDocument.Notes, MockRole.Candidate, MockRole.Interviewer)]
+    [InlineData(MockDocument.Sizing, MockRole.Candidate, MockRole.Interviewer)]
+    [InlineData(MockDocument.Board, MockRole.Candidate, MockRole.Interviewer)]
+    [InlineData(MockDocument.Private, MockRole.Interviewer, MockRole.Candidate)]
+    public async Task A_paper_belongs_to_one_of_the_two(MockDocument paper, MockRole owner, MockRole other)
     {
         var round = await Round.WithPartner(database);
 
@@ -32,7 +32,7 @@ public abstract class PaperTests(Database database)
         var late = await Notes(round, "A cache and a log", first.Number);
 
         Assert.Equal(second, late);
-        Assert.Equal(second, (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes]);
+        Assert.Equal(second, (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes]);
         Assert.Equal("A cache and a log", (await Notes(round, "A cache and a log", second.Number)).Text);
     }
 
@@ -54,9 +54,9 @@ public abstract class PaperTests(Database database)
         await Notes(round, longest, basedOn: 0);
 
         Assert.Equal(
-            new(MockOutcome.DocumentTooLong), await round.Write(MockRole.Candidate, MockPaper.Notes, longest + "x"));
+            new(MockOutcome.DocumentTooLong), await round.Write(MockRole.Candidate, MockDocument.Notes, longest + "x"));
 
-        Assert.Equal(longest, (await round.PapersOf(MockRole.Candidate))[MockPaper.Notes].Text);
+        Assert.Equal(longest, (await round.PapersOf(MockRole.Candidate))[MockDocument.Notes].Text);
     }
 
     [Fact]
@@ -64,12 +64,12 @@ public abstract class PaperTests(Database database)
     {
         var round = await Round.Alone(database);
         var notes = await Notes(round, "A cache", basedOn: 0);
-        await round.Write(MockRole.Candidate, MockPaper.Sizing, "6M / day");
+        await round.Write(MockRole.Candidate, MockDocument.Sizing, "6M / day");
 
         var later = await database.MockDocuments.Load(
             await round.SeenBy(MockRole.Candidate), notes.Number, Learner.Cancel);
 
-        Assert.Equal(MockPaper.Sizing, Assert.Single(later).Key);
+        Assert.Equal(MockDocument.Sizing, Assert.Single(later).Key);
     }
 
     [Fact]
@@ -81,9 +81,9 @@ public abstract class PaperTests(Database database)
         var start = (await round.SeenBy(MockRole.Candidate)).Events[^1].Number;
 
         var written = Task.WhenAll(Enumerable.Range(0, Each).Select(
-            turn => round.Write(MockRole.Candidate, MockPaper.Notes, $"Text {turn}")));
+            turn => round.Write(MockRole.Candidate, MockDocument.Notes, $"Text {turn}")));
         var said = await Task.WhenAll(Enumerable.Range(0, Each).Select(
-            turn => round.Note((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
+            turn => round.AddEvent((MockRole)(turn % 2), MockEventKind.Said, $"Word {turn}")));
 
         Assert.All(said, outcome => Assert.Equal(MockOutcome.Succeeded, outcome));
         var words = (await round.SeenBy(MockRole.Candidate)).Events
@@ -94,8 +94,8 @@ public abstract class PaperTests(Database database)
         Assert.Equal(Enumerable.Range(start + 1, 2 * Each), numbers.Order());
     }
 
-    private static async Task<PaperText> Notes(Round round, string text, int? basedOn) =>
-        (await round.Write(MockRole.Candidate, MockPaper.Notes, text, basedOn)).Value
+    private static async Task<DocumentText> Notes(Round round, string text, int? basedOn) =>
+        (await round.Write(MockRole.Candidate, MockDocument.Notes, text, basedOn)).Value
             ?? throw new InvalidOperationException("not written");
 }
 

@@ -49,7 +49,7 @@ internal sealed class Round
     public Guid Person(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 
     /// <summary>Adds an event and returns whether it was accepted.</summary>
-    public Task<MockOutcome> Note(MockRole by, MockEventKind kind, string text = "") =>
+    public Task<MockOutcome> AddEvent(MockRole by, MockEventKind kind, string text = "") =>
         _database.Mocks.Add(Person(by), Id, _ => [new NewMockEvent(by, kind, text)], Learner.Cancel);
 
     /// <summary>The interviewer starts, stops or ends the clock.</summary>
@@ -57,7 +57,7 @@ internal sealed class Round
     {
         foreach (var kind in kinds)
         {
-            Assert.Equal(MockOutcome.Succeeded, await Note(MockRole.Interviewer, kind));
+            Assert.Equal(MockOutcome.Succeeded, await AddEvent(MockRole.Interviewer, kind));
         }
     }
 
@@ -66,9 +66,10 @@ internal sealed class Round
             Person(role), Id, Learner.Cancel) ?? throw new InvalidOperationException("no interview");
 
     /// <summary>Saves a document, either unconditionally or based on a given version.</summary>
-    public Task<MockCommandResult<PaperText>> Write(MockRole by, MockPaper paper, string text, int? basedOn = null) =>
+    public Task<MockCommandResult<DocumentText>> Write(
+        MockRole by, MockDocument paper, string text, int? basedOn = null) =>
         _database.MockDocuments.Write(Person(by), Id, paper, text, basedOn, Learner.Cancel);
 
-    public async Task<IReadOnlyDictionary<MockPaper, PaperText>> PapersOf(MockRole role) =>
+    public async Task<IReadOnlyDictionary<MockDocument, DocumentText>> PapersOf(MockRole role) =>
         await _database.MockDocuments.Load(await SeenBy(role), cancel: Learner.Cancel);
 }

@@ -86,8 +86,8 @@ public abstract class RuleTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
 
-        Assert.Equal(MockOutcome.InvalidText, await round.Note(MockRole.Interviewer, kind, text));
-        Assert.Equal(MockOutcome.InvalidText, await round.Note(MockRole.Candidate, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await round.AddEvent(MockRole.Interviewer, kind, text));
+        Assert.Equal(MockOutcome.InvalidText, await round.AddEvent(MockRole.Candidate, kind, text));
 
         Assert.Single((await round.SeenBy(MockRole.Candidate)).Events);
     }
@@ -98,16 +98,17 @@ public abstract class RuleTests(Database database)
         const string Text = "4.0 lost-update?style=atomic-increment";
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongState, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
 
-        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
+        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Answered, "4.0"));
 
-        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
-        Assert.Equal(MockOutcome.WrongRole, await round.Note(MockRole.Interviewer, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongRole, await round.AddEvent(MockRole.Interviewer, MockEventKind.Repaired, Text));
         Assert.Equal(
-            MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
+            MockOutcome.WrongState,
+            await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
         await round.Clock(MockEventKind.Ended);
-        Assert.Equal(MockOutcome.WrongState, await round.Note(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.WrongState, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
     }
 
     [Fact]
@@ -151,7 +152,7 @@ public abstract class RuleTests(Database database)
         {
             var round = await arrive(database);
             await round.Clock(past);
-            return await round.Note(role, kind, text) == MockOutcome.Succeeded;
+            return await round.AddEvent(role, kind, text) == MockOutcome.Succeeded;
         }
     }
 }

@@ -98,7 +98,7 @@ public abstract class SeatTests(Database database)
             stranger, round.Id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Learner.Cancel));
         Assert.Equal(
             new(MockOutcome.NotFound),
-            await database.MockDocuments.Write(stranger, round.Id, MockPaper.Notes, "Mine", null, Learner.Cancel));
+            await database.MockDocuments.Write(stranger, round.Id, MockDocument.Notes, "Mine", null, Learner.Cancel));
         Assert.Equal(new(MockOutcome.NotFound), await Sessions.Swap(stranger, round.Id, "chat", Learner.Cancel));
         Assert.Equal(
             round.Id, Assert.Single(await database.MockSummaries.ListForUser(round.Candidate, Learner.Cancel)).Id);

@@ -33,7 +33,7 @@ public abstract class SecretTests(Database database)
     public async Task The_private_paper_is_the_interviewers_for_good()
     {
         var round = await Interviewed();
-        Assert.Equal(Thought, (await round.PapersOf(MockRole.Interviewer))[MockPaper.Private].Text);
+        Assert.Equal(Thought, (await round.PapersOf(MockRole.Interviewer))[MockDocument.Private].Text);
         Assert.Empty(await round.PapersOf(MockRole.Candidate));
 
         await round.Clock(MockEventKind.Ended);
@@ -62,8 +62,8 @@ public abstract class SecretTests(Database database)
     {
         var round = await Round.WithPartner(database);
         await round.Clock(MockEventKind.Started);
-        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Marked, Mark));
-        Assert.NotNull((await round.Write(MockRole.Interviewer, MockPaper.Private, Thought)).Value);
+        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Marked, Mark));
+        Assert.NotNull((await round.Write(MockRole.Interviewer, MockDocument.Private, Thought)).Value);
         return round;
     }
 

@@ -77,6 +77,6 @@ public sealed class TimeTests
             CreatedAt: Start,
             ShareKey: null,
             Events: [.. events]);
-        return MockTimes.Of(session, Start.AddMinutes(now));
+        return MockTimes.Compute(session, Start.AddMinutes(now));
     }
 }

@@ -21,16 +21,16 @@ public sealed class TwoServerTests(PostgreSqlDatabase database) : IClassFixture<
         await Listen(first);
         await Listen(second);
 
-        await Hears(follower: first, writer: second, round, "A cache");
-        await Hears(follower: second, writer: first, round, "A cache and a queue");
+        await AssertNotified(follower: first, writer: second, round, "A cache");
+        await AssertNotified(follower: second, writer: first, round, "A cache and a queue");
     }
 
-    private static Task Hears(ServiceProvider follower, ServiceProvider writer, Round round, string notes) =>
-        Follower.Hears(
+    private static Task AssertNotified(ServiceProvider follower, ServiceProvider writer, Round round, string notes) =>
+        Follower.AssertNotified(
             follower.GetRequiredService<MockSessions>(),
             round,
             () => writer.GetRequiredService<MockDocuments>().Write(
-                round.Candidate, round.Id, MockPaper.Notes, notes, basedOn: null, Learner.Cancel));
+                round.Candidate, round.Id, MockDocument.Notes, notes, basedOn: null, Learner.Cancel));
 
     private static Task Listen(ServiceProvider server) =>
         server.GetServices<IHostedService>().OfType<PostgreSqlChangeListener>().Single().StartAsync(Learner.Cancel);

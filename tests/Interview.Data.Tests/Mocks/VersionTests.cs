@@ -41,7 +41,7 @@ public abstract class VersionTests(Database database)
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started);
         await Write(round, "Aliases");
-        Assert.Equal(MockOutcome.Succeeded, await round.Note(MockRole.Interviewer, MockEventKind.Stage, "1"));
+        Assert.Equal(MockOutcome.Succeeded, await round.AddEvent(MockRole.Interviewer, MockEventKind.Stage, "1"));
 
         await Write(round, "Aliases: yes", "Aliases: yes!");
 
@@ -54,10 +54,10 @@ public abstract class VersionTests(Database database)
         var round = await Round.Alone(database);
         foreach (var drawing in new[] { Boxes(0), Boxes(2), Boxes(3), Boxes(3, y: 11), Boxes(3, y: 22), Boxes(2) })
         {
-            await round.Write(MockRole.Candidate, MockPaper.Board, drawing);
+            await round.Write(MockRole.Candidate, MockDocument.Board, drawing);
         }
 
-        Assert.Equal([Boxes(3, y: 22), Boxes(2)], await Versions(round, MockPaper.Board));
+        Assert.Equal([Boxes(3, y: 22), Boxes(2)], await Versions(round, MockDocument.Board));
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public abstract class VersionTests(Database database)
 
         await Restore(round, round.Candidate, lost.Number);
 
-        Assert.Equal(Notes, (await round.PapersOf(MockRole.Interviewer))[MockPaper.Notes].Text);
+        Assert.Equal(Notes, (await round.PapersOf(MockRole.Interviewer))[MockDocument.Notes].Text);
         Assert.Equal(["Oops", Notes], await Versions(round));
     }
 
@@ -109,18 +109,18 @@ public abstract class VersionTests(Database database)
     {
         foreach (var text in texts)
         {
-            await round.Write(MockRole.Candidate, MockPaper.Notes, text);
+            await round.Write(MockRole.Candidate, MockDocument.Notes, text);
         }
     }
 
-    private Task<MockCommandResult<PaperText>> Restore(Round round, Guid person, int version) =>
-        database.MockDocuments.Restore(person, round.Id, MockPaper.Notes, version, Learner.Cancel);
+    private Task<MockCommandResult<DocumentText>> Restore(Round round, Guid person, int version) =>
+        database.MockDocuments.Restore(person, round.Id, MockDocument.Notes, version, Learner.Cancel);
 
-    private async Task<IEnumerable<string>> Versions(Round round, MockPaper paper = MockPaper.Notes) =>
+    private async Task<IEnumerable<string>> Versions(Round round, MockDocument paper = MockDocument.Notes) =>
         (await Versions(round, MockRole.Candidate, paper)).Select(version => version.Text);
 
     private async Task<IEnumerable<DocumentVersion>> Versions(
-        Round round, MockRole role, MockPaper paper = MockPaper.Notes) =>
+        Round round, MockRole role, MockDocument paper = MockDocument.Notes) =>
         await database.MockDocuments.ListVersions(await round.SeenBy(role), paper, Learner.Cancel);
 }
 

@@ -34,7 +34,7 @@ public abstract class MigrationTests(Database database)
     [InlineData("moves_schedule = moves_schedule")]
     public async Task An_attempt_cannot_be_changed(string change)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0");
         await using var db = database.Context();
 
@@ -48,7 +48,7 @@ public abstract class MigrationTests(Database database)
     [Fact]
     public async Task Attempts_can_move_to_another_user()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0");
         var account = await database.Visitors.Create(Learner.Cancel);
         await using var db = database.Context();
@@ -63,7 +63,7 @@ public abstract class MigrationTests(Database database)
     [Fact]
     public async Task The_database_itself_refuses_a_second_answer_for_a_try()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0");
         await using var db = database.Context();
 

@@ -68,11 +68,11 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
 
     private static async Task DoEverything(SqliteDatabase database)
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
         await learner.Answers(0, "1", attempt: 2);
         await database.Cards.Answer(
-            learner.User, (await learner.Sees()).Items[0].Question, "1", null, Learner.Cancel);
+            learner.User, (await learner.GetSession()).Items[0].Question, "1", null, Learner.Cancel);
         await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel);
         await database.Sessions.Flag(learner.User, learner.Session, 1, true, Learner.Cancel);
         await database.Sessions.FindRunning(learner.User, "four", Learner.Cancel);
@@ -80,16 +80,16 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await learner.Finishes();
         await learner.Finishes();
         await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
-        database.Bank.Remove((await learner.Sees()).Items[1].Question.Id);
-        await learner.Sees();
-        await learner.LooksBack();
+        database.Bank.Remove((await learner.GetSession()).Items[1].Question.Id);
+        await learner.GetSession();
+        await learner.GetHistory();
         await database.FirstRuns.ListScores("four", ["a/b"], Learner.Cancel);
         await database.Log.ListForUser(learner.User, Learner.Cancel);
         await database.Log.ListSeeds(learner.User, "a/b", Learner.Cancel);
         await database.Practice.ListOpenElsewhere(learner.User, learner.Session, Learner.Cancel);
         await database.Practice.RecordHint(learner.User, learner.Session, 0, Learner.Cancel);
         await database.Best.GetForUser(learner.User, ["a/b"], Learner.Cancel);
-        await database.Met.ListUnseen([(await learner.Sees()).Items[0].Question], Learner.Cancel);
+        await database.Met.ListUnseen([(await learner.GetSession()).Items[0].Question], Learner.Cancel);
         await database.Visitors.Exists(learner.User, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);
         await database.Settings.Save(learner.User, LearnerSettings.Default, Learner.Cancel);

@@ -14,14 +14,14 @@ public abstract class OperatingDataTests(Database database)
     [Fact]
     public async Task An_operator_sees_what_there_is_and_what_happened_lately()
     {
-        await Learner.Practising(database);
+        await Learner.StartPractice(database);
         database.Clock.Advance(TimeSpan.FromDays(2));
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "1");
         await learner.Finishes();
-        await Learner.InAnExam(database); // is over when the clock has moved on
+        await Learner.StartExam(database); // is over when the clock has moved on
         database.Clock.Advance(TimeSpan.FromHours(2));
-        var practising = await Learner.Practising(database);
+        var practising = await Learner.StartPractice(database);
         await practising.Answers(0, "1");
         await practising.Answers(1, "0");
         await FailToDeliver();

@@ -19,18 +19,18 @@ public abstract class BookingTests(Database database)
 
         var letters = await club.Tick();
         var match = letters[0].Match.Id;
-        await club.Yes(ana, match);
+        await club.Accept(ana, match);
         var before = await club.View(ana, match);
-        await club.Yes(ben, match);
+        await club.Accept(ben, match);
 
         var (hers, his) = (await club.View(ana, match), await club.View(ben, match));
-        Assert.Equal([MatchNews.Proposed, MatchNews.Proposed], letters.Select(letter => letter.News));
+        Assert.Equal([MatchEmailKind.Proposed, MatchEmailKind.Proposed], letters.Select(letter => letter.News));
         Assert.Equal((MatchState.Proposed, MatchState.Agreed), (before.State, hers.State));
         Assert.Equal(new MatchTime(club.At(Evening), 2, 45), hers.Time);
         Assert.Equal(
             (true, false, "shortener", "limiter"), (hers.AsksFirst, his.AsksFirst, hers.AskedMock, his.AskedMock));
         Assert.Null(hers.OwnMock);
-        Assert.Equal([MatchNews.Agreed, MatchNews.Agreed], (await club.Tick()).Select(letter => letter.News));
+        Assert.Equal([MatchEmailKind.Agreed, MatchEmailKind.Agreed], (await club.Tick()).Select(letter => letter.News));
         Assert.Equal(match, (await club.Matches.FindNext(ben, Cancel))!.Id);
     }
 
@@ -43,15 +43,15 @@ public abstract class BookingTests(Database database)
         var (ana, ben) = (await club.Seeker("Ana", Evening + 48), await club.Seeker("Ben", Evening + 48));
         await club.Tick();
         var first = (await club.Open(ana)).Single().Id;
-        await club.Yes(ana, first);
+        await club.Accept(ana, first);
         var cy = await club.Seeker("Cy", Evening + 48);
 
-        club.PassTo(9 + hours, minutes: -1);
+        club.AdvanceTo(9 + hours, minutes: -1);
         Assert.Equal(MatchState.Proposed, (await club.View(ana, first)).State);
-        club.PassTo(9 + hours, minutes: 1);
+        club.AdvanceTo(9 + hours, minutes: 1);
         await club.Tick();
 
-        Assert.Equal(MatchOutcome.Ended, await club.Yes(ben, first));
+        Assert.Equal(MatchOutcome.Ended, await club.Accept(ben, first));
         Assert.Equal(
             (await club.Open(cy)).Single(summary => summary.Kind == MatchOrigin.Paired).Id,
             (await club.Open(ana)).Single().Id);
@@ -63,19 +63,19 @@ public abstract class BookingTests(Database database)
         await using var club = await Open(database);
         var (busy, other, _) = await club.Pair();
         var (quiet, idle) = (await club.Seeker("Quinn"), await club.Seeker("Ida"));
-        await club.Of<PartnerProfiles>().Save(
+        await club.GetService<PartnerProfiles>().Save(
             quiet, new("Quinn", InterviewLevel.Senior) { IsAdult = true, TakesQuestions = false }, Cancel);
         await club.Tick();
         var (cy, dee) = (await club.Seeker("Cy", Evening + 72), await club.Member("Dee"));
 
         var questions = (await club.Tick()).ToDictionary(letter => letter.User, letter => letter.Match.Id);
-        await club.Looks(dee, Evening + 96);
+        await club.StartSearch(dee, Evening + 96);
         var second = await club.Tick();
 
         Assert.Equal(new[] { busy, other, idle }.Order(), questions.Keys.Order());
         Assert.Equal([cy], second.Select(letter => letter.User));
-        Assert.Equal(MatchOutcome.Succeeded, await club.Yes(busy, questions[busy]));
-        Assert.Equal(MatchOutcome.Ended, await club.Yes(idle, questions[idle]));
+        Assert.Equal(MatchOutcome.Succeeded, await club.Accept(busy, questions[busy]));
+        Assert.Equal(MatchOutcome.Ended, await club.Accept(idle, questions[idle]));
         Assert.Equal([MatchState.Agreed], (await club.Open(cy)).Select(match => match.State));
         var both = await Task.WhenAll((await club.Open(busy)).Select(match => club.View(busy, match.Id)));
         Assert.Equal(2, both.Select(match => match.CallKey).OfType<string>().Distinct(StringComparer.Ordinal).Count());
@@ -87,7 +87,8 @@ public abstract class BookingTests(Database database)
         await using var club = await Open(database);
         await club.Seeker("Ben", Evening);
         var ana = await club.Seeker("Ana", Evening);
-        var match = await club.Of<Matchmaker>().StartSearch(ana, (club.At(Evening), InterviewLevel.Senior), Cancel);
+        var match =
+            await club.GetService<Matchmaker>().StartSearch(ana, (club.At(Evening), InterviewLevel.Senior), Cancel);
 
         await club.Rooms.Leave(ana, match!.Value, Cancel);
 
@@ -100,12 +101,12 @@ public abstract class BookingTests(Database database)
         await using var club = await Open(database);
         var (ana, ben) = (await club.Seeker("Ana", 18), await club.Seeker("Ben"));
         var question = (await club.Tick()).Single().Match.Id;
-        club.PassTo(16.5);
+        club.AdvanceTo(16.5);
 
-        await club.Yes(ben, question);
+        await club.Accept(ben, question);
 
         Assert.True((await club.View(ana, question)).NeedsConfirming);
-        club.PassTo(20);
+        club.AdvanceTo(20);
         await club.Tick();
         Assert.Equal(((0, 0), (0, 1)), ((await club.Home(ana)).Record, (await club.Home(ben)).Record));
     }
@@ -117,9 +118,9 @@ public abstract class BookingTests(Database database)
         var (ana, ben) = (await club.Seeker("Ana", Evening), await club.Seeker("Ben"));
         var question = (await club.Tick()).Single().Match.Id;
 
-        await club.Looks(ana, Evening + 24);
+        await club.StartSearch(ana, Evening + 24);
 
-        Assert.Equal(MatchOutcome.Ended, await club.Yes(ben, question));
+        Assert.Equal(MatchOutcome.Ended, await club.Accept(ben, question));
     }
 
     [Fact]
@@ -132,13 +133,13 @@ public abstract class BookingTests(Database database)
         Assert.Equal(
             MatchOutcome.TimeUnavailable, await club.Matches.Reschedule(ana, match, club.At(Evening + 5), Cancel));
         Assert.Equal(MatchOutcome.Succeeded, await club.Matches.Reschedule(ana, match, club.At(Evening + 24), Cancel));
-        Assert.Empty((await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!);
-        await club.Yes(ben, match);
-        var moved = (await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!.Single();
+        Assert.Empty((await club.GetService<PartnerProfiles>().FindCalendar(key, Cancel))!);
+        await club.Accept(ben, match);
+        var moved = (await club.GetService<PartnerProfiles>().FindCalendar(key, Cancel))!.Single();
         await club.Rooms.Leave(ana, match, Cancel);
 
         Assert.Equal((match, club.At(Evening + 24), 1), (moved.Id, moved.Time.Start, moved.Moves));
-        Assert.Empty((await club.Of<PartnerProfiles>().FindCalendar(key, Cancel))!);
+        Assert.Empty((await club.GetService<PartnerProfiles>().FindCalendar(key, Cancel))!);
         Assert.Equal((false, true), ((await club.Home(ana)).IsLooking, (await club.Home(ben)).IsLooking));
         Assert.Equal((0, 0), (await club.Home(ana)).Record);
         Assert.True((await club.Matches.FindNext(ben, Cancel))!.IsUnaware);
@@ -153,13 +154,14 @@ public abstract class BookingTests(Database database)
         var (ana, ben, match) = await club.Pair();
         await club.Tick();
 
-        club.PassTo(Evening - 3);
-        Assert.Equal([MatchNews.StillGood, MatchNews.StillGood], (await club.Tick()).Select(letter => letter.News));
+        club.AdvanceTo(Evening - 3);
+        Assert.Equal(
+            [MatchEmailKind.StillGood, MatchEmailKind.StillGood], (await club.Tick()).Select(letter => letter.News));
         Assert.Empty(await club.Tick());
-        await club.Yes(ana, match);
-        club.PassTo(Evening - 2, minutes: -1);
+        await club.Accept(ana, match);
+        club.AdvanceTo(Evening - 2, minutes: -1);
         Assert.False((await club.View(ana, match)).IsPartnerSilent);
-        club.PassTo(Evening - 2);
+        club.AdvanceTo(Evening - 2);
         Assert.True((await club.View(ana, match)).IsPartnerSilent);
         await club.Rooms.CancelUnconfirmed(ana, match, Cancel);
 
@@ -177,28 +179,29 @@ public abstract class BookingTests(Database database)
 
         var strict = await club.Book(ana, await club.Member("Dee"), Evening + 144);
         Assert.False((await club.Home(ana)).CanBook);
-        club.PassTo(Evening + 120);
+        club.AdvanceTo(Evening + 120);
         Assert.True(await club.View(ana, strict) is { NeedsConfirming: true, MustConfirm: true });
-        club.PassTo(Evening + 142);
+        club.AdvanceTo(Evening + 142);
         await club.Tick();
         Assert.Equal(MatchState.Canceled, (await club.View(ana, strict)).State);
 
         var third = await Miss(Evening + 216, lateCancel: true);
         Assert.Equal(club.At(Evening + 216).AddDays(14), (await club.Home(ana)).OnlyNowUntil);
-        Assert.NotNull(await club.Of<PartnerQueue>().JoinOrRenew(ana, Cancel));
-        Assert.Equal(MatchOutcome.Succeeded, await club.Matches.ExplainNoShow(ana, third, Excuse.Connection, Cancel));
+        Assert.NotNull(await club.GetService<PartnerQueue>().JoinOrRenew(ana, Cancel));
+        Assert.Equal(
+            MatchOutcome.Succeeded, await club.Matches.ExplainNoShow(ana, third, NoShowReason.Connection, Cancel));
         Assert.True(await club.Home(ana) is { OnlyNowUntil: null, Record: (0, 2) });
 
         async Task<Guid> Miss(int start, bool lateCancel)
         {
             var partner = await club.Member("Ben");
             var match = await club.Book(ana, partner, start);
-            club.PassTo(start - 2.5);
-            await Task.WhenAll(club.Yes(ana, match), club.Yes(partner, match));
+            club.AdvanceTo(start - 2.5);
+            await Task.WhenAll(club.Accept(ana, match), club.Accept(partner, match));
             await (lateCancel ? club.Rooms.Leave(ana, match, Cancel) : Task.CompletedTask);
-            await club.Of<Matchmaker>().Stop(partner, Cancel);
-            club.PassTo(start + 2);
-            await club.Of<MatchUpkeep>().Advance(Cancel);
+            await club.GetService<Matchmaker>().Stop(partner, Cancel);
+            club.AdvanceTo(start + 2);
+            await club.GetService<MatchUpkeep>().Advance(Cancel);
             Assert.True((await club.View(ana, match)).OwesExcuse);
             return match;
         }
@@ -208,19 +211,19 @@ public abstract class BookingTests(Database database)
     public async Task The_line_has_only_those_whose_page_is_open_and_reaches_further_with_time()
     {
         await using var club = await Open(database);
-        var line = club.Of<PartnerQueue>();
+        var line = club.GetService<PartnerQueue>();
         var (gone, ana) = (await club.Member("Gus"), await club.Member("Ana"));
         var staff = await club.Member("Sol", InterviewLevel.Staff);
         await line.JoinOrRenew(gone, Cancel);
-        club.PassTo(9, minutes: 1);
+        club.AdvanceTo(9, minutes: 1);
 
         Assert.True(await line.JoinOrRenew(ana, Cancel) is { Others: 0, Match: null });
         Assert.True(await line.JoinOrRenew(staff, Cancel) is { Others: 1, Match: null });
-        club.PassTo(9, minutes: 2);
+        club.AdvanceTo(9, minutes: 2);
         await line.JoinOrRenew(staff, Cancel);
         var match = (await line.JoinOrRenew(ana, Cancel))!.Match!.Value;
         await club.Matches.Accept(staff, match, ["feed"], isShort: true, Cancel);
-        await club.Yes(ana, match);
+        await club.Accept(ana, match);
 
         Assert.True(await club.View(ana, match) is { IsOpen: true, AsksFirst: false, Time.Minutes: 25 });
         Assert.True(await line.JoinOrRenew(gone, Cancel) is { Others: 0, Match: null });
@@ -231,7 +234,7 @@ public abstract class BookingTests(Database database)
     {
         await using var club = await Open(database);
         await using var second = await Node(database, PartnerScope.Everyone);
-        Matchmaker[] makers = [club.Of<Matchmaker>(), second.GetRequiredService<Matchmaker>()];
+        Matchmaker[] makers = [club.GetService<Matchmaker>(), second.GetRequiredService<Matchmaker>()];
         Matches[] nodes = [club.Matches, second.GetRequiredService<Matches>()];
         var people = new List<Guid>();
         while (people.Count < 15)

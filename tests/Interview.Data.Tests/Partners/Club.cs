@@ -23,12 +23,12 @@ internal sealed class Club : IAsyncDisposable
     {
         (_database, _services) = (database, services);
         _midnight = new DateTimeOffset(database.Clock.Now.UtcDateTime.Date.AddDays(20), TimeSpan.Zero);
-        PassTo(9);
+        AdvanceTo(9);
     }
 
-    public Matches Matches => Of<Matches>();
+    public Matches Matches => GetService<Matches>();
 
-    public MatchRooms Rooms => Of<MatchRooms>();
+    public MatchRooms Rooms => GetService<MatchRooms>();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -37,8 +37,8 @@ internal sealed class Club : IAsyncDisposable
         Database database, PartnerScope scope = PartnerScope.Everyone, bool emails = true)
     {
         var club = new Club(database, await Node(database, scope, emails));
-        await club.Of<MatchUpkeep>().Advance(Cancel);
-        await club.Of<MatchUpkeep>().SendNotifications(_ => null, Cancel);
+        await club.GetService<MatchUpkeep>().Advance(Cancel);
+        await club.GetService<MatchUpkeep>().SendNotifications(_ => null, Cancel);
         return club;
     }
 
@@ -50,47 +50,48 @@ internal sealed class Club : IAsyncDisposable
     {
         await using var node = await Node(database, PartnerScope.Everyone);
         var match = new QuickMatch(node);
-        await match.Hold(user, await match.Account());
+        await match.PlayRound(user, await match.Account());
     }
 
-    public T Of<T>()
+    public T GetService<T>()
         where T : notnull => _services.GetRequiredService<T>();
 
     public DateTimeOffset At(double hour) => _midnight.AddHours(hour);
 
-    public void PassTo(double hour, int minutes = 0) =>
+    public void AdvanceTo(double hour, int minutes = 0) =>
         _database.Clock.Advance(At(hour).AddMinutes(minutes) - _database.Clock.Now);
 
     public async Task<Guid> Account(string domain = "example.org") =>
-        (await Of<UserActs>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
+        (await GetService<UserActs>().Add($"{Guid.NewGuid():n}@{domain}", by: null, Cancel))!.Value;
 
     /// <summary>Creates a user with a partner profile.</summary>
     public async Task<Guid> Member(string name, InterviewLevel level = InterviewLevel.Senior, Guid? account = null)
     {
         var user = account ?? await Account();
-        Assert.Null(await Of<PartnerProfiles>().Save(user, new(name, level) { IsAdult = true }, Cancel));
+        Assert.Null(await GetService<PartnerProfiles>().Save(user, new(name, level) { IsAdult = true }, Cancel));
         return user;
     }
 
     /// <summary>Marks two hours as free from each start time, and searches for a partner.</summary>
-    public async Task<Guid> Looks(Guid user, params int[] starts)
+    public async Task<Guid> StartSearch(Guid user, params int[] starts)
     {
         var hours = starts.SelectMany(start => new[] { At(start).DateTime, At(start + 1).DateTime });
-        Assert.Equal(MatchOutcome.Succeeded, await Of<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
-        await Of<Matchmaker>().StartSearch(user, cancel: Cancel);
+        Assert.Equal(
+            MatchOutcome.Succeeded, await GetService<PartnerProfiles>().SetAvailability(user, hours, "UTC", Cancel));
+        await GetService<Matchmaker>().StartSearch(user, cancel: Cancel);
         _database.Clock.Advance(TimeSpan.FromMilliseconds(1)); // so that they've waited longer than the next one
         return user;
     }
 
-    public async Task<Guid> Seeker(string name, params int[] starts) => await Looks(await Member(name), starts);
+    public async Task<Guid> Seeker(string name, params int[] starts) => await StartSearch(await Member(name), starts);
 
     /// <summary>Runs the background jobs and returns the notifications.</summary>
     public async Task<IReadOnlyList<MatchNotification>> Tick()
     {
-        await Of<MatchUpkeep>().Advance(Cancel);
-        await Of<Matchmaker>().Match(Cancel);
+        await GetService<MatchUpkeep>().Advance(Cancel);
+        await GetService<Matchmaker>().Match(Cancel);
         var letters = new List<MatchNotification>();
-        await Of<MatchUpkeep>().SendNotifications(letter =>
+        await GetService<MatchUpkeep>().SendNotifications(letter =>
         {
             letters.Add(letter);
             return null;
@@ -98,23 +99,24 @@ internal sealed class Club : IAsyncDisposable
         return letters;
     }
 
-    public Task<PartnerHome> Home(Guid user) => Of<PartnerProfiles>().GetHome(user, Cancel);
+    public Task<PartnerHome> Home(Guid user) => GetService<PartnerProfiles>().GetHome(user, Cancel);
 
     public async Task<List<MatchSummary>> Open(Guid user) =>
         [.. (await Home(user)).Matches.Where(match => match.State <= MatchState.Agreed)];
 
     public async Task<MatchView> View(Guid user, Guid match) => (await Matches.Find(user, match, Cancel))!;
 
-    public Task<MatchOutcome> Yes(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
+    public Task<MatchOutcome> Accept(Guid user, Guid match) => Matches.Accept(user, match, Designs, cancel: Cancel);
 
     /// <summary>Books a match that the first user proposes and the second accepts.</summary>
     public async Task<Guid> Book(Guid one, Guid other, int start = Evening)
     {
-        await Looks(other, start, start + 24);
-        await Looks(one, start, start + 24);
+        await StartSearch(other, start, start + 24);
+        await StartSearch(one, start, start + 24);
         var offer = (await Home(one)).Offers[0];
-        var match = (await Of<Matchmaker>().StartSearch(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
-        Assert.Equal(MatchOutcome.Succeeded, await Yes(other, match));
+        var match =
+            (await GetService<Matchmaker>().StartSearch(one, (offer.Time.Start, offer.Partner.Level), Cancel))!.Value;
+        Assert.Equal(MatchOutcome.Succeeded, await Accept(other, match));
         return match;
     }
 
@@ -130,14 +132,14 @@ internal sealed class Club : IAsyncDisposable
     {
         await Rooms.Enter(candidate, match, Cancel);
         var round = (await Rooms.Enter(interviewer, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.Succeeded, await Note(interviewer, round, MockEventKind.Started));
+        Assert.Equal(MockOutcome.Succeeded, await AddEvent(interviewer, round, MockEventKind.Started));
         return round;
     }
 
-    public Task<MockOutcome> Note(Guid interviewer, Guid round, MockEventKind kind) =>
-        Of<MockSessions>().Add(interviewer, round, _ => [new(MockRole.Interviewer, kind)], Cancel);
+    public Task<MockOutcome> AddEvent(Guid interviewer, Guid round, MockEventKind kind) =>
+        GetService<MockSessions>().Add(interviewer, round, _ => [new(MockRole.Interviewer, kind)], Cancel);
 
-    public Task<MockSession?> Round(Guid user, Guid round) => Of<MockSessions>().Find(user, round, Cancel);
+    public Task<MockSession?> Round(Guid user, Guid round) => GetService<MockSessions>().Find(user, round, Cancel);
 
     public ValueTask DisposeAsync() => _services.DisposeAsync();
 }

@@ -21,15 +21,15 @@ public abstract class MeetingTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Evening, minutes: -11);
+        club.AdvanceTo(Evening, minutes: -11);
         Assert.Null(await club.Rooms.Enter(ana, match, Cancel));
-        club.PassTo(Evening, minutes: -10);
+        club.AdvanceTo(Evening, minutes: -10);
         var first = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
-        Assert.Equal(MockOutcome.WrongState, await club.Note(ana, first, MockEventKind.Started));
+        Assert.Equal(MockOutcome.WrongState, await club.AddEvent(ana, first, MockEventKind.Started));
 
-        club.PassTo(Evening, late);
+        club.AdvanceTo(Evening, late);
         Assert.Equal(late > 5, (await club.View(ana, match)).IsPartnerLate);
-        await club.Note(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+        await club.AddEvent(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
         var second = await club.Start(ben, ana, match);
 
         Assert.Equal(
@@ -41,11 +41,11 @@ public abstract class MeetingTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Evening, minutes: -10);
+        club.AdvanceTo(Evening, minutes: -10);
         await club.Rooms.Enter(ben, match, Cancel);
-        club.PassTo(Evening);
+        club.AdvanceTo(Evening);
         var round = (await club.Rooms.Enter(ana, match, Cancel))!.Value;
-        club.PassTo(Evening, minutes: 5);
+        club.AdvanceTo(Evening, minutes: 5);
 
         await club.Rooms.Leave(ana, match, Cancel);
 
@@ -60,9 +60,9 @@ public abstract class MeetingTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Evening);
+        club.AdvanceTo(Evening);
         var round = await club.Start(ana, ben, match);
-        await club.Of<MockDocuments>().Write(ben, round, MockPaper.Board, "boxes", basedOn: null, Cancel);
+        await club.GetService<MockDocuments>().Write(ben, round, MockDocument.Board, "boxes", basedOn: null, Cancel);
 
         Assert.True((await Pulse(2, ben)).IsPaused);
         Assert.False((await Pulse(4, ana, ben)).IsPaused);
@@ -71,15 +71,15 @@ public abstract class MeetingTests(Database database)
         var alone = await Pulse(9, ben);
 
         Assert.True(alone is { IsAlone: true, IsPaused: false, IsEnded: false });
-        Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Of(alone, database.Clock.Now).Total);
+        Assert.Equal(TimeSpan.FromMinutes(4), MockTimes.Compute(alone, database.Clock.Now).Total);
         Assert.Equal(
-            "boxes", (await club.Of<MockDocuments>().Load(alone, cancel: Cancel))[MockPaper.Board].Text);
+            "boxes", (await club.GetService<MockDocuments>().Load(alone, cancel: Cancel))[MockDocument.Board].Text);
         Assert.Null(await club.Round(ana, round));
         Assert.Equal((1, 1), (await club.Home(ana)).Record);
 
         async Task<MockSession> Pulse(int minute, params Guid[] people)
         {
-            club.PassTo(Evening, minute);
+            club.AdvanceTo(Evening, minute);
             foreach (var person in people.Reverse())
             {
                 await club.Rooms.RecordHeartbeat(person, match, Cancel);
@@ -94,8 +94,8 @@ public abstract class MeetingTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Evening);
-        await club.Note(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
+        club.AdvanceTo(Evening);
+        await club.AddEvent(ana, await club.Start(ana, ben, match), MockEventKind.Ended);
 
         await club.Rooms.Leave(ben, match, Cancel);
 
@@ -110,23 +110,23 @@ public abstract class MeetingTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        var feedback = club.Of<MatchFeedback>();
-        club.PassTo(Evening);
+        var feedback = club.GetService<MatchFeedback>();
+        club.AdvanceTo(Evening);
         var round = await club.Start(ana, ben, match);
         Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
-        await club.Note(ana, round, MockEventKind.Ended);
+        await club.AddEvent(ana, round, MockEventKind.Ended);
         Assert.Equal(
             MatchOutcome.NeedsTwoStrengths,
             await feedback.Send(ana, match, Feedback with { Strengths = ["One"] }, Cancel));
         Assert.Equal(MatchOutcome.Succeeded, await feedback.Send(ana, match, Feedback, Cancel));
         Assert.Equal(MatchOutcome.FeedbackNotDue, await feedback.Send(ana, match, Feedback, Cancel));
-        await club.Note(ben, await club.Start(ben, ana, match), MockEventKind.Ended);
-        club.PassTo(Evening + 24, minutes: -1);
+        await club.AddEvent(ben, await club.Start(ben, ana, match), MockEventKind.Ended);
+        club.AdvanceTo(Evening + 24, minutes: -1);
         await club.Tick();
         Assert.Null((await club.View(ben, match)).Feedback);
         Assert.Empty(await feedback.ListReceived(ben, Cancel));
 
-        club.PassTo(Evening + 24, minutes: bothSend ? -1 : 0);
+        club.AdvanceTo(Evening + 24, minutes: bothSend ? -1 : 0);
         await (bothSend ? feedback.Send(ben, match, Feedback, Cancel) : (Task)club.Tick());
 
         Assert.True(
@@ -144,7 +144,7 @@ public abstract class MeetingTests(Database database)
         await database.Data.Delete(ana, Cancel);
 
         Assert.True(await club.View(ben, match) is { State: MatchState.Canceled, Partner.Name: null });
-        Assert.Equal(MatchNews.Canceled, (await club.Tick()).Single().News);
+        Assert.Equal(MatchEmailKind.Canceled, (await club.Tick()).Single().News);
         Assert.True((await club.Home(ben)).IsLooking);
     }
 }

@@ -12,18 +12,18 @@ public sealed class OutageGraceTests(SqliteDatabase database) : IClassFixture<Sq
     {
         await using var club = await Club.Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Club.Evening);
+        club.AdvanceTo(Club.Evening);
         await club.Start(ana, ben, match);
 
-        club.Of<DatabaseStatus>().MarkDown("Connection refused");
-        club.PassTo(Club.Evening, minutes: 5);
-        club.Of<DatabaseStatus>().MarkUp();
+        club.GetService<DatabaseStatus>().MarkDown("Connection refused");
+        club.AdvanceTo(Club.Evening, minutes: 5);
+        club.GetService<DatabaseStatus>().MarkUp();
 
         Assert.True((await club.View(ben, match)).IsPartnerHere);
         await club.Rooms.RecordHeartbeat(ben, match, Cancel);
         Assert.Null((await club.View(ben, match)).TakeoverAt);
 
-        club.PassTo(Club.Evening, minutes: 7);
+        club.AdvanceTo(Club.Evening, minutes: 7);
         await club.Rooms.RecordHeartbeat(ben, match, Cancel);
         Assert.NotNull((await club.View(ben, match)).TakeoverAt);
     }

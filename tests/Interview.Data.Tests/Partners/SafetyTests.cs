@@ -27,10 +27,10 @@ public abstract class SafetyTests(Database database)
         var ben = await club.Seeker("Ben", Evening);
         var offered = JsonSerializer.Serialize((await club.Home(ben)).Offers);
         var match = (await club.Tick())[0].Match.Id;
-        await club.Yes(ana, match);
+        await club.Accept(ana, match);
         var before = await Seen();
 
-        await club.Yes(ben, match);
+        await club.Accept(ben, match);
 
         var after = await Seen();
         Assert.Contains("Interviews", offered, StringComparison.Ordinal);
@@ -50,16 +50,17 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, _, match) = await club.Pair();
         var eve = await club.Member("Eve");
-        club.PassTo(Evening);
+        club.AdvanceTo(Evening);
         var round = (await club.Round(ana, (await club.Rooms.Enter(ana, match, Cancel))!.Value))!;
 
         await club.Rooms.Leave(eve, match, Cancel);
 
         Assert.Null(await club.Matches.Find(eve, match, Cancel));
         Assert.Null(await club.Rooms.Enter(eve, match, Cancel));
-        Assert.Null(await club.Of<MockInvitations>().Join(eve, round.InviteKey!, Cancel));
+        Assert.Null(await club.GetService<MockInvitations>().Join(eve, round.InviteKey!, Cancel));
         Assert.Equal(
-            MatchOutcome.NotFound, await club.Of<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
+            MatchOutcome.NotFound,
+            await club.GetService<PartnerReports>().Send(eve, match, ReportReason.Rude, "", Cancel));
         Assert.Equal(MatchState.Agreed, (await club.View(ana, match)).State);
     }
 
@@ -75,7 +76,7 @@ public abstract class SafetyTests(Database database)
     {
         await using var club = await Open(database);
 
-        var fault = await club.Of<PartnerProfiles>().Save(
+        var fault = await club.GetService<PartnerProfiles>().Save(
             await club.Account(), new(name, InterviewLevel.Mid) { IsAdult = isAdult }, Cancel);
 
         Assert.Equal(isSaved, fault is null);
@@ -92,8 +93,8 @@ public abstract class SafetyTests(Database database)
         var (visitor, account) = (await database.Visitors.Create(Cancel), await club.Account("gmail.com"));
 
         Assert.Equal((ofVisitor, ofAccount), ((await club.Home(visitor)).Access, (await club.Home(account)).Access));
-        Assert.NotNull(await club.Of<PartnerProfiles>().Save(account, new("Ana", InterviewLevel.Mid), Cancel));
-        Assert.Null(await club.Of<PartnerQueue>().JoinOrRenew(account, Cancel));
+        Assert.NotNull(await club.GetService<PartnerProfiles>().Save(account, new("Ana", InterviewLevel.Mid), Cancel));
+        Assert.Null(await club.GetService<PartnerQueue>().JoinOrRenew(account, Cancel));
     }
 
     [Theory]
@@ -105,10 +106,10 @@ public abstract class SafetyTests(Database database)
         var (team, other) = (await Team.Create(database), await Team.Create(database));
         await team.ConfirmsAddresses();
         var outsider = scope == PartnerScope.Team ? other.Owner : await club.Account("other.example");
-        await club.Looks(await club.Member("Oz", account: outsider), Evening);
+        await club.StartSearch(await club.Member("Oz", account: outsider), Evening);
         var (ana, ben) =
             (await club.Member("Ana", account: team.Owner), await club.Member("Ben", account: team.Viewer));
-        Assert.Empty((await club.Home(await club.Looks(ana, Evening))).Others);
+        Assert.Empty((await club.Home(await club.StartSearch(ana, Evening))).Others);
 
         var match = await club.Book(ana, ben);
 
@@ -136,7 +137,8 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (team, address) = (await Team.Create(database), $"{Guid.NewGuid():n}@example.org");
         var reviewer = await club.Member("Ana", account: team.Reviewer);
-        var applicant = await club.Member("Ben", account: await club.Of<UserActs>().Add(address, by: null, Cancel));
+        var applicant =
+            await club.Member("Ben", account: await club.GetService<UserActs>().Add(address, by: null, Cancel));
         var match = await club.Book(reviewer, applicant);
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
@@ -148,8 +150,8 @@ public abstract class SafetyTests(Database database)
         await club.Tick();
 
         Assert.Equal(MatchState.Canceled, (await club.View(reviewer, match)).State);
-        club.PassTo(Evening + 48);
-        await Task.WhenAll(club.Looks(reviewer, Evening + 72), club.Looks(applicant, Evening + 72));
+        club.AdvanceTo(Evening + 48);
+        await Task.WhenAll(club.StartSearch(reviewer, Evening + 72), club.StartSearch(applicant, Evening + 72));
         Assert.Empty(await club.Tick());
     }
 
@@ -160,7 +162,7 @@ public abstract class SafetyTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        club.PassTo(Evening);
+        club.AdvanceTo(Evening);
         await club.Start(ana, ben, match);
         await club.Rooms.Leave(ana, match, Cancel);
         await club.Matches.SetBlocked(ana, match, isNever, Cancel);
@@ -171,9 +173,9 @@ public abstract class SafetyTests(Database database)
 
         async Task<IReadOnlyList<PartnerOffer>> OffersOn(int day)
         {
-            club.PassTo(Evening + (24 * day));
-            await club.Looks(ana, Evening + (24 * (day + 1)));
-            return (await club.Home(await club.Looks(ben, Evening + (24 * (day + 1))))).Offers;
+            club.AdvanceTo(Evening + (24 * day));
+            await club.StartSearch(ana, Evening + (24 * (day + 1)));
+            return (await club.Home(await club.StartSearch(ben, Evening + (24 * (day + 1))))).Offers;
         }
     }
 
@@ -181,7 +183,7 @@ public abstract class SafetyTests(Database database)
     public async Task A_report_ends_the_round_looks_like_leaving_and_two_pause_the_account_until_they_are_read()
     {
         await using var club = await Open(database);
-        var (reports, hal) = (club.Of<PartnerReports>(), await club.Member("Hal"));
+        var (reports, hal) = (club.GetService<PartnerReports>(), await club.Member("Hal"));
         var first = await Report(await club.Member("Ana"), Evening);
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
         await Report(await club.Member("Ben"), Evening + 48);
@@ -197,7 +199,7 @@ public abstract class SafetyTests(Database database)
             StringComparison.Ordinal);
         Assert.Equal(["Sold a course", "Sold a course"], unread.Select(report => report.Text));
         Assert.Equal(PartnerAccess.Paused, (await club.Home(hal)).Access);
-        Assert.Null(await club.Of<PartnerQueue>().JoinOrRenew(hal, Cancel));
+        Assert.Null(await club.GetService<PartnerQueue>().JoinOrRenew(hal, Cancel));
         await reports.MarkRead(unread[0].Match, unread[0].By, Cancel);
         Assert.Equal(PartnerAccess.Open, (await club.Home(hal)).Access);
         Assert.Equal(
@@ -206,7 +208,7 @@ public abstract class SafetyTests(Database database)
         async Task<Guid> Report(Guid reporter, int start)
         {
             var match = await club.Book(hal, reporter, start);
-            club.PassTo(start);
+            club.AdvanceTo(start);
             var round = await club.Start(hal, reporter, match);
             Assert.Equal(
                 MatchOutcome.Succeeded,
@@ -221,7 +223,7 @@ public abstract class SafetyTests(Database database)
     {
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
-        var reports = club.Of<PartnerReports>();
+        var reports = club.GetService<PartnerReports>();
         Assert.Equal(
             MatchOutcome.Succeeded, await reports.Send(ana, match, ReportReason.Soliciting, "Sold a course", Cancel));
 
@@ -239,14 +241,14 @@ public abstract class SafetyTests(Database database)
         await using var club = await Open(database);
         var (ana, ben, match) = await club.Pair();
         await HoldFirstRound(club, ana, ben, match);
-        Assert.Equal(MatchOutcome.Succeeded, await club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel));
+        Assert.Equal(MatchOutcome.Succeeded, await club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel));
 
         await database.Data.Delete(ana, Cancel);
-        club.PassTo(Evening + 25);
+        club.AdvanceTo(Evening + 25);
         await club.Tick();
 
         Assert.Equal(
-            "Anonymous", Assert.Single(await club.Of<MatchFeedback>().ListReceived(ben, Cancel)).Feedback.From);
+            "Anonymous", Assert.Single(await club.GetService<MatchFeedback>().ListReceived(ben, Cancel)).Feedback.From);
     }
 
     [Theory]
@@ -260,20 +262,21 @@ public abstract class SafetyTests(Database database)
 
         MatchOutcome[] outcomes = isSentBeforeReport ? [await Send(), await Report()] : [await Report(), await Send()];
         Assert.Equal([MatchOutcome.Succeeded, MatchOutcome.Succeeded], outcomes);
-        club.PassTo(Evening + 25);
+        club.AdvanceTo(Evening + 25);
         await club.Tick();
 
         Assert.Single(await database.Data.Export(ana)["feedback to partners"].ToListAsync(Cancel));
-        Assert.Empty(await club.Of<MatchFeedback>().ListReceived(ben, Cancel));
+        Assert.Empty(await club.GetService<MatchFeedback>().ListReceived(ben, Cancel));
 
-        Task<MatchOutcome> Send() => club.Of<MatchFeedback>().Send(ana, match, Feedback, Cancel);
-        Task<MatchOutcome> Report() => club.Of<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
+        Task<MatchOutcome> Send() => club.GetService<MatchFeedback>().Send(ana, match, Feedback, Cancel);
+        Task<MatchOutcome> Report() =>
+            club.GetService<PartnerReports>().Send(ben, match, ReportReason.Soliciting, "", Cancel);
     }
 
     private static async Task HoldFirstRound(Club club, Guid interviewer, Guid candidate, Guid match)
     {
-        club.PassTo(Evening);
-        await club.Note(interviewer, await club.Start(interviewer, candidate, match), MockEventKind.Ended);
+        club.AdvanceTo(Evening);
+        await club.AddEvent(interviewer, await club.Start(interviewer, candidate, match), MockEventKind.Ended);
     }
 }
 

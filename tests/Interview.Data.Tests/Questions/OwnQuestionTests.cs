@@ -84,7 +84,7 @@ public abstract class OwnQuestionTests(Database database)
         await Own.Add(owner, [question], Learner.Cancel);
         await database.Practice.Start(
             owner,
-            new PracticeWishes(Wish.Best, 1, [], []),
+            new PracticeOptions(Wish.Best, 1, [], []),
             asksCertainty: false,
             new ChosenQuestion(question, new Module("own", "Your questions"), "Because."),
             Learner.Cancel);

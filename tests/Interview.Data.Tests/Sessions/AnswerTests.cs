@@ -9,7 +9,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task A_saved_answer_is_what_another_server_sees()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
         var result = await learner.Answers(2, "0.50");
 
@@ -35,14 +35,14 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task In_an_exam_an_answer_can_be_changed_and_the_last_one_counts()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
 
         var second = await learner.Answers(0, "1", attempt: 2);
 
         Assert.Equal(AnswerOutcome.Saved, second.Outcome);
         Assert.Equal((2, 1.0), (second.Answer!.Try, second.Answer.Score));
-        Assert.Equal(second.Answer, (await learner.Sees()).Items[0].Answer);
+        Assert.Equal(second.Answer, (await learner.GetSession()).Items[0].Answer);
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public abstract class AnswerTests(Database database)
     [InlineData(3)]
     public async Task In_an_exam_a_page_that_has_not_seen_the_last_try_is_shown_it(int attempt)
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         var first = await learner.Answers(0, "0.25");
 
         var stale = await learner.Answers(0, "1", attempt);
@@ -74,7 +74,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task Of_64_tabs_that_answer_at_once_exactly_one_is_saved()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
         var results = await Task.WhenAll(Enumerable.Range(0, 64)
             .Select(tab => Task.Run(() => learner.Answers(0, $"0.{tab + 10}"), Learner.Cancel)));
@@ -87,12 +87,12 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task An_unreadable_answer_is_not_saved_and_the_learner_hears_why()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
         var result = await learner.Answers(0, "rather a lot");
 
         Assert.Equal(new AnswerResult(AnswerOutcome.Unreadable, null, "Type a number from 0 to 1."), result);
-        Assert.Null((await learner.Sees()).Items[0].Answer);
+        Assert.Null((await learner.GetSession()).Items[0].Answer);
     }
 
     [Theory]
@@ -100,7 +100,7 @@ public abstract class AnswerTests(Database database)
     [InlineData((Certainty)4)]
     public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Certainty certainty)
     {
-        var learner = await Learner.SayingHowSure(database);
+        var learner = await Learner.StartWithConfidence(database);
 
         var without = await learner.Answers(0, "1", certainty: certainty);
         var with = await learner.Answers(0, "1", certainty: Certainty.High);
@@ -113,7 +113,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task An_answer_counts_without_a_certainty_that_was_asked_for()
     {
-        var learner = await Learner.SayingHowSure(database);
+        var learner = await Learner.StartWithConfidence(database);
 
         var result = await learner.Answers(0, "1");
 
@@ -123,7 +123,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task A_certainty_that_nobody_asked_for_is_not_kept()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
         Assert.Null((await learner.Answers(0, "1", certainty: Certainty.Low)).Answer!.Certainty);
     }
@@ -131,7 +131,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task The_last_millisecond_counts_and_the_deadline_does_not()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         database.Clock.Advance(TimeSpan.FromMinutes(30) - TimeSpan.FromMilliseconds(1));
         var inTime = await learner.Answers(0, "1");
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
@@ -140,14 +140,14 @@ public abstract class AnswerTests(Database database)
 
         Assert.Equal(AnswerOutcome.Saved, inTime.Outcome);
         Assert.Equal(new AnswerResult(AnswerOutcome.Closed, inTime.Answer), late);
-        var session = await learner.Sees();
+        var session = await learner.GetSession();
         Assert.Equal(session.StartedAt.AddMinutes(30), session.FinishedAt);
     }
 
     [Fact]
     public async Task What_was_handed_in_is_closed()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Finishes();
 
         Assert.Equal(new AnswerResult(AnswerOutcome.Closed, null), await learner.Answers(0, "1"));
@@ -156,11 +156,11 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task Nobody_answers_for_somebody_else()
     {
-        var owner = await Learner.Practising(database);
-        var other = (await Learner.Practising(database)).With(owner.Session);
+        var owner = await Learner.StartPractice(database);
+        var other = (await Learner.StartPractice(database)).With(owner.Session);
 
         Assert.Equal(new AnswerResult(AnswerOutcome.NotFound, null), await other.Answers(0, "1"));
-        Assert.Null((await owner.Sees()).Items[0].Answer);
+        Assert.Null((await owner.GetSession()).Items[0].Answer);
     }
 
     [Theory]
@@ -168,7 +168,7 @@ public abstract class AnswerTests(Database database)
     [InlineData(4)]
     public async Task An_item_that_is_not_there_is_not_found(int index)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
         Assert.Equal(AnswerOutcome.NotFound, (await learner.Answers(index, "1")).Outcome);
     }

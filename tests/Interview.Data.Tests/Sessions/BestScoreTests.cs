@@ -37,9 +37,9 @@ public abstract class BestScoreTests(Database database)
     [Fact]
     public async Task A_running_exam_tells_nothing_and_a_finished_one_counts()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "1");
-        var id = (await learner.Sees()).Items[0].Question.Id;
+        var id = (await learner.GetSession()).Items[0].Question.Id;
 
         Assert.Empty(await database.Best.GetForUser(learner.User, [id], Learner.Cancel));
 
@@ -51,9 +51,9 @@ public abstract class BestScoreTests(Database database)
     [Fact]
     public async Task A_practice_counts_at_once()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0.5");
-        var id = (await learner.Sees()).Items[0].Question.Id;
+        var id = (await learner.GetSession()).Items[0].Question.Id;
 
         Assert.Equal(0.5, (await database.Best.GetForUser(learner.User, [id], Learner.Cancel))[id]);
     }

@@ -8,7 +8,7 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task The_latest_session_is_the_one_that_was_answered_last_even_if_another_began_later()
     {
-        var first = await Learner.Practising(database);
+        var first = await Learner.StartPractice(database);
         var second = await Again(first, QuizMode.Practice);
         Assert.Equal(second.Session, await Latest());
 
@@ -25,13 +25,13 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task The_score_is_the_sum_of_the_last_answers_and_comes_with_the_end()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
         await learner.Answers(0, "1", attempt: 2);
         await learner.Answers(1, "0.5");
-        var running = Assert.Single((await learner.LooksBack()).Entries);
+        var running = Assert.Single((await learner.GetHistory()).Entries);
         await learner.Finishes();
-        var ended = Assert.Single((await learner.LooksBack()).Entries);
+        var ended = Assert.Single((await learner.GetHistory()).Entries);
 
         Assert.Equal((4, 2, null, null), (running.Questions, running.Answered, running.Score, running.FinishedAt));
         Assert.Equal((4, 2, 1.5, database.Clock.Now), (ended.Questions, ended.Answered, ended.Score, ended.FinishedAt));
@@ -40,11 +40,11 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task An_exam_that_nobody_handed_in_ended_at_its_deadline_with_what_was_answered()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(3, "1");
         database.Clock.Advance(TimeSpan.FromHours(5));
 
-        var entry = Assert.Single((await learner.LooksBack()).Entries);
+        var entry = Assert.Single((await learner.GetHistory()).Entries);
 
         Assert.Equal(entry.StartedAt.AddMinutes(30), entry.FinishedAt);
         Assert.Equal(1, entry.Score);
@@ -53,7 +53,7 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task Pages_go_from_the_newest_to_the_oldest_and_leave_nothing_out()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         List<Guid> started = [learner.Session];
         for (var i = 0; i < 4; i++)
         {
@@ -64,7 +64,7 @@ public abstract class HistoryTests(Database database)
         }
 
         HistoryPage[] pages =
-            [await learner.LooksBack(1, 2), await learner.LooksBack(2, 2), await learner.LooksBack(3, 2)];
+            [await learner.GetHistory(1, 2), await learner.GetHistory(2, 2), await learner.GetHistory(3, 2)];
 
         Assert.Equal([2, 2, 1], pages.Select(page => page.Entries.Count));
         Assert.All(pages, page => Assert.Equal(5, page.Total));
@@ -77,7 +77,7 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task Runs_are_sorted_by_score_and_one_that_is_not_over_counts_as_below_all()
     {
-        var half = await Learner.InAnExam(database);
+        var half = await Learner.StartExam(database);
         await half.Answers(0, "1");
         await half.Answers(1, "1");
         await half.Finishes();
@@ -91,8 +91,8 @@ public abstract class HistoryTests(Database database)
         var running = await Again(half, QuizMode.Exam);
         await running.Answers(0, "1");
 
-        var best = await half.LooksBack(filter: new HistoryFilter(Order: HistoryOrder.Score));
-        var worst = await half.LooksBack(filter: new HistoryFilter(Order: HistoryOrder.Score, IsAscending: true));
+        var best = await half.GetHistory(filter: new HistoryFilter(Order: HistoryOrder.Score));
+        var worst = await half.GetHistory(filter: new HistoryFilter(Order: HistoryOrder.Score, IsAscending: true));
 
         Assert.Equal([full.Session, half.Session, running.Session], best.Entries.Select(entry => entry.Id));
         Assert.Equal([running.Session, half.Session, full.Session], worst.Entries.Select(entry => entry.Id));
@@ -101,12 +101,12 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task Runs_are_filtered_by_quiz_and_by_mode_and_counted()
     {
-        var exam = await Learner.InAnExam(database);
+        var exam = await Learner.StartExam(database);
         var practice = await Again(exam, QuizMode.Practice);
 
-        var exams = await exam.LooksBack(size: 1, filter: new HistoryFilter("four", QuizMode.Exam));
-        var oldest = await exam.LooksBack(filter: new HistoryFilter("four", IsAscending: true));
-        var others = await exam.LooksBack(filter: new HistoryFilter("five"));
+        var exams = await exam.GetHistory(size: 1, filter: new HistoryFilter("four", QuizMode.Exam));
+        var oldest = await exam.GetHistory(filter: new HistoryFilter("four", IsAscending: true));
+        var others = await exam.GetHistory(filter: new HistoryFilter("five"));
 
         Assert.Equal((exam.Session, 1), (Assert.Single(exams.Entries).Id, exams.Total));
         Assert.Equal([exam.Session, practice.Session], oldest.Entries.Select(entry => entry.Id));
@@ -116,14 +116,14 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task The_quizzes_taken_are_those_of_the_learner_alone()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await Again(learner, QuizMode.Exam);
         var newcomer = await database.Visitors.Create(Learner.Cancel);
 
         var taken = await database.Sessions.ListQuizzesTaken(learner.User, Learner.Cancel);
 
         Assert.Equal(["four"], taken.Keys);
-        Assert.Equal(Assert.Single((await learner.LooksBack(size: 1)).Entries).Title, taken["four"]);
+        Assert.Equal(Assert.Single((await learner.GetHistory(size: 1)).Entries).Title, taken["four"]);
         Assert.Empty(await database.Sessions.ListQuizzesTaken(newcomer, Learner.Cancel));
     }
 
@@ -133,9 +133,9 @@ public abstract class HistoryTests(Database database)
     [InlineData(int.MaxValue, 100)]
     public async Task A_page_after_the_last_is_empty(int page, int size)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
-        var history = await learner.LooksBack(page, size);
+        var history = await learner.GetHistory(page, size);
 
         Assert.Empty(history.Entries);
         Assert.Equal(1, history.Total);

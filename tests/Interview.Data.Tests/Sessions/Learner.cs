@@ -24,11 +24,11 @@ public sealed class Learner
 
     public Guid Session { get; }
 
-    public static Task<Learner> Practising(Database database) => Start(database, QuizMode.Practice, false);
+    public static Task<Learner> StartPractice(Database database) => Start(database, QuizMode.Practice, false);
 
-    public static Task<Learner> InAnExam(Database database) => Start(database, QuizMode.Exam, false);
+    public static Task<Learner> StartExam(Database database) => Start(database, QuizMode.Exam, false);
 
-    public static Task<Learner> SayingHowSure(Database database) => Start(database, QuizMode.Practice, true);
+    public static Task<Learner> StartWithConfidence(Database database) => Start(database, QuizMode.Practice, true);
 
     public static async Task<Learner> Start(Database database, QuizMode mode, bool asksCertainty)
     {
@@ -50,11 +50,11 @@ public sealed class Learner
     public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Certainty? certainty = null) =>
         Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, certainty), Cancel);
 
-    public async Task<Session> Sees() =>
+    public async Task<Session> GetSession() =>
         await Database.Sessions.Find(User, Session, Cancel) ?? throw new InvalidOperationException("no session");
 
     public Task<SessionOutcome> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
 
-    public Task<HistoryPage> LooksBack(int page = 1, int size = 10, HistoryFilter? filter = null) =>
+    public Task<HistoryPage> GetHistory(int page = 1, int size = 10, HistoryFilter? filter = null) =>
         Database.Sessions.GetHistory(User, filter ?? new HistoryFilter(), page, size, Cancel);
 }

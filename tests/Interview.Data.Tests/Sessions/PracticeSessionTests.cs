@@ -21,7 +21,7 @@ public abstract class PracticeSessionTests(Database database)
         await learner.Answers(1, "1");
         Assert.Equal(SessionOutcome.NoQuestionsLeft, await Ask(learner, "one too many"));
 
-        var session = await learner.Sees();
+        var session = await learner.GetSession();
         Assert.Equal(["first", "second"], session.Items.Select(item => item.Question.Id));
         Assert.Equal(("Because.", 1), (session.Items[0].Reason, session.Position));
     }
@@ -31,14 +31,14 @@ public abstract class PracticeSessionTests(Database database)
     {
         var learner = await Practising("one", length: 3);
         await learner.Answers(0, "1");
-        var seen = await learner.Sees();
+        var seen = await learner.GetSession();
 
         var asked = await Task.WhenAll(Enumerable.Range(0, 4).Select(number => database.Practice.Ask(
             learner.User, seen, Chosen($"at-once/{number}"), Learner.Cancel)));
 
         Assert.Single(asked, SessionOutcome.Succeeded);
         Assert.Equal(3, asked.Count(outcome => outcome == SessionOutcome.AlreadyAsked));
-        Assert.Equal(2, (await learner.Sees()).Items.Length);
+        Assert.Equal(2, (await learner.GetSession()).Items.Length);
     }
 
     [Fact]
@@ -89,7 +89,7 @@ public abstract class PracticeSessionTests(Database database)
         Assert.Equal(
             SessionOutcome.Succeeded, await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel));
         Assert.Equal(AnswerOutcome.AnsweredElsewhere, (await learner.Answers(1, "1")).Outcome);
-        Assert.True((await learner.Sees()).Items[1].IsSettled);
+        Assert.True((await learner.GetSession()).Items[1].IsSettled);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public abstract class PracticeSessionTests(Database database)
 
         Assert.Equal(
             [("unknown", 0), ("tried", 0.5)], answers.Select(answer => (answer.Question, answer.FirstScore)));
-        Assert.Equal([false, true], (await learner.Sees()).Items.Select(item => item.Answer is not null));
+        Assert.Equal([false, true], (await learner.GetSession()).Items.Select(item => item.Answer is not null));
     }
 
     [Theory, InlineData("nothing"), InlineData("answer"), InlineData("hint")]
@@ -113,7 +113,7 @@ public abstract class PracticeSessionTests(Database database)
     {
         var learner = await Practising($"copy-{change}", length: 1);
         await learner.Answers(0, "0");
-        var copy = (await learner.Sees()).Items[0];
+        var copy = (await learner.GetSession()).Items[0];
         await (change switch
         {
             "answer" => learner.Answers(0, "0.1", attempt: 2),
@@ -124,7 +124,7 @@ public abstract class PracticeSessionTests(Database database)
         var revealed = await database.Practice.Reveal(learner.User, learner.Session, copy, Learner.Cancel);
 
         Assert.Equal(change == "nothing" ? copy with { IsSettled = true } : null, revealed);
-        Assert.True((await learner.Sees()).Items[0].IsSettled);
+        Assert.True((await learner.GetSession()).Items[0].IsSettled);
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public abstract class PracticeSessionTests(Database database)
             SessionOutcome.NotFound, await database.Practice.Show(stranger, learner.Session, 0, Learner.Cancel));
         await learner.Answers(0, "1");
         Assert.Equal(SessionOutcome.NotFound, await database.Practice.Ask(
-            stranger, await learner.Sees(), Chosen("theirs"), Learner.Cancel));
+            stranger, await learner.GetSession(), Chosen("theirs"), Learner.Cancel));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public abstract class PracticeSessionTests(Database database)
     [Fact]
     public async Task Cramming_is_noted_with_each_answer()
     {
-        var visitor = await Learner.Practising(database);
+        var visitor = await Learner.StartPractice(database);
         var learner = visitor.With(await Start(visitor.User, "crammed", Wish.Cram, 1));
         await learner.Answers(0, "1");
 
@@ -168,15 +168,15 @@ public abstract class PracticeSessionTests(Database database)
 
     private async Task<Learner> Practising(string first, int length)
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         return learner.With(await Start(learner.User, first, Wish.Best, length));
     }
 
     private Task<Guid> Start(Guid user, string first, Wish wish, int length) => database.Practice.Start(
-        user, new PracticeWishes(wish, length, [], []), asksCertainty: false, Chosen(first), Learner.Cancel);
+        user, new PracticeOptions(wish, length, [], []), asksCertainty: false, Chosen(first), Learner.Cancel);
 
     private async Task<SessionOutcome> Ask(Learner learner, string id) =>
-        await database.Practice.Ask(learner.User, await learner.Sees(), Chosen(id), Learner.Cancel);
+        await database.Practice.Ask(learner.User, await learner.GetSession(), Chosen(id), Learner.Cancel);
 
     private ChosenQuestion Chosen(string id) => new(database.Bank.Put(SelfGraded.Ask(id)), Module, "Because.");
 }

@@ -10,7 +10,7 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task An_exam_has_the_quiz_s_items_sections_and_time_limit()
     {
-        var session = await (await Learner.InAnExam(database)).Sees();
+        var session = await (await Learner.StartExam(database)).GetSession();
 
         Assert.Equal(("four", "A quiz", QuizMode.Exam), (session.Quiz, session.Title, session.Mode));
         Assert.Equal(database.Clock.Now, session.StartedAt);
@@ -23,20 +23,20 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task Practice_has_no_deadline()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         database.Clock.Advance(TimeSpan.FromDays(400));
 
-        Assert.Null((await learner.Sees()).Deadline);
+        Assert.Null((await learner.GetSession()).Deadline);
         Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1")).Outcome);
     }
 
     [Fact]
     public async Task A_reload_shows_the_options_in_the_same_order()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
 
-        var first = (await learner.Sees()).Items.Select(item => item.OptionOrder).ToList();
-        var reloaded = (await learner.Sees()).Items.Select(item => item.OptionOrder).ToList();
+        var first = (await learner.GetSession()).Items.Select(item => item.OptionOrder).ToList();
+        var reloaded = (await learner.GetSession()).Items.Select(item => item.OptionOrder).ToList();
 
         Assert.All(first, order => Assert.Equal([0, 1, 2, 3], order.Order()));
         Assert.Equal(first.SelectMany(order => order), reloaded.SelectMany(order => order));
@@ -45,7 +45,7 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task Nobody_sees_or_changes_the_session_of_somebody_else()
     {
-        var owner = await Learner.InAnExam(database);
+        var owner = await Learner.StartExam(database);
         var other = await database.Visitors.Create(Learner.Cancel);
         var sessions = database.Sessions;
 
@@ -54,7 +54,7 @@ public abstract class SessionTests(Database database)
         Assert.Equal(SessionOutcome.NotFound, await sessions.Flag(other, owner.Session, 1, true, Learner.Cancel));
         Assert.Equal(SessionOutcome.NotFound, await sessions.Finish(other, owner.Session, Learner.Cancel));
         Assert.Null(await sessions.FindRunning(other, "four", Learner.Cancel));
-        Assert.Null((await owner.Sees()).FinishedAt);
+        Assert.Null((await owner.GetSession()).FinishedAt);
         await owner.Finishes();
         Assert.Equal(new(SessionOutcome.NotFound), await sessions.StartRetry(other, owner.Session, Learner.Cancel));
     }
@@ -62,11 +62,11 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task An_edit_of_the_bank_changes_no_question_of_a_running_session()
     {
-        var learner = await Learner.Practising(database);
-        var asked = (await learner.Sees()).Items[0].Question;
+        var learner = await Learner.StartPractice(database);
+        var asked = (await learner.GetSession()).Items[0].Question;
         database.Bank.Put(SelfGraded.Ask(asked.Id, "Something else"));
 
-        Assert.Equal(asked.Prompt, (await learner.Sees()).Items[0].Question.Prompt);
+        Assert.Equal(asked.Prompt, (await learner.GetSession()).Items[0].Question.Prompt);
         Assert.Equal(AnswerOutcome.Saved, (await learner.Answers(0, "1")).Outcome);
     }
 
@@ -91,16 +91,16 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task An_answer_stays_when_its_question_cannot_be_read_any_more()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "0.5");
-        var asked = (await learner.Sees()).Items[0].Question;
+        var asked = (await learner.GetSession()).Items[0].Question;
         await using var db = database.Context();
         await db.Contents
             .Where(content => content.Hash == asked.ContentHash)
             .ExecuteUpdateAsync(set => set.SetProperty(content => content.Source, "unreadable"), Learner.Cancel);
         database.Bank.Remove(asked.Id);
 
-        var item = (await learner.Sees()).Items[0];
+        var item = (await learner.GetSession()).Items[0];
 
         Assert.Equal(("lost", 0.5), (item.Question.Kind, item.Answer!.Score));
         Assert.Empty(item.Question.Mark(item.Answer.Response).Remarks);
@@ -110,7 +110,7 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task The_place_and_the_flags_are_kept()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
 
         Assert.Equal(
             SessionOutcome.Succeeded, await database.Sessions.MoveTo(learner.User, learner.Session, 3, Learner.Cancel));
@@ -124,7 +124,7 @@ public abstract class SessionTests(Database database)
             SessionOutcome.Succeeded,
             await database.Sessions.Flag(learner.User, learner.Session, 2, false, Learner.Cancel));
 
-        var session = await learner.Sees();
+        var session = await learner.GetSession();
         Assert.Equal(3, session.Position);
         Assert.Equal([false, true, false, false], session.Items.Select(item => item.IsFlagged));
     }
@@ -134,7 +134,7 @@ public abstract class SessionTests(Database database)
     [InlineData(4)]
     public async Task One_cannot_go_to_or_flag_an_item_that_is_not_there(int index)
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
 
         Assert.Equal(
             SessionOutcome.NotFound,
@@ -147,7 +147,7 @@ public abstract class SessionTests(Database database)
     [Fact]
     public async Task Handing_in_twice_keeps_the_first_time()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         var handedIn = database.Clock.Now;
         Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
         database.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -155,24 +155,24 @@ public abstract class SessionTests(Database database)
         Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
         Assert.Equal(
             SessionOutcome.Closed, await database.Sessions.MoveTo(learner.User, learner.Session, 1, Learner.Cancel));
-        Assert.Equal(handedIn, (await learner.Sees()).FinishedAt);
+        Assert.Equal(handedIn, (await learner.GetSession()).FinishedAt);
     }
 
     [Fact]
     public async Task Handing_in_after_the_deadline_does_not_move_the_end()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         database.Clock.Advance(TimeSpan.FromMinutes(31));
 
         Assert.Equal(SessionOutcome.Succeeded, await learner.Finishes());
-        var session = await learner.Sees();
+        var session = await learner.GetSession();
         Assert.Equal(session.Deadline, session.FinishedAt);
     }
 
     [Fact]
     public async Task The_running_session_is_the_newest_that_has_not_ended()
     {
-        var older = await Learner.InAnExam(database);
+        var older = await Learner.StartExam(database);
         database.Clock.Advance(TimeSpan.FromMinutes(10));
         var newer = await database.Sessions.Start(
             older.User, Learner.FourQuestions(database), QuizMode.Exam, false, Learner.Cancel);

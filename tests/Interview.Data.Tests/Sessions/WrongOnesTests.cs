@@ -9,14 +9,14 @@ public abstract class WrongOnesTests(Database database)
     [Fact]
     public async Task They_are_what_was_wrong_half_right_or_not_answered()
     {
-        var learner = await Learner.InAnExam(database);
+        var learner = await Learner.StartExam(database);
         await learner.Answers(0, "0");
         await learner.Answers(0, "1", attempt: 2);
         await learner.Answers(1, "1");
         await learner.Answers(1, "0.5", attempt: 2);
         await learner.Answers(2, "0");
         await learner.Finishes();
-        var asked = (await learner.Sees()).Items;
+        var asked = (await learner.GetSession()).Items;
 
         var again = await WrongOnes(learner);
 
@@ -30,7 +30,7 @@ public abstract class WrongOnesTests(Database database)
     [Fact]
     public async Task The_title_says_again_once()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Finishes();
         var again = learner.With((await WrongOnes(learner)).Id);
         await again.Finishes();
@@ -41,9 +41,9 @@ public abstract class WrongOnesTests(Database database)
     [Fact]
     public async Task A_question_that_was_corrected_since_is_asked_as_it_is_now()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Finishes();
-        var asked = (await learner.Sees()).Items;
+        var asked = (await learner.GetSession()).Items;
         database.Bank.Put(SelfGraded.Ask(asked[0].Question.Id, "Corrected"));
         database.Bank.Remove(asked[1].Question.Id);
 
@@ -56,7 +56,7 @@ public abstract class WrongOnesTests(Database database)
     [Fact]
     public async Task There_are_none_while_the_session_runs_or_when_all_was_right()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         Assert.Equal(
             new(SessionOutcome.StillRunning),
             await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel));
@@ -75,7 +75,7 @@ public abstract class WrongOnesTests(Database database)
     private async Task<Session> WrongOnes(Learner learner)
     {
         var (_, id) = await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
-        return await learner.With(Assert.NotNull(id)).Sees();
+        return await learner.With(Assert.NotNull(id)).GetSession();
     }
 }
 

@@ -14,7 +14,7 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
     [Fact]
     public async Task A_copy_made_while_the_app_runs_is_whole()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "1");
         var copy = Copy;
 
@@ -60,7 +60,7 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
     {
         await using var other = new SqliteDatabase();
         await other.InitializeAsync();
-        var learner = await Learner.Practising(other);
+        var learner = await Learner.StartPractice(other);
         await learner.Answers(0, "1");
         var copy = await DatabaseBackup.Write(await other.Options(), Copy, Learner.Cancel);
         var target = await NewFile(other);

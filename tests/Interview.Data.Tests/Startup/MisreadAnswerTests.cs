@@ -46,7 +46,7 @@ public abstract class MisreadAnswerTests(Database database)
         var (question, user) = (Ask(Number, "How many?"), await database.Visitors.Create(Cancel));
         var session = await database.Practice.Start(
             user,
-            new PracticeWishes(Wish.Best, 1, [], []),
+            new PracticeOptions(Wish.Best, 1, [], []),
             asksCertainty: false,
             new ChosenQuestion(question, new Module("tests", "Tests"), "Because."),
             Cancel);

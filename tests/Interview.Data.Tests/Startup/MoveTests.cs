@@ -14,7 +14,7 @@ public sealed class MoveTests(SqliteDatabase database, OwnServer server) : IClas
     [Fact]
     public async Task Every_row_arrives_and_the_app_goes_on_there()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "1");
         await using var target = new PostgreSqlDatabase(server) { Questions = database.Bank };
         var connection = (await target.Options()).ConnectionString;

@@ -21,7 +21,7 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
     [Fact]
     public async Task A_copy_made_while_the_app_runs_can_be_restored_and_used()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         await learner.Answers(0, "1");
         await DatabaseBackup.Write(await database.Options(), Copy, Learner.Cancel);
         var figures = await database.Services.GetRequiredService<OperatingData>().Read(Learner.Cancel);

@@ -30,15 +30,15 @@ public abstract partial class RestoreTests
         Assert.Null(await Links.Open(started.Key, browser: null, Cancel));
         Assert.NotNull(await Links.Open(waiting.Key, browser: null, Cancel));
         Assert.Contains($"the attempt of candidate 1 ({started.Candidate})", $"{result}", StringComparison.Ordinal);
-        Assert.Equal("Some Name", Assert.Single(await ReadLog(team, TeamAct.LostAttempt)).Name);
-        Assert.Equal(2, (await ReadLog(team, TeamAct.RestoredBackup)).Count);
+        Assert.Equal("Some Name", Assert.Single(await ReadLog(team, TeamAction.LostAttempt)).Name);
+        Assert.Equal(2, (await ReadLog(team, TeamAction.RestoredBackup)).Count);
 
         var key = await database.Candidates.Renew(team.Owner, team.Id, started.Candidate, Cancel);
         await Restore(backup);
         Assert.Equal(AttemptState.Ready, (await Links.Open(key.Value!, browser: null, Cancel))!.State);
 
         await database.CandidateData.Delete(team.Owner, team.Id, started.Candidate, Cancel);
-        Assert.True(await ReadLog(team, TeamAct.LostAttempt) is [{ Name: null, Number: 1, Detail: "" }]);
+        Assert.True(await ReadLog(team, TeamAction.LostAttempt) is [{ Name: null, Number: 1, Detail: "" }]);
     }
 
     [Fact]
@@ -61,10 +61,11 @@ public abstract partial class RestoreTests
 
         var result = await Restore(backup);
 
-        var invitations = (await ReadLog(team, TeamAct.LostInvitation)).Select(entry => (entry.Number, entry.Detail));
-        var changes = await ReadLog(team, TeamAct.LostChange);
+        var invitations =
+            (await ReadLog(team, TeamAction.LostInvitation)).Select(entry => (entry.Number, entry.Detail));
+        var changes = await ReadLog(team, TeamAction.LostChange);
         Assert.Equal([(3, ""), (4, "started")], invitations.Order());
-        Assert.Equal(1, Assert.Single(await ReadLog(team, TeamAct.LostAnswers)).Number);
+        Assert.Equal(1, Assert.Single(await ReadLog(team, TeamAction.LostAnswers)).Number);
         Assert.Contains(changes, entry => entry is { Detail: "DecidedCandidate:Advance", Number: 1, Reason: null });
         Assert.Contains(changes, entry => entry.Detail == $"LeftOutQuestion:{question.Title}");
         Assert.Contains("Lost: LeftOutQuestion", $"{result}", StringComparison.Ordinal);
@@ -98,7 +99,7 @@ public abstract partial class RestoreTests
 
         var result = await Restore(backup);
 
-        Assert.Equal("unknown", Assert.Single(await ReadLog(team, TeamAct.RestoredBackup)).Detail);
+        Assert.Equal("unknown", Assert.Single(await ReadLog(team, TeamAction.RestoredBackup)).Detail);
         Assert.Contains($"{team.Id}", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
 
@@ -115,8 +116,8 @@ public abstract partial class RestoreTests
         var result = await Restore(backup);
 
         Assert.Null(await Links.Open(link.Key, browser: null, Cancel));
-        Assert.NotNull(Assert.Single(await ReadLog(team, TeamAct.WithdrewCandidate)).Reason);
-        Assert.Empty(await ReadLog(team, TeamAct.RestoredBackup));
+        Assert.NotNull(Assert.Single(await ReadLog(team, TeamAction.WithdrewCandidate)).Reason);
+        Assert.Empty(await ReadLog(team, TeamAction.RestoredBackup));
         Assert.Contains("earlier release", Assert.Single(result.Warnings), StringComparison.Ordinal);
     }
 
@@ -129,7 +130,7 @@ public abstract partial class RestoreTests
         return (team, await team.Assesses(set), question);
     }
 
-    private async Task<List<AuditEntry>> ReadLog(Team team, TeamAct act)
+    private async Task<List<AuditEntry>> ReadLog(Team team, TeamAction act)
     {
         var log = await database.Services.GetRequiredService<AuditLog>().ListPage(team.Owner, team.Id, 1, 100, Cancel);
         return [.. log!.Where(entry => entry.Act == act)];

@@ -87,7 +87,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task Everything_that_a_team_revoked_stays_revoked()
     {
         var team = await Team.Create(database);
-        await TeamThings.Of(team);
+        await TeamThings.Create(team);
         var backup = await BackUp();
         await RevokeEverything(team);
         var expected = await DescribeAccess();
@@ -128,7 +128,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task Rows_that_the_old_database_merely_lacks_come_back()
     {
         var empty = await BackUp();
-        await TeamThings.Of(await Team.Create(database));
+        await TeamThings.Create(await Team.Create(database));
         var expected = await DescribeAccess();
         var full = await BackUp();
         await Restore(empty);

@@ -78,6 +78,8 @@ public abstract class LeakTests(Database database)
         GradingTeams.GetReport: Viewer
         GradingTeams.SetGrader: Reviewer
         GradingTeams.SetOneReviewer: Curator
+        IdempotentInvitations.Invite: Curator
+        IdempotentInvitations.InviteFirst: Curator
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator
@@ -86,9 +88,6 @@ public abstract class LeakTests(Database database)
         JoinRules.ListForTeam: Owner
         JoinRules.Remove: Owner
         JoinRules.Set: Owner
-        Leftovers.Keep: Owner
-        Leftovers.ListForTeam: Owner
-        Leftovers.Withdraw: Owner
         ModelAnswerMatches.ListFlagged: Viewer
         NotificationPreferences.GetForMember: Viewer
         NotificationPreferences.Save: Viewer
@@ -105,6 +104,9 @@ public abstract class LeakTests(Database database)
         Organizations.RequireApproval: Owner
         Organizations.RequireSetApproval: Owner
         Organizations.Withdraw: Owner
+        OrphanedGrants.Keep: Owner
+        OrphanedGrants.ListForTeam: Owner
+        OrphanedGrants.Withdraw: Owner
         OutdatedKeys.List: Viewer
         PointTables.GetForAssessment: Viewer
         QuestionSets.Check: Viewer
@@ -118,8 +120,6 @@ public abstract class LeakTests(Database database)
         QuestionSets.Merge: Curator
         QuestionSets.Publish: Curator
         QuestionSets.Save: Curator
-        RepeatableInvitations.Invite: Curator
-        RepeatableInvitations.InviteFirst: Curator
         ReportLinks.ListForAssessment: Curator
         ReportLinks.Share: Curator
         ReportLinks.Withdraw: Curator
@@ -164,7 +164,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task Nobody_reaches_into_another_organization()
     {
-        var things = await TeamThings.Of(await Team.Create(database));
+        var things = await TeamThings.Create(await Team.Create(database));
         var other = await Team.Create(database);
         var before = await Rows();
 
@@ -186,7 +186,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task A_viewer_finds_nothing_that_they_were_not_given()
     {
-        var things = await TeamThings.Of(await Team.Create(database));
+        var things = await TeamThings.Create(await Team.Create(database));
         var team = things.Team;
         Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<ViewerAccess>()
             .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
@@ -205,7 +205,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task A_role_that_is_too_low_finds_nothing_and_changes_nothing()
     {
-        var things = await TeamThings.Of(await Team.Create(database));
+        var things = await TeamThings.Create(await Team.Create(database));
         var before = await Rows();
 
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles))
@@ -222,7 +222,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task The_lowest_role_does_what_it_may()
     {
-        var things = await TeamThings.Of(await Team.Create(database));
+        var things = await TeamThings.Create(await Team.Create(database));
 
         // No answer here can be graded. MarkingTests covers grading by a reviewer.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
@@ -237,14 +237,14 @@ public abstract class LeakTests(Database database)
             if (!IsSuccess(await Call(things, method, lowest)))
             {
                 // An earlier method may have removed what this one needs.
-                things = await TeamThings.Of(await Team.Create(database));
+                things = await TeamThings.Create(await Team.Create(database));
                 var result = await Call(things, method, lowest);
                 Assert.True(IsSuccess(result), $"{name} refuses a {lowest}: {result}.");
             }
 
             if (name == "Organizations.ChangeRole")
             {
-                things = await TeamThings.Of(await Team.Create(database)); // its viewer is one no longer
+                things = await TeamThings.Create(await Team.Create(database)); // its viewer is one no longer
             }
         }
     }

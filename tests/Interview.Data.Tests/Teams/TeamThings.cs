@@ -39,7 +39,7 @@ internal sealed class TeamThings
 
     public Team Team { get; }
 
-    public static async Task<TeamThings> Of(Team team)
+    public static async Task<TeamThings> Create(Team team)
     {
         var database = team.Database;
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
@@ -195,10 +195,10 @@ internal sealed class TeamThings
         "decision" => Decision.Advance,
         "terms" => _terms,
         "first" => new FirstAssessment(Team.Draft(new FixedPart(_asked.Id)), _terms),
-        "letter" => new DecisionLetter(Decision.Advance, "Some words", []),
+        "letter" => new DecisionMailing(Decision.Advance, "Some words", []),
         "sample" => new Email($"{Team.Curator:n}@example.org", "Some words", "Some words"),
         "write" => (Func<string, Email>)(key => new Email("name@example.org", "Some words", key)),
-        "wanted" => News.None,
+        "wanted" => NoticeKinds.None,
         "places" => new List<int>(),
         "place" => 0,
         "draft" => SetDefinition.Empty,
@@ -210,9 +210,9 @@ internal sealed class TeamThings
         "candidates" or "candidateIds" => new List<Guid> { _ids["candidate"] },
         "points" => 1.0,
         "slot" or "estimate" => 0,
-        "mark" when method.DeclaringType == typeof(Openers) => OpenerMark.Explained,
-        "mark" => new ReviewMark(0, []),
-        "marks" => new List<ReviewMark>(),
+        "mark" when method.DeclaringType == typeof(Openers) => OpenerGrade.Explained,
+        "mark" => new RubricGrade(0, []),
+        "marks" => new List<RubricGrade>(),
         var name => throw new InvalidOperationException($"What is a {name}?"),
     };
 }

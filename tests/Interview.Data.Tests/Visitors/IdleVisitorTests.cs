@@ -25,10 +25,10 @@ public abstract class IdleVisitorTests(Database database)
     [Fact]
     public async Task Who_has_added_nothing_for_long_is_deleted_with_all_that_is_theirs()
     {
-        var idle = await Learner.Practising(database);
+        var idle = await Learner.StartPractice(database);
         await idle.Answers(0, "1");
         database.Clock.Advance(Year / 2);
-        var back = await Learner.Practising(database);
+        var back = await Learner.StartPractice(database);
         database.Clock.Advance(Year / 2 + TimeSpan.FromDays(1));
 
         await database.Idle.Delete(Year, Learner.Cancel);
@@ -41,7 +41,7 @@ public abstract class IdleVisitorTests(Database database)
     [Fact]
     public async Task Who_has_lately_started_a_session_or_answered_stays()
     {
-        var learner = await Learner.Practising(database);
+        var learner = await Learner.StartPractice(database);
         database.Clock.Advance(Year);
         var session = await database.Sessions.Start(
             learner.User, Learner.FourQuestions(database), default, false, Learner.Cancel);

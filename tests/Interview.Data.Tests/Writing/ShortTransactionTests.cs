@@ -22,7 +22,7 @@ public abstract class ShortTransactionTests(Database database)
     {
         await using var club = await Club.Open(database);
         await using var node = await InterceptedNode.Start(database);
-        await club.Of<PartnerQueue>().JoinOrRenew(await club.Member("Sol", InterviewLevel.Staff), Cancel);
+        await club.GetService<PartnerQueue>().JoinOrRenew(await club.Member("Sol", InterviewLevel.Staff), Cancel);
 
         var place = await node.Get<PartnerQueue>().JoinOrRenew(await club.Member("Ana"), Cancel);
 
@@ -36,9 +36,9 @@ public abstract class ShortTransactionTests(Database database)
         await using var club = await Club.Open(database);
         await using var node = await InterceptedNode.Start(database);
         var ana = await club.Member("Ana");
-        await club.Of<PartnerQueue>().JoinOrRenew(ana, Cancel);
+        await club.GetService<PartnerQueue>().JoinOrRenew(ana, Cancel);
         node.BeforeTransaction.Enqueue(
-            async () => await club.Of<PartnerQueue>().JoinOrRenew(await club.Member("Ben"), Cancel));
+            async () => await club.GetService<PartnerQueue>().JoinOrRenew(await club.Member("Ben"), Cancel));
 
         var place = await node.Get<PartnerQueue>().JoinOrRenew(await club.Member("Cy"), Cancel);
 
@@ -51,8 +51,8 @@ public abstract class ShortTransactionTests(Database database)
     {
         var team = await Team.Create(database);
         var question = await ScriptedRound.Choice(team);
-        var round = await ScriptedRound.Of(team, (new FixedPart(question.Id), 1));
-        var attempt = await round.Hears(["0"]);
+        var round = await ScriptedRound.Create(team, (new FixedPart(question.Id), 1));
+        var attempt = await round.AddAttempt(["0"]);
         var request =
             new CorrectionRequest(question.ContentHash, question.ContentHash) { Key = new HashSet<int> { 1 } };
         await using var node = await InterceptedNode.Start(database);
@@ -86,8 +86,8 @@ public abstract class ShortTransactionTests(Database database)
     public async Task A_candidate_file_is_built_outside_the_transaction()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
-        var attempt = await round.Hears(["0"]);
+        var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
+        var attempt = await round.AddAttempt(["0"]);
         await using var node = await InterceptedNode.Start(database);
 
         var file =

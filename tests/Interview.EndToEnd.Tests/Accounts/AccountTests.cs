@@ -15,7 +15,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         var account = new AccountPages(Page, App);
         await account.Register();
 
-        var other = await Arrive();
+        var other = await CreateVisitor();
         await new AccountPages(other.Page, App) { Email = account.Email }.SignIn();
         await other.Page.GotoAsync("/history");
 
@@ -27,7 +27,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
     {
         var account = new AccountPages(Page, App);
         await account.Register();
-        var other = await Arrive();
+        var other = await CreateVisitor();
         var quiz = await QuizPage.Start(other.Page);
         await quiz.Check(1);
 
@@ -35,7 +35,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         await quiz.Primary.ClickAsync(); // the page notices that its visitor is gone, and is loaded again
 
         await quiz.IsAt(1);
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await quiz.Check(1);
         await Page.GotoAsync("/history");
         await Expect(Page.Locator(".runs tbody tr")).ToContainTextAsync("In progress, 2 of 30 answered");
@@ -46,7 +46,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
     {
         var account = new AccountPages(Page, App);
         await account.Register();
-        var other = await Arrive();
+        var other = await CreateVisitor();
         await new AccountPages(other.Page, App) { Email = account.Email }.SignIn();
         var quiz = await QuizPage.Start(other.Page);
         await Page.ReloadAsync();
@@ -87,7 +87,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
 
         line.Cut();
         await account.SignOut();
-        line.Mend();
+        line.Restore();
 
         await Expect(page.GetByText("Page not found").Or(page.GetByText("Saved at"))).ToBeVisibleAsync();
         Assert.Empty(App.Database.Answers(session));

@@ -110,7 +110,7 @@ public sealed class SecondFactorTests(Chromium chromium, AppProcess app) : Brows
     /// <summary>A browser with a device that holds passkeys.</summary>
     private async Task<IPage> WithPasskeys()
     {
-        var visitor = await Arrive("localhost");
+        var visitor = await CreateVisitor("localhost");
         await PasskeyDevice.Connect(visitor);
         return visitor.Page;
     }

@@ -44,7 +44,7 @@ public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app
         }
         finally
         {
-            line.Mend();
+            line.Restore();
         }
 
         await Expect(quiz.Status).ToContainTextAsync("Saved at");
@@ -61,7 +61,7 @@ public sealed class SignInCheckTests(Chromium chromium, PostgreSqlAppProcess app
         var account = new AccountPages(Page, App);
         await account.Register();
         var quiz = await QuizPage.Start(Page, mode);
-        var elsewhere = new AccountPages((await Arrive()).Page, App) { Email = account.Email };
+        var elsewhere = new AccountPages((await CreateVisitor()).Page, App) { Email = account.Email };
         await elsewhere.SignIn();
         await Expect(elsewhere.Heading).ToHaveTextAsync("Account");
         await elsewhere.SignOut();

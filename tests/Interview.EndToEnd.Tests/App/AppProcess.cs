@@ -15,7 +15,7 @@ public class AppProcess : IAsyncLifetime
     internal Database Database => new(Path.Combine(Folder.FullName, "interview.db"));
 
     /// <summary>What the running app has logged.</summary>
-    internal string Log => _process?.Said() ?? "";
+    internal string Log => _process?.GetOutput() ?? "";
 
     /// <summary>The emails that the app sent.</summary>
     internal MailFolder Mails => new(Path.Combine(Folder.FullName, "mails"));

@@ -40,7 +40,7 @@ internal sealed class CutLine : IDisposable
     }
 
     /// <summary>Lets connections through again.</summary>
-    public void Mend() => _isCut = false;
+    public void Restore() => _isCut = false;
 
     /// <inheritdoc/>
     public void Dispose()
@@ -63,7 +63,7 @@ internal sealed class CutLine : IDisposable
         {
             while (true)
             {
-                _ = Carry(await _listener.AcceptTcpClientAsync());
+                _ = Forward(await _listener.AcceptTcpClientAsync());
             }
         }
         catch (Exception end) when (end is SocketException or ObjectDisposedException)
@@ -72,7 +72,7 @@ internal sealed class CutLine : IDisposable
         }
     }
 
-    private async Task Carry(TcpClient near)
+    private async Task Forward(TcpClient near)
     {
         using var far = new TcpClient();
         using (near)

@@ -6,13 +6,13 @@ namespace Interview.EndToEnd.Tests.App;
 /// <summary>The folder where the app writes its emails.</summary>
 internal sealed partial record MailFolder(string Path)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Waits for an email with the given recipient and subject text, and returns its link.</summary>
     public async Task<string> Link(string address, string subject)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        late.CancelAfter(Patience);
+        late.CancelAfter(WaitTimeout);
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         while (true)
         {

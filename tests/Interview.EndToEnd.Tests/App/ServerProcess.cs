@@ -11,14 +11,14 @@ internal sealed class ServerProcess
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(45);
 
-    private readonly List<string> _said = [];
+    private readonly List<string> _output = [];
     private readonly Process _process;
 
     private ServerProcess(Process process)
     {
         _process = process;
-        process.OutputDataReceived += Keep;
-        process.ErrorDataReceived += Keep;
+        process.OutputDataReceived += RecordOutput;
+        process.ErrorDataReceived += RecordOutput;
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
     }
@@ -55,7 +55,7 @@ internal sealed class ServerProcess
     /// <summary>Kills the process with SIGKILL, so that it can't shut down cleanly.</summary>
     public async Task Kill()
     {
-        var ended = _process.HasExited ? $"It ended by itself, {_process.ExitCode}:\n{Said()}" : null;
+        var ended = _process.HasExited ? $"It ended by itself, {_process.ExitCode}:\n{GetOutput()}" : null;
         _process.Kill();
         await _process.WaitForExitAsync(CancellationToken.None);
         _process.Dispose();
@@ -74,10 +74,10 @@ internal sealed class ServerProcess
         catch (OperationCanceledException reason)
         {
             _process.Kill();
-            throw new InvalidOperationException($"It does not stop. It said:\n{Said()}", reason);
+            throw new InvalidOperationException($"It does not stop. It said:\n{GetOutput()}", reason);
         }
 
-        Assert.True(_process.ExitCode == 0, $"It ended with {_process.ExitCode}:\n{Said()}");
+        Assert.True(_process.ExitCode == 0, $"It ended with {_process.ExitCode}:\n{GetOutput()}");
         _process.Dispose();
     }
 
@@ -92,7 +92,7 @@ internal sealed class ServerProcess
             if (_process.HasExited || started.Elapsed > StartTimeout)
             {
                 _process.Kill();
-                throw new InvalidOperationException($"Nothing answers at {address}. The program said:\n{Said()}");
+                throw new InvalidOperationException($"Nothing answers at {address}. The program said:\n{GetOutput()}");
             }
 
             await timer.WaitForNextTickAsync();
@@ -112,20 +112,20 @@ internal sealed class ServerProcess
         }
     }
 
-    private void Keep(object sender, DataReceivedEventArgs line)
+    private void RecordOutput(object sender, DataReceivedEventArgs line)
     {
-        lock (_said)
+        lock (_output)
         {
-            _said.Add(line.Data ?? "");
+            _output.Add(line.Data ?? "");
         }
     }
 
     /// <summary>Returns the process's output so far.</summary>
-    public string Said()
+    public string GetOutput()
     {
-        lock (_said)
+        lock (_output)
         {
-            return string.Join('\n', _said);
+            return string.Join('\n', _output);
         }
     }
 }

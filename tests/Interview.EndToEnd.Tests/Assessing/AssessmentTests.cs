@@ -43,18 +43,18 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(Page.GetByText("That's all there is to it.")).ToBeVisibleAsync();
         var laptop = await Start(Page);
         await laptop.PickAndSave(0);
-        await laptop.GoOnTo(2);
+        await laptop.AdvanceTo(2);
 
         Visitor.ExpectLostServer();
         line.Cut();
         await Expect(Page.GetByText("we'll send your answer")).ToBeVisibleAsync();
         await laptop.Inputs.Nth(1).CheckAsync(new() { Force = true });
-        line.Mend();
+        line.Restore();
         await laptop.IsAt(2);
         await Expect(laptop.Status).ToContainTextAsync("Saved at");
         await Expect(laptop.Inputs.Nth(1)).ToBeCheckedAsync();
 
-        var other = await Arrive();
+        var other = await CreateVisitor();
         await other.Page.GotoAsync($"/assess/{invited.Key}");
         await Press(other.Page, "Continue here");
         var phone = new QuizPage(other.Page);
@@ -119,24 +119,24 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         var team = await Team(HiringTeam.Terms with { Shows = CandidateView.Score });
         var invited = await team.Invite();
         await Page.GotoAsync($"/assess/{await team.OpenToAll(most: 1)}");
-        await Look("public link");
+        await RunAxe("public link");
         await Page.GotoAsync($"/assess/{invited.Key}");
-        await Look("invitation");
+        await RunAxe("invitation");
         var quiz = await Start(Page);
         await quiz.PickAndSave(0);
-        await Look("question");
+        await RunAxe("question");
         await Press(Page, "2 to go");
-        await Look("all questions");
+        await RunAxe("all questions");
         await quiz.Bar.GetByLabel("Question 2, not answered", new() { Exact = true }).ClickAsync();
         await quiz.IsAt(2);
         await Expect(quiz.Bar).ToBeHiddenAsync();
-        var other = await Arrive();
+        var other = await CreateVisitor();
         await other.Page.GotoAsync($"/assess/{invited.Key}");
         _findings.AddRange(await Axe.Findings(other.Page, "another device"));
         await quiz.Press("Submit");
         await quiz.Confirm();
         await Expect(Heading(Page)).ToHaveTextAsync("Submitted");
-        await Look("end");
+        await RunAxe("end");
 
         Assert.True(_findings.Count == 0, string.Join('\n', _findings));
     }
@@ -213,6 +213,6 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     private Task<IResponse> Sends(string script) => Page.RunAndWaitForResponseAsync(
         () => Page.EvaluateAsync($"() => {{ {script} }}"), "**/assess/evidence");
 
-    private async Task Look(string state) =>
+    private async Task RunAxe(string state) =>
         _findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
 }

@@ -96,7 +96,7 @@ public abstract class IncidentTests(Chromium chromium, AppProcess app) : Browser
     {
         var team = await HiringTeam.Create(_services, HiringTeam.Terms, question, "replication/quorum-two-down");
         var link = await team.Invite();
-        var visitor = await Arrive();
+        var visitor = await CreateVisitor();
         visitor.ExpectLostServer();
         var attempt = new Attempt(team, link.Candidate, visitor.Page);
         await attempt.Page.GotoAsync($"{site}assess/{link.Key}");
@@ -159,7 +159,7 @@ public sealed class IncidentsOnSqlite(Chromium chromium, AppProcess app)
         line.Cut();
         await attempt.Quiz.Inputs.Nth(1).CheckAsync(new() { Force = true });
         await attempt.Page.EvaluateAsync("() => new Promise((end) => addEventListener('timeup', () => end()))");
-        line.Mend();
+        line.Restore();
 
         await Expect(attempt.Page.Locator("main")).ToContainTextAsync("0 of 2 questions. Your last change wasn't");
         Assert.Empty((await attempt.Team.Report(attempt.Candidate)).Evidence);

@@ -95,7 +95,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
         }
         finally
         {
-            line.Mend();
+            line.Restore();
         }
 
         await Expect(Page.Locator("saved-draft")).ToContainTextAsync("Saved");

@@ -24,7 +24,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
     public async Task The_open_room_closes_the_candidate_is_told_and_the_owner_is_asked_about_the_key()
     {
         var (team, room, joining) = await Prepare();
-        var (owner, candidate) = ((await Arrive()).Page, (await Arrive()).Page);
+        var (owner, candidate) = ((await CreateVisitor()).Page, (await CreateVisitor()).Page);
         await new AccountPages(owner, App).Register();
         await owner.GotoAsync(joining);
         await Press(owner, "Join the team");

@@ -26,7 +26,7 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
     protected virtual bool IsPhone => false;
 
     /// <inheritdoc/>
-    public virtual async ValueTask InitializeAsync() => Visitor = await Arrive();
+    public virtual async ValueTask InitializeAsync() => Visitor = await CreateVisitor();
 
     /// <inheritdoc/>
     public virtual async ValueTask DisposeAsync()
@@ -37,13 +37,13 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
         }
 
         GC.SuppressFinalize(this);
-        var complaints = _visitors.SelectMany(visitor => visitor.Complaints).ToArray();
+        var complaints = _visitors.SelectMany(visitor => visitor.Errors).ToArray();
         Assert.True(complaints.Length == 0, string.Join('\n', complaints));
     }
 
     /// <summary>Creates a visitor in a new browser context.</summary>
     /// <param name="host">The host name used to reach the app.</param>
-    protected async Task<Visitor> Arrive(string host = "127.0.0.1")
+    protected async Task<Visitor> CreateVisitor(string host = "127.0.0.1")
     {
         var address = new UriBuilder(app.Address) { Host = host }.Uri;
         var visitor = await Visitor.Arrive(chromium.Browser, address, HasServiceWorker, IsPhone);

@@ -8,7 +8,7 @@ namespace Interview.EndToEnd.Tests.Browser;
 /// <summary>A user with their own browser context. Records all page errors.</summary>
 public sealed partial class Visitor
 {
-    private readonly ConcurrentQueue<string> _complaints = new();
+    private readonly ConcurrentQueue<string> _errors = new();
     private readonly ConcurrentQueue<string> _received = new();
     private volatile bool _expectsLostServer;
     private volatile string[] _expected = [];
@@ -21,10 +21,10 @@ public sealed partial class Visitor
         {
             if (message.Type == "error")
             {
-                Complain($"{message.Text} ({message.Page?.Url})");
+                RecordError($"{message.Text} ({message.Page?.Url})");
             }
         };
-        context.WebError += (_, error) => Complain(error.Error);
+        context.WebError += (_, error) => RecordError(error.Error);
         context.Page += (_, page) => page.WebSocket += (_, socket) =>
         {
             Interlocked.Increment(ref _circuits);
@@ -42,7 +42,7 @@ public sealed partial class Visitor
     public int Circuits => Volatile.Read(ref _circuits);
 
     /// <summary>The page errors that the test didn't expect.</summary>
-    public IEnumerable<string> Complaints => _complaints;
+    public IEnumerable<string> Errors => _errors;
 
     public static async Task<Visitor> Arrive(IBrowser browser, Uri address, bool hasServiceWorker, bool isPhone = false)
     {
@@ -85,13 +85,13 @@ public sealed partial class Visitor
     /// <summary>Returns all WebSocket data received so far, decoded as text.</summary>
     public string Received() => string.Concat(_received);
 
-    private void Complain(string text)
+    private void RecordError(string text)
     {
         var isExpected = (_expectsLostServer && LostServer().IsMatch(text))
             || _expected.Any(status => text.Contains(status, StringComparison.Ordinal));
         if (!isExpected)
         {
-            _complaints.Enqueue(text);
+            _errors.Enqueue(text);
         }
     }
 

@@ -23,7 +23,8 @@ internal sealed class Crowd : IAsyncDisposable
     public IEnumerable<(Guid Session, int Place)> Saved => _learners.SelectMany(learner => learner.Saved);
 
     /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
-    public IEnumerable<(Guid Session, int Place)> Unheard => _learners.SelectMany(learner => learner.Unheard);
+    public IEnumerable<(Guid Session, int Place)> Unacknowledged =>
+        _learners.SelectMany(learner => learner.Unacknowledged);
 
     /// <summary>Waits for every learner to save another answer. Throws as soon as any learner fails.</summary>
     public async Task AllSaveOnceMore()

@@ -26,7 +26,7 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
     public ConcurrentBag<(Guid Session, int Place)> Saved { get; } = [];
 
     /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
-    public ConcurrentBag<(Guid Session, int Place)> Unheard { get; } = [];
+    public ConcurrentBag<(Guid Session, int Place)> Unacknowledged { get; } = [];
 
     /// <summary>A task that completes when the next answer is acknowledged.</summary>
     public Task NextSave => _nextSave.Task;
@@ -44,7 +44,7 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
             }
             catch (LostConnectionException)
             {
-                page = await LoadAnew(page, stop);
+                page = await Reload(page, stop);
             }
         }
     }
@@ -75,7 +75,7 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
         }
         catch (LostConnectionException)
         {
-            Unheard.Add(question);
+            Unacknowledged.Add(question);
             throw;
         }
 
@@ -83,7 +83,7 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
         Interlocked.Exchange(ref _nextSave, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
     }
 
-    private async Task<LivePage> LoadAnew(LivePage page, CancellationToken stop)
+    private async Task<LivePage> Reload(LivePage page, CancellationToken stop)
     {
         using var tick = new PeriodicTimer(Second);
         HttpStatusCode status;

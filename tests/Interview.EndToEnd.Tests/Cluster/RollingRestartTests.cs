@@ -40,7 +40,7 @@ public sealed class RollingRestartTests(Site site) : IAsyncLifetime
             Assert.InRange(stored.GetValueOrDefault(saved.Key), saved.Value, int.MaxValue));
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{crowd.Saved.Count()} answers of {Learners} learners were called saved, and all are there. "
-            + $"{crowd.Unheard.Count()} more were sent when a connection ended.");
+            + $"{crowd.Unacknowledged.Count()} more were sent when a connection ended.");
     }
 
     [Fact]

@@ -16,8 +16,8 @@ public abstract class OpeningTests(Chromium chromium, FilledApp app) : TourTest(
         var people = new Dictionary<string, Visitor>(StringComparer.Ordinal)
         {
             ["new visitor"] = Visitor,
-            ["learner"] = await Arrive(),
-            ["candidate"] = await Arrive(),
+            ["learner"] = await CreateVisitor(),
+            ["candidate"] = await CreateVisitor(),
         };
         await (await QuizPage.Start(people["learner"].Page)).Check(0);
         var attempt = $"/assess/{(await Tour.Invite()).Key}";
@@ -26,7 +26,7 @@ public abstract class OpeningTests(Chromium chromium, FilledApp app) : TourTest(
         await new QuizPage(people["candidate"].Page).IsAt(1);
         foreach (var role in Enum.GetNames<TeamRole>())
         {
-            people[role] = await SignIn(await Arrive(), role);
+            people[role] = await SignIn(await CreateVisitor(), role);
         }
 
         string[] addresses = [.. Tour.Addresses, attempt, new Uri(people["learner"].Page.Url).AbsolutePath];

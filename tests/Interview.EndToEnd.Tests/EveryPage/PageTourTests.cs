@@ -27,7 +27,7 @@ public sealed class PageTourTests(Chromium chromium, FilledApp app) : TourTest(c
 
         await App.Kill();
         await App.Start();
-        var otherDevice = await SignIn(await Arrive());
+        var otherDevice = await SignIn(await CreateVisitor());
         foreach (var url in _savedOnServer)
         {
             await TextFields.ExpectBothWords(otherDevice.Page, url);
@@ -79,7 +79,7 @@ public sealed class PageTourTests(Chromium chromium, FilledApp app) : TourTest(c
 
     private async Task VisitAsNewVisitor()
     {
-        var visitor = await Arrive();
+        var visitor = await CreateVisitor();
         visitor.ExpectNotFound();
         foreach (var url in _awaitingAxe)
         {

@@ -30,7 +30,7 @@ internal static class TextFields
         network.Cut();
         await Append(page, "second");
         await page.GotoAsync("about:blank");
-        network.Mend();
+        network.Restore();
 
         await ExpectBothWords(page, url);
         await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);

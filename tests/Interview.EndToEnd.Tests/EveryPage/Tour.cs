@@ -90,19 +90,19 @@ internal sealed partial class Tour(IServiceProvider services)
         await tour.Practice();
         await tour.Rehearse();
         await tour.MeetPartner();
-        await tour.FoundTeam();
+        await tour.CreateTeam();
         await tour.Assess();
         return tour;
     }
 
     /// <summary>Invites a candidate to an open-ended and a numeric question, and returns their link.</summary>
-    public async Task<CandidateLink> Invite() => (await Of<Candidates>().Invite(
+    public async Task<CandidateLink> Invite() => (await GetService<Candidates>().Invite(
         _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))
         .Value![0];
 
     /// <summary>Returns the report for a candidate who has finished.</summary>
     public async Task<CandidateReport> Report(Guid candidate) =>
-        (await Of<AssessmentReports>().GetReport(_owner, _team, candidate, Cancel))!;
+        (await GetService<AssessmentReports>().GetReport(_owner, _team, candidate, Cancel))!;
 
     private IEnumerable<string> Fill(string route)
     {
@@ -115,14 +115,14 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task Practice()
     {
-        var sessions = Of<QuizSessions>();
+        var sessions = GetService<QuizSessions>();
         var over = await sessions.Start(_owner, Repository.MainQuiz, QuizMode.Exam, asksCertainty: false, Cancel);
         await sessions.Answer(new Submission(_owner, over, 0, 1, "0", Certainty: null), Cancel);
         await sessions.Finish(_owner, over, Cancel);
         _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
         var own = Written();
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await Of<OwnQuestions>().Add(
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await GetService<OwnQuestions>().Add(
             _owner, [own], new Dictionary<string, ReadOnlyMemory<byte>>(), Cancel));
         _samples["/questions/own/{}"] = [$"/questions/{own.Id}"];
     }
@@ -132,28 +132,29 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         var quiz = Repository.MainQuiz;
         var asked = quiz with { Sections = [quiz.Sections[0] with { Questions = [question] }] };
-        return $"/quiz/{quiz.Slug}/{await Of<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel)}";
+        return $"/quiz/{quiz.Slug}/{await GetService<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel)}";
     }
 
     private async Task Rehearse()
     {
-        var mocks = Of<MockSessions>();
+        var mocks = GetService<MockSessions>();
         var running = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
         var over = await mocks.Create(_owner, Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
         await Note(running, MockEventKind.Started);
-        await Of<MockDocuments>().Write(_owner, over, MockPaper.Sizing, "writes = 6M / day", basedOn: null, Cancel);
+        await GetService<MockDocuments>()
+            .Write(_owner, over, MockDocument.Sizing, "writes = 6M / day", basedOn: null, Cancel);
         await Note(over, MockEventKind.Started, MockEventKind.Ended);
-        var exercise = Of<QuestionBank>().Exercises[0];
+        var exercise = GetService<QuestionBank>().Exercises[0];
         var coding = await mocks.Create(_owner, exercise.Id, InterviewLevel.Senior, 30, partner: null, Cancel);
         await Note(coding, MockEventKind.Started);
-        Assert.Null(await Of<CodingRounds>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
+        Assert.Null(await GetService<CodingRounds>().Submit(_owner, coding, exercise.Mistakes[0].Code, Cancel));
         _samples["/mock/sessions/{}"] = [$"/mock/sessions/{running}", $"/mock/sessions/{coding}"];
         _samples["/mock/sessions/{}/report"] = [$"/mock/sessions/{over}/report", $"/mock/sessions/{coding}/report"];
     }
 
     private async Task MeetPartner()
     {
-        var match = await new QuickMatch(services).Hold(interviewer: _owner, candidate: await Register("Partner"));
+        var match = await new QuickMatch(services).PlayRound(interviewer: _owner, candidate: await Register("Partner"));
         _samples["/partners/{}"] = [$"/partners/{match}"];
     }
 
@@ -161,14 +162,14 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         foreach (var kind in kinds)
         {
-            Assert.Equal(MockOutcome.Succeeded, await Of<MockSessions>().Add(
+            Assert.Equal(MockOutcome.Succeeded, await GetService<MockSessions>().Add(
                 _owner, interview, _ => [new(MockRole.Interviewer, kind)], Cancel));
         }
     }
 
-    private async Task FoundTeam()
+    private async Task CreateTeam()
     {
-        var teams = Of<Organizations>();
+        var teams = GetService<Organizations>();
         _team = (await teams.Create(_owner, "Payments", Cancel)).Value;
         foreach (var role in Enum.GetValues<TeamRole>().Where(role => role != TeamRole.Owner))
         {
@@ -176,11 +177,11 @@ internal sealed partial class Tour(IServiceProvider services)
             var member = await Register($"{role}");
             Assert.NotNull(await teams.Join(member, key!, Cancel));
             _samples["/operating/users/{}"] = [$"/operating/users/{member}"];
-            await Of<ViewerAccess>().SetAssessments(_owner, _team, member, assessments: null, Cancel);
+            await GetService<ViewerAccess>().SetAssessments(_owner, _team, member, assessments: null, Cancel);
         }
 
         var item = Written();
-        Assert.Equal(TeamOutcome.Succeeded, await Of<TeamItems>().Save(_owner, _team, item, Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<TeamItems>().Save(_owner, _team, item, Cancel));
         _samples["/teams/{}"] = [$"/teams/{_team}"];
         _samples["/teams/{}/items/{}"] = [$"/teams/{_team}/items/{item.Id.Split('/')[1]}"];
         _samples["/teams/join/{}"] = [$"/teams/join/{await teams.Invite(_owner, _team, TeamRole.Viewer, Cancel)}"];
@@ -188,22 +189,23 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task Assess()
     {
-        var sets = Of<QuestionSets>();
+        var sets = GetService<QuestionSets>();
         var set = (await sets.Create(_owner, _team, "Senior", Cancel)).Value;
         var section = new SetSection(
             "Core", 1, 60, IsShuffled: false, [new FixedPart(Open.Id), new FixedPart(Number.Id)]);
         await sets.Save(_owner, _team, set, "Senior", new SetDefinition([section], []), Cancel);
         Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
-        _assessment = (await Of<Assessments>().Create(
+        _assessment = (await GetService<Assessments>().Create(
             _owner, _team, set, 1, HiringTeam.Terms, Cancel)).Value;
         var (marked, unmarked) = (await Answer(), await Answer());
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Of<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
-        var held = await Of<CandidateInterviews>().Create(
+            await GetService<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
+        var held = await GetService<CandidateInterviews>().Create(
             _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
-        var room = (await Of<MockSessions>().Find(_owner, held!.Value, Cancel))!;
-        await Of<MockInvitations>().Join(await Of<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
+        var room = (await GetService<MockSessions>().Find(_owner, held!.Value, Cancel))!;
+        await GetService<MockInvitations>()
+            .Join(await GetService<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
         await Note(room.Id, MockEventKind.Started, MockEventKind.Ended);
         var start = $"/teams/{_team}/assessments/{_assessment}";
         _samples["/teams/{}/import/{}"] = [$"/teams/{_team}/import/{Missing}"];
@@ -215,25 +217,25 @@ internal sealed partial class Tour(IServiceProvider services)
             [$"{start}/candidates/{marked}/report/interviews/{held}"];
         _samples["/teams/{}/assessments/new"] = [$"/teams/{_team}/assessments/new?set={set}&version=1"];
         _samples["/assess/{}"] = [$"/assess/{(await Invite()).Key}"];
-        var shared = await Of<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel);
+        var shared = await GetService<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel);
         _samples["/reports/{}"] = [$"/reports/{shared.Value}"];
     }
 
     private async Task<Guid> Answer()
     {
-        var (seats, browser) = (Of<AssessmentSeats>(), await Of<VisitorAccounts>().Create(Cancel));
+        var (seats, browser) = (GetService<AssessmentSeats>(), await GetService<VisitorAccounts>().Create(Cancel));
         var candidate = (await seats.Start((await Invite()).Key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
         var answer = OpenQuestion.Submission("", "I'd use an outbox.");
-        await Of<QuizSessions>().Answer(new Submission(seat.Learner, seat.Session, 0, 1, answer, null), Cancel);
-        await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
+        await GetService<QuizSessions>().Answer(new Submission(seat.Learner, seat.Session, 0, 1, answer, null), Cancel);
+        await GetService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
         return candidate;
     }
 
     private Question Written()
     {
-        var id = Of<OwnQuestions>().NewIds().First();
-        return Of<OwnQuestions>().Parse(id, $"""
+        var id = GetService<OwnQuestions>().NewIds().First();
+        return GetService<OwnQuestions>().Parse(id, $"""
             ---
             id: {id}
             title: Two of three
@@ -250,7 +252,7 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task<Guid> Register(string role)
     {
-        var id = await Of<VisitorAccounts>().Create(Cancel);
+        var id = await GetService<VisitorAccounts>().Create(Cancel);
         await using var scope = services.CreateAsyncScope();
         var created = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().CreateAsync(
             new Account { Id = id, Email = EmailOf(role), EmailConfirmed = true }, HiringTeam.Password);
@@ -258,7 +260,7 @@ internal sealed partial class Tour(IServiceProvider services)
         return id;
     }
 
-    private T Of<T>()
+    private T GetService<T>()
         where T : notnull => services.GetRequiredService<T>();
 
     [GeneratedRegex("{[^}]*}", RegexOptions.None, 1000)]

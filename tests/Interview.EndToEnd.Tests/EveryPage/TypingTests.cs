@@ -44,7 +44,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
         await quiz.Answer.Locator("textarea").FillAsync("In time. And more.");
         await Expect(Page.Locator("saved-draft")).ToHaveTextAsync("Not saved yet. We'll keep trying.");
         App.Database.EndIn(session, TimeSpan.FromMinutes(-12));
-        line.Mend();
+        line.Restore();
 
         await Expect(Page.Locator("main")).ToContainTextAsync("Some text reached us after the end");
         var item = (await Tour.Report(candidate)).Items[0];
@@ -95,7 +95,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
     public async Task A_number_that_is_typed_right_before_the_end_is_submitted()
     {
         var (quiz, candidate) = await StartAttempt(Page, App.Address, TimeSpan.FromHours(1));
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
 
         await Page.Keyboard.TypeAsync("75\n"); // without a click into the field
         await quiz.Confirm();
@@ -108,7 +108,7 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
     public async Task Who_types_on_two_devices_is_told_and_can_keep_both_texts()
     {
         const string Note = "/bookmarks/note/scenario/ring";
-        var (laptop, phone) = ((await SignIn(Visitor)).Page, (await SignIn(await Arrive())).Page);
+        var (laptop, phone) = ((await SignIn(Visitor)).Page, (await SignIn(await CreateVisitor())).Page);
         await TextFields.Open(laptop, Note);
         await TextFields.Open(phone, Note);
         await laptop.Locator("textarea").FillAsync("From the laptop");

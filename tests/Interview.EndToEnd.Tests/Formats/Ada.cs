@@ -126,7 +126,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         {
             await quiz.FillIn(question, isRight: place % 3 != 1);
             await Certainty.Nth(place % 3).CheckAsync();
-            await quiz.GoOnTo(place + 2);
+            await quiz.AdvanceTo(place + 2);
         }
 
         await _page.Locator("button[aria-pressed=false]").ClickAsync(); // the flag
@@ -163,7 +163,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await quiz.Primary.ClickAsync();
         await Expect(quiz.Verdict).ToBeVisibleAsync();
 
-        await quiz.GoOnTo(2);
+        await quiz.AdvanceTo(2);
         await quiz.Press("Show answer");
         await Expect(quiz.Verdict).ToBeVisibleAsync();
         await quiz.Press("End quiz");
@@ -183,7 +183,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
             await Certainty.First.CheckAsync();
             await quiz.Primary.ClickAsync();
             await quiz.Settle();
-            await quiz.GoOnTo(number + 1);
+            await quiz.AdvanceTo(number + 1);
         }
 
         return new RunShown(

@@ -50,12 +50,13 @@ internal sealed class Company(IServiceProvider services)
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
         Assert.Equal(
-            AccountOutcome.Succeeded, await Of<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
-        Assert.Equal(OwnQuestionOutcome.Succeeded, await KeepPicture(owner));
-        Assert.NotNull(await Of<FormDrafts>().Write(
+            AccountOutcome.Succeeded,
+            await GetService<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
+        Assert.Equal(OwnQuestionOutcome.Succeeded, await SavePicture(owner));
+        Assert.NotNull(await GetService<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
 
-        var organizations = Of<Organizations>();
+        var organizations = GetService<Organizations>();
         var team = (await organizations.Create(owner, "Payments", Cancel)).Value;
         Assert.NotNull(await organizations.Join(
             colleague, (await organizations.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
@@ -63,28 +64,31 @@ internal sealed class Company(IServiceProvider services)
         await LetColleaguesJoin(owner, team);
         await organizations.RequireApproval(owner, team, isWanted: true, Cancel);
         await organizations.RequireSetApproval(owner, team, isWanted: false, Cancel);
-        var asked = await Publish(owner, colleague, team, Of<OwnQuestions>().NewIds().First(), Item);
+        var asked = await Publish(owner, colleague, team, GetService<OwnQuestions>().NewIds().First(), Item);
         var assessment = await Assess(owner, team, asked.Id);
         await Connect(owner, team, assessment);
         var candidate = await Answer(owner, team, assessment);
 
         Assert.Equal(
-            TeamOutcome.Succeeded, await Of<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
+            TeamOutcome.Succeeded,
+            await GetService<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Of<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
-        Assert.Equal(
-            TeamOutcome.Succeeded, await Of<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
+            await GetService<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Of<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
-        Assert.NotNull(await Of<CandidateInterviews>().Create(
+            await GetService<Estimates>().Save(owner, team, assessment, slot: 0, estimate: 7, Cancel));
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await GetService<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
+        Assert.NotNull(await GetService<CandidateInterviews>().Create(
             owner, team, candidate, "url-shortener", InterviewLevel.Senior, 45, scheduledFor: null, Cancel));
         Assert.Equal(
-            TeamOutcome.Succeeded, (await Of<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
+            TeamOutcome.Succeeded,
+            (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);
         var corrected = Item.Replace("answer: true", "answer: false", StringComparison.Ordinal);
         var today = await Publish(owner, colleague, team, asked.Id, corrected);
-        Assert.Equal(TeamOutcome.Succeeded, await Of<Corrections>().Apply(
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<Corrections>().Apply(
             owner, team, assessment, new(asked.ContentHash, today.ContentHash), "The key was wrong", Cancel));
         await CountGroups(owner, team, assessment);
     }
@@ -92,12 +96,13 @@ internal sealed class Company(IServiceProvider services)
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)
     {
         var person = new NewCandidate("Third Name", "third@example.org") { ExternalId = "4711" };
-        var (id, key) = (await Of<Candidates>().Invite(owner, team, assessment, [person], Cancel)).Value![0];
+        var (id, key) = (await GetService<Candidates>().Invite(owner, team, assessment, [person], Cancel)).Value![0];
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Of<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
-        await Of<DecisionMessages>().Send(owner, team, assessment, new(Decision.Decline, "Sorry", [id]), Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await Of<DemographicSurveys>().Submit(
+            await GetService<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
+        await GetService<DecisionMessages>()
+            .Send(owner, team, assessment, new(Decision.Decline, "Sorry", [id]), Cancel);
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<DemographicSurveys>().Submit(
             key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel));
     }
 
@@ -107,26 +112,28 @@ internal sealed class Company(IServiceProvider services)
         var accounts = scope.ServiceProvider.GetRequiredService<UserManager<Account>>();
         var login = new UserLoginInfo("Company", $"{owner:n}", "Company");
         Assert.True((await accounts.AddLoginAsync((await accounts.FindByIdAsync($"{owner}"))!, login)).Succeeded);
-        var signIn = await Of<SignIns>().Begin(owner, visitor: null, replaced: null, "Firefox on Linux", Cancel);
-        await Of<JoinRules>().Apply(signIn, "Company", login.ProviderKey, "owner@company.example", Cancel);
-        Assert.Equal(TeamOutcome.Succeeded, await Of<JoinRules>().Set(
+        var signIn =
+            await GetService<SignIns>().Begin(owner, visitor: null, replaced: null, "Firefox on Linux", Cancel);
+        await GetService<JoinRules>().Apply(signIn, "Company", login.ProviderKey, "owner@company.example", Cancel);
+        Assert.Equal(TeamOutcome.Succeeded, await GetService<JoinRules>().Set(
             owner, team, new CompanySignIn("Company", "company.example"), TeamRole.Viewer, Cancel));
     }
 
     private async Task Rehearse(Guid user)
     {
-        var mocks = Of<MockSessions>();
+        var mocks = GetService<MockSessions>();
         var id = await mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
         Assert.Equal(MockOutcome.Succeeded, await mocks.Add(
             user, id, _ => [new NewMockEvent(MockRole.Interviewer, MockEventKind.Started)], Cancel));
         foreach (var text in new[] { "Written over", "Reads: 4,200/s" })
         {
-            var saved = await Of<MockDocuments>().Write(user, id, MockPaper.Notes, text, basedOn: null, Cancel);
+            var saved =
+                await GetService<MockDocuments>().Write(user, id, MockDocument.Notes, text, basedOn: null, Cancel);
             Assert.Equal(MockOutcome.Succeeded, saved.Outcome);
         }
     }
 
-    private Task<OwnQuestionOutcome> KeepPicture(Guid user) => Of<OwnQuestions>().Add(
+    private Task<OwnQuestionOutcome> SavePicture(Guid user) => GetService<OwnQuestions>().Add(
         user,
         [],
         ImmutableDictionary<string, ReadOnlyMemory<byte>>.Empty.Add("a.png", new byte[] { 1, 2, 3 }),
@@ -135,8 +142,8 @@ internal sealed class Company(IServiceProvider services)
     /// <summary>Creates a question as one member and publishes it as another.</summary>
     private async Task<Question> Publish(Guid author, Guid reader, Guid team, string id, string text)
     {
-        var items = Of<TeamItems>();
-        var read = Of<OwnQuestions>().Parse(
+        var items = GetService<TeamItems>();
+        var read = GetService<OwnQuestions>().Parse(
             id, text.Replace("title:", $"id: {id}\ntitle:", StringComparison.Ordinal));
         Assert.True(read.Question is not null, read.Problem);
         Assert.Equal(TeamOutcome.Succeeded, await items.Save(author, team, read.Question, Cancel));
@@ -150,7 +157,7 @@ internal sealed class Company(IServiceProvider services)
 
     private async Task<Guid> Assess(Guid user, Guid team, string question)
     {
-        var sets = Of<QuestionSets>();
+        var sets = GetService<QuestionSets>();
         var set = (await sets.Create(user, team, "Senior", Cancel)).Value;
         var section = new SetSection("Core", 1, 60, IsShuffled: false, [new FixedPart(question)]);
         Assert.Equal(
@@ -166,17 +173,17 @@ internal sealed class Company(IServiceProvider services)
             KeepUntil = now.AddDays(90),
             Minutes = 60,
         };
-        return (await Of<Assessments>().Create(user, team, set, 1, terms, Cancel)).Value;
+        return (await GetService<Assessments>().Create(user, team, set, 1, terms, Cancel)).Value;
     }
 
     private async Task Connect(Guid user, Guid team, Guid assessment)
     {
         Assert.Equal(
             TeamOutcome.Succeeded,
-            (await Of<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel)).Outcome);
+            (await GetService<ApiKeys>().Create(user, team, "Tracker", ApiScopes.ReadResults, Cancel)).Outcome);
         Assert.Equal(
             TeamOutcome.Succeeded,
-            (await Of<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel)).Outcome);
+            (await GetService<WebhookEndpoints>().Add(user, team, "https://hooks.example.org/", Cancel)).Outcome);
         var inviting = new InvitationRequest([new NewCandidate("First Name", "first@example.org")])
         {
             Name = "request",
@@ -185,28 +192,29 @@ internal sealed class Company(IServiceProvider services)
         };
         Assert.Equal(
             TeamOutcome.Succeeded,
-            (await Of<RepeatableInvitations>().Invite(user, team, assessment, inviting, Cancel)).Outcome);
+            (await GetService<IdempotentInvitations>().Invite(user, team, assessment, inviting, Cancel)).Outcome);
     }
 
     /// <summary>Takes the assessment, switching devices partway through.</summary>
     private async Task<Guid> Answer(Guid user, Guid team, Guid assessment)
     {
-        var seats = Of<AssessmentSeats>();
-        var links = (await Of<Candidates>().Invite(
+        var seats = GetService<AssessmentSeats>();
+        var links = (await GetService<Candidates>().Invite(
             user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel)).Value;
         var key = links!.Single().Key;
-        var visitors = Of<VisitorAccounts>();
+        var visitors = GetService<VisitorAccounts>();
         Assert.True((await seats.Start(key, await visitors.Create(Cancel), Cancel)).Succeeded);
         var browser = await visitors.Create(Cancel);
         var candidate = (await seats.Continue(key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
-        Assert.Equal(SessionOutcome.Succeeded, await Of<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
+        Assert.Equal(
+            SessionOutcome.Succeeded, await GetService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
         return candidate;
     }
 
     private async Task<Guid> Register()
     {
-        var id = await Of<VisitorAccounts>().Create(Cancel);
+        var id = await GetService<VisitorAccounts>().Create(Cancel);
         await using var scope = services.CreateAsyncScope();
         var created = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().CreateAsync(
             new Account { Id = id, Email = $"{id:n}@example.org" }, "a long enough Password 1");
@@ -214,6 +222,6 @@ internal sealed class Company(IServiceProvider services)
         return id;
     }
 
-    private T Of<T>()
+    private T GetService<T>()
         where T : notnull => services.GetRequiredService<T>();
 }

@@ -22,7 +22,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
     public async Task Using_every_feature_fills_every_table()
     {
         await ComeWithoutAccount();
-        var ada = await Arrive("localhost");
+        var ada = await CreateVisitor("localhost");
         var shown = await new Ada(ada, App).UseAll();
 
         // Stop the app, or it would send the emails that should stay queued.
@@ -67,7 +67,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await services.GetRequiredService<QuestionRatings>().Rebuild(TestContext.Current.CancellationToken);
         await new Company(services).UseAll();
         var partners = new QuickMatch(services);
-        await partners.Hold(await partners.Account(), await partners.Account());
+        await partners.PlayRound(await partners.Account(), await partners.Account());
         await services.GetRequiredService<SiteStates>()
             .Report(Guid.NewGuid(), "node-1:8080", "{}", TestContext.Current.CancellationToken);
         await services.GetRequiredService<Announcements>().Set(

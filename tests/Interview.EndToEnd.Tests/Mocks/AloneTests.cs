@@ -19,13 +19,13 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Expect(room.Lines).ToContainTextAsync("How many clients?");
         await room.Say.FillAsync("And what if");
 
-        await room.GoOnTo("sizing");
+        await room.AdvanceTo("sizing");
         await Page.ReloadAsync();
 
         await Expect(room.Notes).ToHaveValueAsync("Ten at once.");
         await Expect(room.Say).ToHaveValueAsync("And what if");
         Assert.True((await room.Sizing.BoundingBoxAsync())!.Width > 2 * (await room.Board.BoundingBoxAsync())!.Width);
-        await room.GoOnTo("high-level design");
+        await room.AdvanceTo("high-level design");
         Assert.True((await room.Board.BoundingBoxAsync())!.Width > 2 * (await room.Sizing.BoundingBoxAsync())!.Width);
     }
 
@@ -33,7 +33,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
     public async Task A_round_takes_no_mouse_from_the_door_to_the_report()
     {
         var room = new RoomPage(Page);
-        await Page.GotoAsync(RoomPage.Door);
+        await Page.GotoAsync(RoomPage.SetupUrl);
         await Press("Start");
         await room.IsReady();
         await Page.TabTo(room.Say);
@@ -41,7 +41,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Expect(room.Lines).ToContainTextAsync("Ten at once is enough.");
         foreach (var stage in Stages)
         {
-            await room.GoOnTo(stage, Press);
+            await room.AdvanceTo(stage, Press);
         }
 
         await Expect(room.Lines).ToContainTextAsync("let me break it.");
@@ -146,7 +146,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
             Assert.Equal(Width, await Page.EvaluateAsync<int>("document.scrollingElement.scrollWidth"));
         }
 
-        await room.GoOnTo("sizing");
+        await room.AdvanceTo("sizing");
         await Expect(room.Sizing).ToBeVisibleAsync();
         await Expect(Page.Locator(".latest")).ToContainTextAsync("How big is it?");
     }

@@ -10,7 +10,7 @@ public sealed class CodingRoundTests(Chromium chromium, AppProcess app) : Browse
     public async Task The_interviewer_sees_the_code_as_it_grows_and_each_attempt()
     {
         var exercise = Repository.Bank.Exercises[0];
-        var (interviewer, candidate) = (new RoomPage(Page), new RoomPage((await Arrive()).Page));
+        var (interviewer, candidate) = (new RoomPage(Page), new RoomPage((await CreateVisitor()).Page));
         await Page.GotoAsync($"/mock/code?exercise={exercise.Name}");
         await Page.GetByText("I interview a partner").ClickAsync();
         await interviewer.Button("Start").ClickAsync();

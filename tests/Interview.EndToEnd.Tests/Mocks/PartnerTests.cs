@@ -52,7 +52,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
     {
         var interviewer = await RoomPage.Enter(Page, "I interview a partner");
         var invitation = await Page.GetByLabel("Link for your partner").InputValueAsync();
-        var candidate = new RoomPage((await Arrive()).Page);
+        var candidate = new RoomPage((await CreateVisitor()).Page);
         await candidate.Page.GotoAsync(invitation);
         await candidate.Button("Join").ClickAsync();
         await candidate.IsReady();

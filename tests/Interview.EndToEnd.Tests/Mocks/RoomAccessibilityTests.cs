@@ -11,26 +11,26 @@ public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task A_round_alone_has_no_finding_in_any_stage()
     {
-        await Page.GotoAsync(RoomPage.Door);
-        await Look("door");
+        await Page.GotoAsync(RoomPage.SetupUrl);
+        await RunAxe("door");
         var room = await RoomPage.Enter(Page);
-        await Look("clarify");
+        await RunAxe("clarify");
         foreach (var stage in new[] { "sizing", "high-level design", "deep dive", "what if" })
         {
-            await room.GoOnTo(stage);
-            await Look(stage);
+            await room.AdvanceTo(stage);
+            await RunAxe(stage);
         }
 
         await room.Say.FillAsync("All of them get through.");
         await room.Say.PressAsync("Enter");
         await Expect(Page.Locator("#options")).ToBeVisibleAsync();
-        await Look("a prediction");
+        await RunAxe("a prediction");
         await room.Button("I don't know").ClickAsync();
         await Expect(room.Lines.Locator("scenario-widget")).ToBeVisibleAsync();
-        await Look("a run");
+        await RunAxe("a run");
         await room.Button("Finish").ClickAsync();
         await Expect(Page.Locator("h1")).ToHaveTextAsync("That was too short for me to say.");
-        await Look("report");
+        await RunAxe("report");
 
         Report();
     }
@@ -39,20 +39,20 @@ public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : 
     public async Task An_invitation_and_the_rooms_of_both_have_no_finding()
     {
         var interviewer = await RoomPage.Enter(Page, "I interview a partner");
-        await Look("waiting for a partner");
+        await RunAxe("waiting for a partner");
         var invitation = await Page.GetByLabel("Link for your partner").InputValueAsync();
-        var candidate = new RoomPage((await Arrive()).Page);
+        var candidate = new RoomPage((await CreateVisitor()).Page);
         await candidate.Page.GotoAsync(invitation);
         _findings.AddRange(await Axe.Findings(candidate.Page, "invitation"));
         await candidate.Button("Join").ClickAsync();
         await interviewer.Button("Start the clock").ClickAsync();
         await Expect(interviewer.Button("Finish")).ToBeVisibleAsync();
-        await Look("interviewer");
+        await RunAxe("interviewer");
 
         Report();
     }
 
-    private async Task Look(string state) =>
+    private async Task RunAxe(string state) =>
         _findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
 
     private void Report() => Assert.True(_findings.Count == 0, string.Join('\n', _findings));

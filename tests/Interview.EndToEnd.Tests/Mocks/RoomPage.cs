@@ -6,7 +6,7 @@ namespace Interview.EndToEnd.Tests.Mocks;
 internal sealed class RoomPage(IPage page)
 {
     /// <summary>The URL of the setup page.</summary>
-    public const string Door = "/mock/rate-limiter";
+    public const string SetupUrl = "/mock/rate-limiter";
 
     public IPage Page => page;
 
@@ -30,7 +30,7 @@ internal sealed class RoomPage(IPage page)
     public static async Task<RoomPage> Enter(IPage page, string who = "The app")
     {
         var room = new RoomPage(page);
-        await page.GotoAsync(Door);
+        await page.GotoAsync(SetupUrl);
         await page.GetByText(who, new() { Exact = true }).ClickAsync();
         await room.Button("Start").ClickAsync();
         await room.IsReady();
@@ -45,7 +45,7 @@ internal sealed class RoomPage(IPage page)
 
     /// <summary>Advances to the next stage, given its lowercase name.</summary>
     /// <param name="press">How a button is pressed; null for a click.</param>
-    public async Task GoOnTo(string stage, Func<ILocator, Task>? press = null)
+    public async Task AdvanceTo(string stage, Func<ILocator, Task>? press = null)
     {
         // The interviewer may have one more question first.
         var button = Button($"On to {stage}");

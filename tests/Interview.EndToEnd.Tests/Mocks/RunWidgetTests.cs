@@ -12,7 +12,7 @@ public sealed class RunWidgetTests(Chromium chromium, AppProcess app) : BrowserT
         var room = await RoomPage.Enter(Page);
         foreach (var stage in new[] { "sizing", "high-level design", "deep dive", "what if" })
         {
-            await room.GoOnTo(stage);
+            await room.AdvanceTo(stage);
         }
 
         await room.Say.FillAsync("All of them get through.");

@@ -199,7 +199,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
 
     private async Task EnterRoom()
     {
-        await Open(RoomPage.Door);
+        await Open(RoomPage.SetupUrl);
         await browser.Click("form[action='/mock/start'] button", "Start");
         await browser.Until("customElements.get('mock-room') && document.readyState === 'complete'");
     }

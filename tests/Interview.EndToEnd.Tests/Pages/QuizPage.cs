@@ -123,7 +123,7 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
     }
 
     /// <summary>Advances to the question with the given one-based number.</summary>
-    public async Task GoOnTo(int number)
+    public async Task AdvanceTo(int number)
     {
         await Primary.ClickAsync();
         await IsAt(number);

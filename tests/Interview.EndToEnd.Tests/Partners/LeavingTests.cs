@@ -35,7 +35,7 @@ public sealed class LeavingTests(Chromium chromium, AppWithPartners app) : IClas
         await Expect(jo.Page.GetByLabel("Rude or insulting")).ToBeVisibleAsync();
 
         await Task.WhenAll(ivy.Visitor.Context.CloseAsync(), jo.Visitor.Context.CloseAsync());
-        Assert.Empty(ivy.Visitor.Complaints.Concat(jo.Visitor.Complaints));
+        Assert.Empty(ivy.Visitor.Errors.Concat(jo.Visitor.Errors));
     }
 
     /// <summary>Clicks a button or link, and delays the response until the given action completes.</summary>

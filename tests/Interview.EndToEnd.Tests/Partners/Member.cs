@@ -75,7 +75,7 @@ internal sealed class Member(string name, Visitor visitor)
     }
 
     /// <summary>Triggers heartbeats until the text appears, instead of waiting for the page's timer.</summary>
-    public async Task PulseUntil(string text)
+    public async Task SendHeartbeatsUntil(string text)
     {
         await Page.EvaluateAsync(
             "() => { window.beats = setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500); }");

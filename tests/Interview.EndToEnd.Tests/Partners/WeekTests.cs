@@ -26,7 +26,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await MeetInLine(await Join("Ivy"), await Join("Jo"), today.AddDays(7));
 
         await Task.WhenAll(_members.Select(member => member.Visitor.Context.CloseAsync()));
-        var faults = _members.SelectMany(member => member.Findings.Concat(member.Visitor.Complaints)).ToList();
+        var faults = _members.SelectMany(member => member.Findings.Concat(member.Visitor.Errors)).ToList();
         Assert.True(faults.Count == 0, string.Join('\n', faults));
     }
 
@@ -144,8 +144,8 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await cy.Picture("late");
         app.PassTo(day, 18, minutes: 7);
         await dee.Enter();
-        await cy.PulseUntil("You have 40 minutes.");
-        await dee.PulseUntil("Cy will start the clock.");
+        await cy.SendHeartbeatsUntil("You have 40 minutes.");
+        await dee.SendHeartbeatsUntil("Cy will start the clock.");
         await dee.Picture("latecomer");
         await Rest(cy, dee);
     }
@@ -162,10 +162,10 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await eli.Picture("board");
         await Rest(eli);
         app.Pass(TimeSpan.FromMinutes(2));
-        await fay.PulseUntil("Eli got disconnected.");
+        await fay.SendHeartbeatsUntil("Eli got disconnected.");
         await fay.Picture("gone");
         app.Pass(TimeSpan.FromMinutes(3));
-        await fay.PulseUntil("I'll take it from here.");
+        await fay.SendHeartbeatsUntil("I'll take it from here.");
         await fay.Room.Say.FillAsync("Do links expire?");
         await fay.Page.Keyboard.PressAsync("Enter");
         await Expect(fay.Room.Lines).ToContainTextAsync("Links don't expire by default");
@@ -207,7 +207,7 @@ public sealed class WeekTests(Chromium chromium, AppWithPartners app) : IClassFi
         await Expect(ivy.Room.Lines).ToContainTextAsync("We have 45 minutes.");
         await jo.Page.GotoAsync("/partners/now", new() { WaitUntil = WaitUntilState.Commit });
         await Expect(jo.Heading).ToHaveTextAsync("A senior engineer is waiting");
-        await ivy.PulseUntil("A partner is here.");
+        await ivy.SendHeartbeatsUntil("A partner is here.");
         await ivy.Press("See the match");
         await ivy.Press("Only 2 × 25 min");
         await jo.Press("Start now");

@@ -35,12 +35,12 @@ public sealed class TenDaysTests(Chromium chromium, AppWithClock app) : IClassFi
         var date = app.Today.AddDays(10).ToString("O", CultureInfo.InvariantCulture);
         await _page.GetByLabel("When is your interview?").FillAsync(date);
         await Follow(_page.GetByRole(AriaRole.Button, new() { Name = "Make my plan" }));
-        _student = await Student.Of(app);
+        _student = await Student.FindLatest(app);
         _student.Misses = number => learner == "weak" ? number % 3 > 0 : number % 10 == 0;
         var lists = new List<string>();
         for (var day = 1; day <= 10; day++, app.Pass(1))
         {
-            lists.Add(day == MissedDay ? "" : await LiveThrough(day));
+            lists.Add(day == MissedDay ? "" : await CompleteDay(day));
         }
 
         Assert.Contains("Good to see you. 5 days left", lists[5], StringComparison.Ordinal);
@@ -60,11 +60,11 @@ public sealed class TenDaysTests(Chromium chromium, AppWithClock app) : IClassFi
         await Expect(_page.Locator("#asked-preview")).ToContainTextAsync("There's a worked answer");
         await Picture("after");
         await visitor.Context.CloseAsync();
-        Assert.Empty(visitor.Complaints);
+        Assert.Empty(visitor.Errors);
     }
 
     /// <summary>Completes a day's items, and returns the text that the page showed at the start.</summary>
-    private async Task<string> LiveThrough(int day)
+    private async Task<string> CompleteDay(int day)
     {
         await _page.GotoAsync("/");
         var morning = await _page.Locator("main").InnerTextAsync();

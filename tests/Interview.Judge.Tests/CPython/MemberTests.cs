@@ -28,11 +28,11 @@ public sealed class MemberTests
         machine.Modules.LoadLibrary(_ => true);
         var modules = typeof(Machine).Assembly.GetManifestResourceNames().Except(["interview", "missing-names"])
             .Select(name => machine.Modules[name]).ToList();
-        var classes = modules.SelectMany(module => module.Constants.Values).Select(machine.Pool.DefinitionOf)
+        var classes = modules.SelectMany(module => module.Constants.Values).Select(machine.Pool.FindDefinition)
             .OfType<Class>().Where(type => type.Name is not ("_Text" or "_Attributes")).Append(machine.Types.Generator);
 
         var members = modules.Concat<Namespace>(classes).SelectMany(owner => owner.Constants.Keys
-            .Select(bits => machine.TextOf(new(bits))).Where(name => name[0] != '_')
+            .Select(bits => machine.ToText(new(bits))).Where(name => name[0] != '_')
             .Select(name => $"{(owner is Module ? "module " : "")}{owner.Name}: {name}"));
 
         var compared = MemberSection.All.SelectMany(each => each.Members.Select(name => $"{each.Owner}: {name}"));
@@ -98,7 +98,7 @@ public sealed class MemberTests
             var lines = expressions.Skip(results.Count).Take(50)
                 .Select((code, at) => $"possible('{at} ' + str({code}))");
             var program = $"{Listings[1].Code}{section.Setup}\n{Judging.Checking(string.Join('\n', lines))}";
-            var trial = new Trial(program, null, Limits.Standard, TestContext.Current.CancellationToken);
+            var trial = new JudgeRun(program, null, Limits.Standard, TestContext.Current.CancellationToken);
             var judgment = trial.Judge();
             results.AddRange(trial.Possibilities.Select(text => text.Split(' ', 2))
                 .GroupBy(parts => parts[0], parts => parts[1]).Select(outcomes => string.Join(" or ", outcomes)));

@@ -12,7 +12,7 @@ public sealed class HistoryLayoutTests
     [Fact]
     public void A_client_has_a_row_and_an_operation_that_was_never_answered_leaves_room_for_the_next()
     {
-        var layout = HistoryLayout.Of(HistoryText.Read("B 0..1 write x 1 ; A 2.. write x 2 ; A 5..6 read x -> 1"));
+        var layout = HistoryLayout.Compute(HistoryText.Read("B 0..1 write x 1 ; A 2.. write x 2 ; A 5..6 read x -> 1"));
 
         Assert.Equal(["B", "A"], layout.Rows.Select(row => row.Client));
         Assert.Equal([12, 48, 84], layout.Bars.Select(bar => bar.Y));
@@ -24,7 +24,7 @@ public sealed class HistoryLayoutTests
     public void A_long_request_is_cut() =>
         Assert.Equal(
             $"write x {new string('a', 31)}…",
-            HistoryLayout.Of(HistoryText.Read($"A 0..1 write x {new string('a', 99)}")).Bars[0].Words);
+            HistoryLayout.Compute(HistoryText.Read($"A 0..1 write x {new string('a', 99)}")).Bars[0].Words);
 
     [Theory]
     [InlineData("A 0..1 write x 1", "write x 1")]
@@ -39,7 +39,7 @@ public sealed class HistoryLayoutTests
         Prop.ForAll<ulong>(seed =>
         {
             var history = Drawn(new Xoshiro256(seed));
-            var bars = HistoryLayout.Of(history).Bars;
+            var bars = HistoryLayout.Compute(history).Bars;
             return bars.All(bar => bar.Width >= OperationBar.TextStart + (7.2 * bar.Words.Length))
                 && bars.All(bar => bars.All(other => bar == other || bar.Y != other.Y || AreApart(bar, other)))
                 && history.Index().All(item => history.Index().All(other =>

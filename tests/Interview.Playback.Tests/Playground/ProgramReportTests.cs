@@ -10,7 +10,7 @@ public sealed class ProgramReportTests
     [Fact]
     public void Two_clients_that_read_then_write_lose_an_update_in_four_of_six_schedules()
     {
-        var report = ProgramReport.Of(ProgramExamples.All[0].Text, Counting.Schedules, CancellationToken.None);
+        var report = ProgramReport.Analyze(ProgramExamples.All[0].Text, Counting.Schedules, CancellationToken.None);
 
         Assert.Equal("In the end x = 2", report.Promise);
         Assert.Equal(new RunTotals(6, 4), report.Counts);
@@ -23,7 +23,7 @@ public sealed class ProgramReportTests
     [InlineData("last-item", 4)]
     public void An_example_shows_what_its_title_says(string name, int wrong)
     {
-        var report = ProgramReport.Of(Example(name), Counting.Schedules, CancellationToken.None);
+        var report = ProgramReport.Analyze(Example(name), Counting.Schedules, CancellationToken.None);
 
         Assert.Equal(wrong, report.Counts!.Wrong);
         Assert.Equal(wrong > 0, report.Wrong is not null);
@@ -33,7 +33,7 @@ public sealed class ProgramReportTests
     [Fact]
     public void Without_a_promise_every_thread_has_to_end()
     {
-        var report = ProgramReport.Of(Example("deadlock"), Counting.Executions, CancellationToken.None);
+        var report = ProgramReport.Analyze(Example("deadlock"), Counting.Executions, CancellationToken.None);
 
         Assert.Equal("Every thread ends", report.Promise);
         Assert.Equal(new RunTotals(4, 2), report.Counts);
@@ -42,7 +42,7 @@ public sealed class ProgramReportTests
 
     [Fact]
     public void A_count_that_nobody_waits_for_ends_without_a_verdict() => Assert.Null(
-        ProgramReport.Of(Example("mutex"), Counting.Schedules, new CancellationToken(canceled: true)).Counts);
+        ProgramReport.Analyze(Example("mutex"), Counting.Schedules, new CancellationToken(canceled: true)).Counts);
 
     private static string Example(string name) => ProgramExamples.All.Single(example => example.Name == name).Text;
 }

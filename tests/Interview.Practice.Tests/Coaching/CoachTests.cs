@@ -67,7 +67,7 @@ public sealed class CoachTests
         _learner.Take(Wrong(10));
 
         Assert.Equal([topics[90], topics[10], topics[30]], _learner.On(2).Gaps.Select(gap => gap.Subject));
-        _learner.Did(1, DeedKind.Closed, topics[10]);
+        _learner.Did(1, StudyActionKind.Closed, topics[10]);
         Assert.Equal([topics[90], topics[30]], _learner.On(2).Gaps.Select(gap => gap.Subject));
     }
 

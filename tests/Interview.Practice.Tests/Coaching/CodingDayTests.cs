@@ -19,7 +19,8 @@ public sealed class CodingDayTests
     [Fact]
     public void It_is_checked_off_once_the_code_holds_and_the_next_comes_after_a_day_without()
     {
-        var (goal, solved) = (Learner.For(days: null, minutes: 90), new Deed(Learner.Monday, DeedKind.Coded, "easy"));
+        var (goal, solved) =
+            (Learner.For(days: null, minutes: 90), new StudyAction(Learner.Monday, StudyActionKind.Coded, "easy"));
 
         Assert.False(List(goal, day: 1)[Activity.Code]!.IsDone);
         Assert.True(List(goal, day: 1, solved)[Activity.Code]!.IsDone);
@@ -45,6 +46,6 @@ public sealed class CodingDayTests
         Assert.Null(List(goal, day: 40)[Activity.Code]);
     }
 
-    private static DayList List(Goal goal, int day, params Deed[] deeds) =>
+    private static DayList List(Goal goal, int day, params StudyAction[] deeds) =>
         Coach.Plan(WithCode, goal, new StudyHistory([], deeds, []), Learner.Monday.AddDays(day - 1)).List;
 }

@@ -66,7 +66,7 @@ public sealed class CoreProperties
         var learner = new Learner(Learner.For(10)) { Syllabus = SavedSyllabus.WithCore };
         learner.Take(new DayAnswer(Learner.Monday, $"{Core[0]}#0", IsRight: false) { IsInExam = true });
 
-        learner.Did(1, DeedKind.Closed, Core[0]);
+        learner.Did(1, StudyActionKind.Closed, Core[0]);
 
         Assert.Equal([Core[0]], learner.On(2).List[Activity.CatchUp]!.ToRead);
     }
@@ -120,7 +120,7 @@ public sealed class CoreProperties
     private static string[] Work(Learner learner, int day, string key, Func<bool> isRight)
     {
         var item = Find();
-        item.ToRead.ToList().ForEach(topic => learner.Did(day, DeedKind.Read, topic));
+        item.ToRead.ToList().ForEach(topic => learner.Did(day, StudyActionKind.Read, topic));
         item.ToAnswer.ToList().ForEach(question => learner.Answer(day, question, isRight()));
         Assert.Empty(Find().ToAnswer);
         return [.. item.ToRead];

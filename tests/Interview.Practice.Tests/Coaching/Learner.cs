@@ -11,7 +11,7 @@ internal sealed class Learner(Goal goal)
     public static readonly DateOnly Monday = new(2026, 6, 1);
 
     private readonly List<DayAnswer> _answers = [];
-    private readonly List<Deed> _deeds = [];
+    private readonly List<StudyAction> _deeds = [];
     private readonly List<Gap> _gaps = [];
     private int _topics;
     private int _reviews;
@@ -62,22 +62,22 @@ internal sealed class Learner(Goal goal)
                 break;
             case Activity.Reading or Activity.CatchUp:
                 var left = On(day).List.Items.Single(same => same.Key == item.Key);
-                left.ToRead.ToList().ForEach(topic => Did(day, DeedKind.Read, topic));
+                left.ToRead.ToList().ForEach(topic => Did(day, StudyActionKind.Read, topic));
                 left.ToAnswer.ToList().ForEach(question => Answer(day, question, isRight: true));
                 break;
             case Activity.Exam:
                 TakeExam(day);
                 break;
             default:
-                Did(day, CheckMarks.DeedOf(item.Activity), item.Subjects.FirstOrDefault() ?? "");
+                Did(day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
                 _gaps.AddRange(Enumerable.Range(0, item.Activity == Activity.TimedDesign ? 2 : 0).Select(stage =>
                     new Gap(Monday.AddDays(day - 1), GapKind.Stage, $"{item.Subjects[0]}/{stage}")));
                 break;
         }
     }
 
-    public void Did(int day, DeedKind kind, string subject = "") =>
-        _deeds.Add(new Deed(Monday.AddDays(day - 1), kind, subject));
+    public void Did(int day, StudyActionKind kind, string subject = "") =>
+        _deeds.Add(new StudyAction(Monday.AddDays(day - 1), kind, subject));
 
     public void Answer(int day, string question, bool isRight) =>
         Take(new DayAnswer(Monday.AddDays(day - 1), question, isRight));

@@ -62,7 +62,7 @@ public sealed class AdverseImpactTests
 
     private static List<AdverseImpact> Of(GroupCount everyone, params (string Name, int Yes, int No)[] groups) =>
     [
-        .. AdverseImpact.Of(
+        .. AdverseImpact.Compute(
             everyone,
             groups.ToDictionary(
                 group => group.Name, group => new GroupCount(group.Yes, group.No), StringComparer.Ordinal)),

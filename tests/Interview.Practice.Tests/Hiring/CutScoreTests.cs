@@ -8,7 +8,7 @@ public sealed class CutScoreTests
     [Fact]
     public void Four_questions_and_three_colleagues_give_the_worked_example()
     {
-        var line = CutScore.Of([1, 1, 1, 1], [[8, 6, 5, 3], [7, 5, 4, 2], [9, 6, 4, 4]])!;
+        var line = CutScore.Compute([1, 1, 1, 1], [[8, 6, 5, 3], [7, 5, 4, 2], [9, 6, 4, 4]])!;
         var precision = new Precision(.948683, line);
 
         Assert.Equal([2.2, 1.8, 2.3], line.Lines.Select(line => Math.Round(line, 9)));
@@ -76,7 +76,7 @@ public sealed class CutScoreTests
         double[] highest, double[][] marks, int[][] estimates)
     {
         var test = TestStatistics.Of(highest, marks);
-        var precision = Precision.Of(highest, test, CutScore.Of(highest, estimates));
+        var precision = Precision.Compute(highest, test, CutScore.Compute(highest, estimates));
         return (test, precision, [.. marks.Select(person => precision.SideOf(person.Sum()))]);
     }
 }

@@ -5,7 +5,7 @@ internal sealed class Dice(int seed)
 {
     private ulong _throws;
 
-    public int Below(int count) => SeededChance.Below(count, (ulong)seed, _throws++);
+    public int Below(int count) => SeededRandom.Below(count, (ulong)seed, _throws++);
 
     public bool Hits(double chance) => Below(1000) < chance * 1000;
 }

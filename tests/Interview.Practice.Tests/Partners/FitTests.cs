@@ -12,13 +12,13 @@ public sealed class FitTests
     {
         var (ana, ben) = (Senior(1, Hours(day, 12, 14), NewYork), Senior(2, Hours(day, 17, 19), Berlin));
 
-        Assert.Equal(new Slot(At(day, 16), 2, minutes), Fit.Offer(ana, ben, At(day - 1, 0))!.Slot);
+        Assert.Equal(new Slot(At(day, 16), 2, minutes), PartnerFit.FindOffer(ana, ben, At(day - 1, 0))!.Slot);
     }
 
     [Fact]
     public void One_hour_is_a_long_round_one_way() => Assert.Equal(
         new Slot(At(2, 18), 1, 45),
-        Fit.Offer(Senior(1, Hours(2, 18, 19)) with { WantsToAsk = false }, Senior(2), Monday)!.Slot);
+        PartnerFit.FindOffer(Senior(1, Hours(2, 18, 19)) with { WantsToAsk = false }, Senior(2), Monday)!.Slot);
 
     [Theory]
     [InlineData("both", "both", 2)]
@@ -29,7 +29,7 @@ public sealed class FitTests
     [InlineData("ask", "ask", 0)]
     public void Turns_have_to_go_together(string one, string other, int rounds)
     {
-        Assert.Equal(rounds, Fit.Rounds(Wanting(1, one), Wanting(2, other)));
+        Assert.Equal(rounds, PartnerFit.CountRounds(Wanting(1, one), Wanting(2, other)));
 
         static Seeker Wanting(int number, string turns) =>
             Senior(number) with { WantsToAsk = turns != "answer", WantsToAnswer = turns != "ask" };
@@ -46,8 +46,10 @@ public sealed class FitTests
             Senior(2) with { Applications = [Id(7)] }, Senior(2, Hours(2, 20, 22)), ana,
         ];
 
-        Assert.NotNull(Fit.Offer(ana, Senior(2) with { Languages = 3, Applications = [Id(8)] }, Monday));
-        Assert.All(others, other => Assert.Null(Fit.Offer(ana, other, Monday) ?? Fit.Offer(other, ana, Monday)));
+        Assert.NotNull(PartnerFit.FindOffer(ana, Senior(2) with { Languages = 3, Applications = [Id(8)] }, Monday));
+        Assert.All(
+            others,
+            other => Assert.Null(PartnerFit.FindOffer(ana, other, Monday) ?? PartnerFit.FindOffer(other, ana, Monday)));
     }
 
     [Theory]
@@ -59,7 +61,7 @@ public sealed class FitTests
     {
         var ana = Senior(1, Hours(2, 0, until)) with { GetsEmails = getsEmails };
 
-        Assert.Equal(At(2, start), Fit.Offer(ana, Senior(2, Hours(2, 0, 23)), At(2, 8.25))!.Slot.Start);
+        Assert.Equal(At(2, start), PartnerFit.FindOffer(ana, Senior(2, Hours(2, 0, 23)), At(2, 8.25))!.Slot.Start);
     }
 
     [Fact]
@@ -73,6 +75,6 @@ public sealed class FitTests
 
         Assert.Equal(
             [Id(5), Id(4), Id(3), Id(2)],
-            Fit.Offers(Senior(1, Hours(2, 8, 22)), others, Monday).Select(offer => offer.Partner.Id));
+            PartnerFit.FindOffers(Senior(1, Hours(2, 8, 22)), others, Monday).Select(offer => offer.Partner.Id));
     }
 }

@@ -23,7 +23,7 @@ public sealed class MatchRuleTests
     [InlineData("gone", "shortener feed", null, "feed")]
     [InlineData(null, "", "limiter", "feed")]
     public void The_task_is_the_wish_or_the_most_asked_new_one_that_the_partner_knows(
-        string? wish, string known, string? taken, string task) => Assert.Equal(task, TurnOrder.Task(
+        string? wish, string known, string? taken, string task) => Assert.Equal(task, TurnOrder.ChooseTask(
             new(1, 0) { Wish = wish, Designs = ["shortener"] },
             new(1, 0) { Designs = [.. known.Split(' ')] },
             Designs,
@@ -63,7 +63,7 @@ public sealed class MatchRuleTests
     public void Misses_in_the_last_ten_limit_booking_until_five_are_kept(
         string history, int kept, int misses, bool booksSecond, bool books)
     {
-        var record = Reliability.Of(history.Select((sign, day) => (At(day + 1, 0), sign == '+')), At(12, 0));
+        var record = Reliability.Compute(history.Select((sign, day) => (At(day + 1, 0), sign == '+')), At(12, 0));
 
         Assert.Equal((kept, misses), (record.Kept, record.Misses));
         Assert.Equal((booksSecond, books), (record.CanBook(booked: 1), record.CanBook(booked: 0)));
@@ -74,7 +74,7 @@ public sealed class MatchRuleTests
     {
         (DateTimeOffset, bool)[] missed = [(At(1, 0), false), (At(2, 0), false), (At(3, 0), false)];
 
-        Assert.Equal(At(17, 0), Reliability.Of(missed, At(16, 0)).OnlyNowUntil);
-        Assert.True(Reliability.Of(missed, At(17, 0)).CanBook(booked: 0));
+        Assert.Equal(At(17, 0), Reliability.Compute(missed, At(16, 0)).OnlyNowUntil);
+        Assert.True(Reliability.Compute(missed, At(17, 0)).CanBook(booked: 0));
     }
 }

@@ -31,7 +31,7 @@ public sealed class PairingTests
 
         Assert.Empty(Pairing.Pair(two, At(2, 19 - hours).AddMinutes(-1)));
         Assert.Single(Pairing.Pair(two, At(2, 19 - hours)));
-        Assert.NotNull(Fit.Offer(two[0], two[1], Monday)); // they can take it sooner
+        Assert.NotNull(PartnerFit.FindOffer(two[0], two[1], Monday)); // they can take it sooner
     }
 
     [Fact]
@@ -51,7 +51,8 @@ public sealed class PairingTests
             Assert.All(
                 pairs, pair => Assert.True(pair.Seeker.Free.Intersect(pair.Partner.Free).Contains(pair.Slot.Period)));
             Assert.All(
-                left, seeker => Assert.DoesNotContain(Fit.Offers(seeker, left, Monday), offer => offer.Gap == 0));
+                left,
+                seeker => Assert.DoesNotContain(PartnerFit.FindOffers(seeker, left, Monday), offer => offer.Gap == 0));
         }
     }
 
@@ -60,7 +61,7 @@ public sealed class PairingTests
     {
         Seeker[] others = [Senior(3, []) with { Level = 0 }, Senior(4, []), Senior(5, []), Senior(6, [])];
 
-        var questions = AskingAround.CreateInvitations([Senior(2), Senior(1)], others, Monday);
+        var questions = PartnerOutreach.CreateInvitations([Senior(2), Senior(1)], others, Monday);
 
         Assert.Equal([(Id(1), Id(4)), (Id(1), Id(5)), (Id(1), Id(6)), (Id(2), Id(3))], Ids(questions));
         Assert.All(questions, question => Assert.Equal(new Slot(At(2, 18), 2, 45), question.Slot));
@@ -75,7 +76,7 @@ public sealed class PairingTests
     {
         var seeker = Senior(1, [At(2, hour).UtcDateTime]);
 
-        Assert.Equal(isAsked, AskingAround.CreateInvitations([seeker], [Senior(2, [], NewYork)], Monday).Count == 1);
+        Assert.Equal(isAsked, PartnerOutreach.CreateInvitations([seeker], [Senior(2, [], NewYork)], Monday).Count == 1);
     }
 
     [Fact]
@@ -84,9 +85,9 @@ public sealed class PairingTests
         Seeker[] waiting = [Senior(1) with { Level = 0 }, Senior(2) with { Level = 2 }];
         Seeker[] apart = [Senior(1), Senior(2, Hours(3, 18, 20))];
 
-        Assert.False(AskingAround.IsAlone(waiting[0], waiting, Monday));
-        Assert.True(AskingAround.IsAlone(apart[0], apart, Monday));
-        Assert.Equal([(Id(1), Id(2))], Ids(AskingAround.CreateInvitations(apart, apart, Monday)));
+        Assert.False(PartnerOutreach.IsAlone(waiting[0], waiting, Monday));
+        Assert.True(PartnerOutreach.IsAlone(apart[0], apart, Monday));
+        Assert.Equal([(Id(1), Id(2))], Ids(PartnerOutreach.CreateInvitations(apart, apart, Monday)));
     }
 
     [Fact]
@@ -95,7 +96,7 @@ public sealed class PairingTests
         var busy = Senior(2, []) with { Taken = [new(At(2, 18), At(2, 20))] };
         var seeker = Senior(1, [.. Hours(2, 18, 20), .. Hours(4, 18, 20)]);
 
-        Assert.Equal(At(4, 18), AskingAround.CreateInvitations([seeker], [busy], Monday).Single().Slot.Start);
+        Assert.Equal(At(4, 18), PartnerOutreach.CreateInvitations([seeker], [busy], Monday).Single().Slot.Start);
     }
 
     [Theory]
@@ -107,8 +108,8 @@ public sealed class PairingTests
         var one = Senior(1, []) with { Level = 0, Since = Monday };
         Seeker[] line = [Senior(2, []) with { Level = gap, Since = Monday.AddMinutes(-10) }];
 
-        Assert.Equal(gap == 0, WaitingLine.Offer(one, line, Monday.AddSeconds(seconds - 1)) is not null);
-        Assert.Equal(45, WaitingLine.Offer(one, line, Monday.AddSeconds(seconds))!.Slot.Minutes);
+        Assert.Equal(gap == 0, QueueMatching.Offer(one, line, Monday.AddSeconds(seconds - 1)) is not null);
+        Assert.Equal(45, QueueMatching.Offer(one, line, Monday.AddSeconds(seconds))!.Slot.Minutes);
     }
 
     [Theory]
@@ -118,7 +119,7 @@ public sealed class PairingTests
     {
         var busy = Senior(1, []) with { Taken = [new(Monday.AddMinutes(inMinutes), At(1, 3))] };
 
-        Assert.Equal(minutes, WaitingLine.Offer(Senior(2, []), [busy], Monday)?.Slot.Minutes);
+        Assert.Equal(minutes, QueueMatching.Offer(Senior(2, []), [busy], Monday)?.Slot.Minutes);
     }
 
     private static Seeker Anyone(int number, Dice dice) => Senior(

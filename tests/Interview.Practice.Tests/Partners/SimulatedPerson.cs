@@ -6,7 +6,7 @@ namespace Interview.Practice.Tests.Partners;
 /// <remarks>Their habits are assumed, not measured, and were tuned until the week gave the expected figures.</remarks>
 internal sealed class SimulatedPerson
 {
-    private readonly FreeTime _truly;
+    private readonly FreeTime _actualFreeTime;
     private readonly Dice _dice;
 
     public SimulatedPerson(int number, TimeZoneInfo zone, Dice dice)
@@ -17,7 +17,7 @@ internal sealed class SimulatedPerson
         var free = Enumerable.Range(0, 7).SelectMany(days => FreeStretches(today.AddDays(days))).ToList();
         var marked = free.Where(_ => dice.Hits(0.6)).SelectMany(hours => hours);
         var level = dice.Below(100) switch { < 40 => 0, < 78 => 1, _ => 2 };
-        _truly = FreeTime.Of(free.SelectMany(hours => hours), zone);
+        _actualFreeTime = FreeTime.Of(free.SelectMany(hours => hours), zone);
         Seeker = new Seeker(People.Id(number), level, FreeTime.Of(marked, zone), arrival) { Zone = zone };
         IsForgetful = dice.Below(7) == 0;
     }
@@ -45,16 +45,16 @@ internal sealed class SimulatedPerson
 
     /// <summary>Returns the best offer after the person adds the free hours that they share with others.</summary>
     public Offer? Choose(IEnumerable<Seeker> others) =>
-        Fit.Offers(Seeker with { Free = _truly }, others, Seeker.Since)
+        PartnerFit.FindOffers(Seeker with { Free = _actualFreeTime }, others, Seeker.Since)
             .Take(1)
             .FirstOrDefault(offer => offer.Gap == 0 || _dice.Hits(0.22));
 
     /// <summary>Returns the time at which the person responds to an email.</summary>
-    public DateTimeOffset Reads(DateTimeOffset sent) => Awake(sent.AddHours(_dice.Below(4)), Seeker.Zone);
+    public DateTimeOffset GetReplyTime(DateTimeOffset sent) => Awake(sent.AddHours(_dice.Below(4)), Seeker.Zone);
 
     /// <summary>Determines whether the person accepts a slot: 88% of the time if free, and 5% otherwise.</summary>
-    public bool Can(Slot slot) => _dice.Hits(
-        _truly.Contains(slot.Period with { End = slot.Start.AddHours(1) }) ? 0.88 : 0.05);
+    public bool Accepts(Slot slot) => _dice.Hits(
+        _actualFreeTime.Contains(slot.Period with { End = slot.Start.AddHours(1) }) ? 0.88 : 0.05);
 
     private static DateTimeOffset Awake(DateTimeOffset time, TimeZoneInfo zone) =>
         TimeZoneInfo.ConvertTime(time, zone).Hour is < 8 or > 22 ? Awake(time.AddHours(1), zone) : time;

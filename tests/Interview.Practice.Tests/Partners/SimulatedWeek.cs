@@ -61,12 +61,12 @@ internal sealed class SimulatedWeek
         }
 
         var waiting = Looking;
-        var alone = waiting.FindAll(person => _now >= person.AskedAroundAt + AskingAround.RetryInterval
-            && AskingAround.IsAlone(person.Seeker, waiting.Select(other => other.Seeker), _now));
+        var alone = waiting.FindAll(person => _now >= person.AskedAroundAt + PartnerOutreach.RetryInterval
+            && PartnerOutreach.IsAlone(person.Seeker, waiting.Select(other => other.Seeker), _now));
         alone.ForEach(person => person.AskedAroundAt = _now);
         var others = _people.Values.Where(
-            person => alone.Count > 0 && person.IsHere(_now) && _now >= person.AskedAt + AskingAround.Cooldown);
-        foreach (var question in AskingAround.CreateInvitations(
+            person => alone.Count > 0 && person.IsHere(_now) && _now >= person.AskedAt + PartnerOutreach.Cooldown);
+        foreach (var question in PartnerOutreach.CreateInvitations(
             alone.Select(person => person.Seeker), others.Select(person => person.Seeker), _now))
         {
             Ask(question);
@@ -77,8 +77,9 @@ internal sealed class SimulatedWeek
     {
         var (seeker, partner) = Both(offer);
         var limit = Deadlines.AnswerBy(_now, offer.Slot.Start, isEmailed: true);
-        var answered = new[] { hasSeekerAgreed ? _now : seeker.Reads(_now), partner.Reads(_now) }.Max();
-        var isAgreed = answered <= limit && (hasSeekerAgreed || seeker.Can(offer.Slot)) && partner.Can(offer.Slot);
+        var answered = new[] { hasSeekerAgreed ? _now : seeker.GetReplyTime(_now), partner.GetReplyTime(_now) }.Max();
+        var isAgreed = answered <= limit && (hasSeekerAgreed || seeker.Accepts(offer.Slot))
+            && partner.Accepts(offer.Slot);
         Book(offer);
         if (isAgreed)
         {
@@ -93,10 +94,10 @@ internal sealed class SimulatedWeek
     private void Ask(Offer question)
     {
         var (seeker, asked) = Both(question);
-        var answered = asked.Reads(_now);
+        var answered = asked.GetReplyTime(_now);
         asked.AskedAt = _now;
         Avoid(question);
-        if (answered <= Deadlines.AnswerBy(_now, question.Slot.Start, isEmailed: true) && asked.Can(question.Slot))
+        if (answered <= Deadlines.AnswerBy(_now, question.Slot.Start, isEmailed: true) && asked.Accepts(question.Slot))
         {
             At(answered, () =>
             {

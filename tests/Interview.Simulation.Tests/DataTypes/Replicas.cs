@@ -24,7 +24,7 @@ internal sealed class Replicas<T>
     /// <summary>Asserts that the CRDT laws hold in many random runs.</summary>
     /// <param name="empty">The state in which every replica starts.</param>
     /// <param name="update">A random update of a state by the replica with a given number.</param>
-    public static void KeepTheLaws(T empty, Func<T, int, Xoshiro256, T> update) =>
+    public static void AssertLaws(T empty, Func<T, int, Xoshiro256, T> update) =>
         Prop.ForAll<ulong>(seed =>
         {
             var run = new Replicas<T>(seed, empty, update);

@@ -31,7 +31,7 @@ public sealed class PlayableScenarioTests
     public void A_search_finds_a_violation_exactly_where_the_verdict_says_that_the_promise_breaks(string id)
     {
         var scenario = Find(id);
-        foreach (var settings in Told(scenario))
+        foreach (var settings in ListFeaturedSettings(scenario))
         {
             var model = scenario.Model(settings);
             var run = scenario.Run(settings, 1);
@@ -108,7 +108,7 @@ public sealed class PlayableScenarioTests
     }
 
     /// <summary>The default settings, and those before and after each fix.</summary>
-    private static IEnumerable<Settings> Told(IPlayableScenario scenario)
+    private static IEnumerable<Settings> ListFeaturedSettings(IPlayableScenario scenario)
     {
         yield return Read(scenario, string.Empty);
         foreach (var fix in scenario.Fixes.Where(fix => fix.Change.Length > 0))

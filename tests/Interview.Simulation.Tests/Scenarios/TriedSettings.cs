@@ -10,13 +10,13 @@ namespace Interview.Simulation.Tests.Scenarios;
 /// </summary>
 internal static class TriedSettings
 {
-    private const int Most = 40;
+    private const int MaxCombinations = 40;
     private const int Draws = 12;
     private const int LongRange = 7;
 
     public static IEnumerable<Settings> Of(IScenario scenario)
     {
-        var queries = scenario.Parameters.Any(IsLong) || scenario.Parameters.Aggregate(1, Times) > Most
+        var queries = scenario.Parameters.Any(IsLong) || scenario.Parameters.Aggregate(1, Times) > MaxCombinations
             ? Some(scenario)
             : scenario.Parameters.Aggregate(
                 (IEnumerable<string>)[string.Empty],
@@ -27,7 +27,8 @@ internal static class TriedSettings
         return queries.Select(query => Settings.Read(scenario, query).Settings).Distinct();
     }
 
-    private static int Times(int count, Parameter parameter) => Math.Min(Most + 1, count * Values(parameter).Length);
+    private static int Times(int count, Parameter parameter) =>
+        Math.Min(MaxCombinations + 1, count * Values(parameter).Length);
 
     private static IEnumerable<string> Some(IScenario scenario)
     {

@@ -54,7 +54,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
         Assert.StartsWith("None", await ReadEmail(browser), StringComparison.Ordinal);
 
         _app.Provider.IsVerified = true;
-        using var signedIn = await _app.GoBy(browser, "Company", 1);
+        using var signedIn = await _app.SignInWith(browser, "Company", 1);
 
         Assert.Equal(Email, await ReadEmail(browser));
         Assert.Contains("Company hasn't verified it", _log.Text, StringComparison.Ordinal);
@@ -105,7 +105,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
         await SignUp(_app, provider);
         var browser = StartEnforcingSite().CreateClient();
 
-        using var response = await _app.GoBy(browser, provider, 1);
+        using var response = await _app.SignInWith(browser, provider, 1);
 
         Assert.Equal(Refused, response.Target());
         Assert.False(await RequiringApp.IsSignedIn(browser));
@@ -123,12 +123,12 @@ public sealed class CompanySignInTests : IAsyncDisposable
         Assert.Equal(Refused, signedOut.Target());
 
         _app.Provider.Email = email;
-        using var prompt = await _app.GoBy(browser, "Company", 1);
+        using var prompt = await _app.SignInWith(browser, "Company", 1);
         using var signedIn = await browser.SignIn(email, then: "/account/provider");
         using var connected = await browser.Submit(signedIn.Target()!, "main form");
 
         var otherBrowser = site.CreateClient();
-        using var returned = await _app.GoBy(otherBrowser, "Company", 1);
+        using var returned = await _app.SignInWith(otherBrowser, "Company", 1);
         Assert.Equal(email, await ReadEmail(otherBrowser));
     }
 
@@ -154,7 +154,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
         var browser = await SignUp(isEnforced ? StartEnforcingSite() : _app);
         _app.Provider.Email = "lovelace@example.org";
 
-        using var signedIn = await _app.GoBy(browser, "Company", 1);
+        using var signedIn = await _app.SignInWith(browser, "Company", 1);
 
         Assert.Equal(expected, await ReadEmail(browser));
     }
@@ -166,7 +166,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
         var browser = await SignUp(StartEnforcingSite());
         _app.Provider.Email = taken;
 
-        using var signedIn = await _app.GoBy(browser, "Company", 1);
+        using var signedIn = await _app.SignInWith(browser, "Company", 1);
 
         Assert.Equal(Email, await ReadEmail(browser));
         Assert.Contains("can't take its email address from Company", _log.Text, StringComparison.Ordinal);
@@ -188,7 +188,7 @@ public sealed class CompanySignInTests : IAsyncDisposable
     private async Task<HttpClient> SignUp(WebApplicationFactory<Program> site, string provider = "Company")
     {
         var browser = site.CreateClient();
-        using var prompt = await _app.GoBy(browser, provider, 1);
+        using var prompt = await _app.SignInWith(browser, provider, 1);
         using var created = await browser.Submit("/account/provider", "main form");
         return browser;
     }

@@ -35,16 +35,16 @@ public sealed class MergePageTests(ProviderTests.ConnectedApp app) : IClassFixtu
     public async Task The_second_sign_in_can_be_the_company_s()
     {
         var other = app.CreateClient();
-        using var asked = await app.GoBy(other, "Company", 1);
+        using var asked = await app.SignInWith(other, "Company", 1);
         using var made = await other.Submit("/account/provider", "main form");
         var email = await _browser.Register();
 
         using var begun = await _browser.Submit("/account/merge", "main form");
-        using var second = await app.GoBy(_browser, $"Company?returnUrl={Confirm}", 1);
+        using var second = await app.SignInWith(_browser, $"Company?returnUrl={Confirm}", 1);
         using var merged = await Keep(1);
 
         var later = app.CreateClient();
-        using var back = await app.GoBy(later, "Company", 1);
+        using var back = await app.SignInWith(later, "Company", 1);
         using var byPassword = await app.CreateClient().SignIn(email);
         Assert.Contains(email, (await later.Page("/account")).Body!.TextContent, StringComparison.Ordinal);
         Assert.Equal("/account", byPassword.Target());

@@ -52,7 +52,7 @@ internal sealed class PasskeyDevice : IDisposable
     });
 
     /// <summary>Returns the authenticator data: the relying party ID's hash, the flags, and a counter of 0.</summary>
-    private static byte[] About(byte flags) => [.. SHA256.HashData("localhost"u8), flags, 0, 0, 0, 0];
+    private static byte[] AuthenticatorData(byte flags) => [.. SHA256.HashData("localhost"u8), flags, 0, 0, 0, 0];
 
     private object Create(JsonElement options)
     {
@@ -61,7 +61,7 @@ internal sealed class PasskeyDevice : IDisposable
         byte[] key = [0xA5, 1, 2, 3, 0x26, 0x20, 1, 0x21, 0x58, 32, .. point.X!, 0x22, 0x58, 32, .. point.Y!];
         var length = new byte[2];
         BinaryPrimitives.WriteUInt16BigEndian(length, (ushort)_id.Length);
-        byte[] about = [.. About(PresentAndVerified | HasKey), .. new byte[16], .. length, .. _id, .. key];
+        byte[] about = [.. AuthenticatorData(PresentAndVerified | HasKey), .. new byte[16], .. length, .. _id, .. key];
         byte[] attestation =
         [
             0xA3, .. Text("fmt"), .. Text("none"), .. Text("attStmt"), 0xA0, .. Text("authData"),
@@ -77,7 +77,7 @@ internal sealed class PasskeyDevice : IDisposable
 
     private object Sign(JsonElement options)
     {
-        var (about, client) = (About(PresentAndVerified), ClientData(options, "webauthn.get"));
+        var (about, client) = (AuthenticatorData(PresentAndVerified), ClientData(options, "webauthn.get"));
         var signature = _key.SignData(
             [.. about, .. SHA256.HashData(client)], HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
         return new

@@ -178,7 +178,7 @@ public sealed class ProviderCompatibilityTests : IAsyncDisposable
 
     private async Task<bool> CanSignUp(WebApplicationFactory<Program> node, string provider = "Company")
     {
-        using var response = await _app.GoBy(node.CreateClient(), provider, 1);
+        using var response = await _app.SignInWith(node.CreateClient(), provider, 1);
         return (await response.Page()).QuerySelector("h1")!.TextContent == "Create your account";
     }
 

@@ -16,13 +16,13 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     public async Task A_new_person_makes_an_account_and_comes_back_to_it_from_another_browser(string provider)
     {
         var run = await _browser.StartQuiz();
-        await app.GoBy(_browser, provider, NewPerson());
+        await app.SignInWith(_browser, provider, NewPerson());
         using var made = await _browser.Submit("/account/provider", "main form");
         Assert.Equal("/account", made.Target());
         await _browser.Page(run);
 
         var other = app.CreateClient();
-        using var back = await app.GoBy(other, provider, app.Provider.Person);
+        using var back = await app.SignInWith(other, provider, app.Provider.Person);
 
         Assert.Equal("/account", back.Target());
         await other.Page(run);
@@ -33,7 +33,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     {
         var owner = app.CreateClient();
         var email = await owner.Register();
-        using var unknown = await app.GoBy(_browser, "Company", NewPerson());
+        using var unknown = await app.SignInWith(_browser, "Company", NewPerson());
         Assert.Contains("Create your account", await unknown.Text(), StringComparison.Ordinal);
 
         using var signedIn = await _browser.SignIn(email, then: "/account/provider");
@@ -41,7 +41,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
 
         Assert.Equal("/account", connected.Target());
         var other = app.CreateClient();
-        using var back = await app.GoBy(other, "Company", app.Provider.Person);
+        using var back = await app.SignInWith(other, "Company", app.Provider.Person);
         Assert.Contains(email, (await other.Page(back.Target()!)).Body!.TextContent, StringComparison.Ordinal);
     }
 
@@ -50,7 +50,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     {
         var email = await app.CreateClient().Register();
         (app.Provider.Email, app.Provider.IsVerified) = (email.ToUpperInvariant(), true);
-        using var asked = await app.GoBy(_browser, "Company?returnUrl=/history", NewPerson());
+        using var asked = await app.SignInWith(_browser, "Company?returnUrl=/history", NewPerson());
         app.Provider.Email = null;
         var signIn = (await asked.Page()).QuerySelector("main a.primary")!.GetAttribute("href")!;
         Assert.False(await RequiringApp.IsSignedIn(_browser));
@@ -59,7 +59,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         using var connected = await _browser.Submit(signedIn.Target()!, "main form");
 
         var other = app.CreateClient();
-        using var back = await app.GoBy(other, "Company", app.Provider.Person);
+        using var back = await app.SignInWith(other, "Company", app.Provider.Person);
         Assert.Equal("/history", connected.Target());
         Assert.Equal(email, (await other.Page("/account")).QuerySelector("main .line small")!.TextContent.Trim());
     }
@@ -71,9 +71,9 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         await SignUp(_browser, email);
         await app.Query("UPDATE accounts SET blocked_at = 1 WHERE email = $email", ("$email", email));
 
-        using var blocked = await app.GoBy(later, "Company", app.Provider.Person);
+        using var blocked = await app.SignInWith(later, "Company", app.Provider.Person);
         app.Provider.Email = email;
-        using var asked = await app.GoBy(twin, "Company", NewPerson());
+        using var asked = await app.SignInWith(twin, "Company", NewPerson());
         app.Provider.Email = null;
 
         Assert.StartsWith("/account/sign-in?refused=blocked", blocked.Target(), StringComparison.Ordinal);
@@ -85,12 +85,12 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     public async Task What_belongs_to_another_account_is_not_connected_and_signs_nobody_in()
     {
         var other = app.CreateClient();
-        using var asked = await app.GoBy(other, "Company", NewPerson());
+        using var asked = await app.SignInWith(other, "Company", NewPerson());
         var person = app.Provider.Person;
         using var made = await other.Submit("/account/provider", "main form");
         var email = await _browser.Register();
 
-        using var answer = await app.GoBy(_browser, "Company", person);
+        using var answer = await app.SignInWith(_browser, "Company", person);
 
         Assert.Contains("This one belongs to another account", await answer.Text(), StringComparison.Ordinal);
         Assert.Contains(email, (await _browser.Page("/account")).Body!.TextContent, StringComparison.Ordinal);
@@ -99,7 +99,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     [Fact]
     public async Task The_last_way_into_an_account_cannot_be_taken_away()
     {
-        using var asked = await app.GoBy(_browser, "Company", NewPerson());
+        using var asked = await app.SignInWith(_browser, "Company", NewPerson());
         using var made = await _browser.Submit("/account/provider", "main form");
 
         var account = await _browser.Page("/account");
@@ -148,11 +148,11 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         await using var strict = app.WithWebHostBuilder(
             builder => builder.UseSetting("Site:RequireSecondFactor", "true"));
         var (browser, other) = (strict.CreateClient(), strict.CreateClient());
-        using var asked = await app.GoBy(browser, "Company", NewPerson());
+        using var asked = await app.SignInWith(browser, "Company", NewPerson());
         using var made = await browser.Submit("/account/provider", "main form");
         await browser.Page("/account");
 
-        using var back = await app.GoBy(other, "Company", app.Provider.Person);
+        using var back = await app.SignInWith(other, "Company", app.Provider.Person);
 
         Assert.Equal("/account", back.Target());
         await other.Page("/account");
@@ -169,7 +169,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     {
         var email = Owner.NewAddress();
         (app.Provider.Email, app.Provider.Mark, app.Provider.IsVerified) = (email, claim, says);
-        using var asked = await app.GoBy(_browser, provider, NewPerson());
+        using var asked = await app.SignInWith(_browser, provider, NewPerson());
         (app.Provider.Email, app.Provider.Mark) = (null, "email_verified");
 
         using var made = await _browser.Submit("/account/provider", "main form");
@@ -193,7 +193,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     private async Task SignUp(HttpClient browser, string email, bool isVerified = true)
     {
         (app.Provider.Email, app.Provider.IsVerified) = (email, isVerified);
-        using var asked = await app.GoBy(browser, "Company", NewPerson());
+        using var asked = await app.SignInWith(browser, "Company", NewPerson());
         using var made = await browser.Submit("/account/provider", "main form");
         app.Provider.Email = null;
     }
@@ -204,7 +204,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
         public IdentityProvider Provider { get; } = new();
 
         /// <summary>Follows the redirects to a provider and back, up to the page that handles the result.</summary>
-        public async Task<HttpResponseMessage> GoBy(HttpClient browser, string provider, int person)
+        public async Task<HttpResponseMessage> SignInWith(HttpClient browser, string provider, int person)
         {
             Provider.Person = person;
             var cancel = TestContext.Current.CancellationToken;

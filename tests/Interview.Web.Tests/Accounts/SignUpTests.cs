@@ -95,7 +95,7 @@ public sealed class SignUpTests(ProviderTests.ConnectedApp app, MailingApp maili
     private static async Task<string> Problem(HttpResponseMessage answer) =>
         (await answer.Page()).QuerySelector("main [role=alert]")!.TextContent;
 
-    private static SignUpRule Rule(string setting, string? authority, bool sendsEmails) => SignUpRule.Of(
+    private static SignUpRule Rule(string setting, string? authority, bool sendsEmails) => SignUpRule.Read(
         new ConfigurationBuilder().AddInMemoryCollection(new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["Site:SignUp"] = setting,
@@ -110,7 +110,7 @@ public sealed class SignUpTests(ProviderTests.ConnectedApp app, MailingApp maili
     {
         var browser = site.CreateClient();
         (app.Provider.Email, app.Provider.IsVerified) = (email, isVerified);
-        using var asked = await app.GoBy(browser, provider, person);
+        using var asked = await app.SignInWith(browser, provider, person);
         if ((await asked.Page()).QuerySelector("main form") is not null)
         {
             using var made = await browser.Submit("/account/provider", "main form");

@@ -86,7 +86,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
             ["backend", "None", "on"],
             page.QuerySelectorAll("[type=radio][checked], [name=colleagues][checked]").Select(Value));
         Assert.Empty(await app.Emails());
-        Assert.Empty((await Of<Assessments>().ListForTeam(owner.Id, IdOf(team), Cancel))!);
+        Assert.Empty((await GetService<Assessments>().ListForTeam(owner.Id, IdOf(team), Cancel))!);
     }
 
     [Fact]
@@ -110,14 +110,15 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     {
         var (owner, address, team) = await Team();
         var (reviewer, reviewerAddress) = await app.Register();
-        var key = await Of<Organizations>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
-        await Of<Organizations>().Join(reviewer.Id, key!, Cancel);
+        var key = await GetService<Organizations>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
+        await GetService<Organizations>().Join(reviewer.Id, key!, Cancel);
         using var sent = await owner.Sends($"{team}/start", "start", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
 
         var candidate = await Finish(link);
         var news = await app.Emails();
-        await Of<CandidateDecisions>().Decide(owner.Id, IdOf(team), candidate, Decision.Decline, "Too slow", Cancel);
+        await GetService<CandidateDecisions>()
+            .Decide(owner.Id, IdOf(team), candidate, Decision.Decline, "Too slow", Cancel);
         var page = (await owner.Browser.Page(team)).QuerySelector("a[href$='/decisions']")!.GetAttribute("href")!;
         using var told =
             await owner.Sends(page, "send", ("Decline", $"{candidate}"), ("DeclineMessage", "Not this time."));
@@ -167,7 +168,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         new Uri(
             email.Text.Split('\n').Single(line => line.StartsWith("https:", StringComparison.Ordinal))).AbsolutePath;
 
-    private T Of<T>()
+    private T GetService<T>()
         where T : notnull => app.Services.GetRequiredService<T>();
 
     private async Task<(Member Owner, string Address, string Team)> Team()
@@ -179,12 +180,12 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     /// <summary>Takes the assessment for backend engineers, and answers only its last question, in writing.</summary>
     private async Task<Guid> Finish(string link)
     {
-        var browser = await Of<VisitorAccounts>().Create(Cancel);
-        var candidate = (await Of<AssessmentSeats>().Start(link.Split('/')[^1], browser, Cancel))!.Value;
-        var (learner, session) = (await Of<AssessmentSeats>().Find(browser, candidate, Cancel))!;
+        var browser = await GetService<VisitorAccounts>().Create(Cancel);
+        var candidate = (await GetService<AssessmentSeats>().Start(link.Split('/')[^1], browser, Cancel))!.Value;
+        var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate, Cancel))!;
         var answer = new Submission(learner, session, 11, 1, "\nI'd cache misses.", Certainty: null);
-        await Of<QuizSessions>().Answer(answer, Cancel);
-        await Of<QuizSessions>().Finish(learner, session, Cancel);
+        await GetService<QuizSessions>().Answer(answer, Cancel);
+        await GetService<QuizSessions>().Finish(learner, session, Cancel);
         return candidate;
     }
 }

@@ -150,7 +150,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         var link = (await app.Smtp.Next()).TextBody!.Split('\n')[2];
         using var made = await browser.Submit(new Uri(link).PathAndQuery, "main form", ("password", Owner.Password));
         Assert.Equal(HttpStatusCode.Redirect, made.StatusCode);
-        var owner = await Member.Of(app, browser, email);
+        var owner = await Member.FindByEmail(app, browser, email);
         var team = await owner.CreatesTeam();
         return (owner, team, await owner.Assesses(team, await owner.Publishes(team)));
     }

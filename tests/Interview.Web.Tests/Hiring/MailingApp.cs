@@ -45,7 +45,7 @@ public sealed class MailingApp : AppWithClock
         var link = (await Emails()).Single(email => email.Address == address).Text.Split('\n')[2];
         using var made = await browser.Submit(new Uri(link).PathAndQuery, "main form", ("password", Owner.Password));
         Assert.Equal(HttpStatusCode.Redirect, made.StatusCode);
-        return (await Member.Of(this, browser, address), address);
+        return (await Member.FindByEmail(this, browser, address), address);
     }
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)

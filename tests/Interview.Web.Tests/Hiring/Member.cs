@@ -30,11 +30,11 @@ internal sealed class Member
     public static async Task<Member> Register(App app)
     {
         var browser = app.CreateClient();
-        return await Of(app, browser, await browser.Register());
+        return await FindByEmail(app, browser, await browser.Register());
     }
 
     /// <summary>Returns the member with the given email address, who's already signed in to the browser.</summary>
-    public static async Task<Member> Of(App app, HttpClient browser, string email)
+    public static async Task<Member> FindByEmail(App app, HttpClient browser, string email)
     {
         await using var scope = app.Services.CreateAsyncScope();
         var account = await scope.ServiceProvider.GetRequiredService<UserManager<Account>>().FindByEmailAsync(email);

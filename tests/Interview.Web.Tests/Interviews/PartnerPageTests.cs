@@ -161,7 +161,7 @@ public sealed class PartnerPageTests
     {
         var settings = new ConfigurationBuilder().AddInMemoryCollection([new(key, value)]).Build();
 
-        var refused = Assert.Throws<SettingException>(() => PartnerSettings.Of(settings));
+        var refused = Assert.Throws<SettingException>(() => PartnerSettings.Read(settings));
 
         Assert.StartsWith($"{key} is \"{value}\"", refused.Message, StringComparison.Ordinal);
     }

@@ -57,10 +57,10 @@ public sealed class PromisedQueryTests(App app)
 
         Promised.StillWorks("queries.txt", [.. supplied, .. Read], address => address.Split('?') switch
         {
-            ["/search", var query] => Tells(query, part => Find(bank, only: null, part)),
-            ["/questions", var query] => Tells(query, part => Find(bank, SearchCategory.Questions, part)),
+            ["/search", var query] => HasEffect(query, part => Find(bank, only: null, part)),
+            ["/questions", var query] => HasEffect(query, part => Find(bank, SearchCategory.Questions, part)),
             [var page, var query] when page.StartsWith("/scenarios/", StringComparison.Ordinal) =>
-                Tells(query, part => Show(page.Split('/')[^1], part)),
+                HasEffect(query, part => Show(page.Split('/')[^1], part)),
             _ => supplied.Contains(address)
                 || Moved.Any(moved => ListParameters(moved.Route, moved.Reader).Contains(address, supplied.Comparer)),
         });
@@ -93,7 +93,7 @@ public sealed class PromisedQueryTests(App app)
     }
 
     /// <summary>Determines whether a query's last parameter is recognized and changes the page.</summary>
-    private static bool Tells(string query, Func<string, string?> shown)
+    private static bool HasEffect(string query, Func<string, string?> shown)
     {
         var cut = query.LastIndexOf('&');
         return shown(query) is { } with && with != shown(cut < 0 ? "" : query[..cut]);

@@ -72,27 +72,27 @@ public sealed class PromisedSettingTests
             () => string.Join(' ', new ContentSource(settings).Folders),
             () => settings.LoadsContentOnDemand(),
             () => BackupSettings.Read(settings),
-            () => EmailSettings.Of(settings),
-            () => SiteUrl.Of(settings),
-            () => AshbyUrl.Of(settings),
+            () => EmailSettings.Read(settings),
+            () => SiteUrl.Read(settings),
+            () => AshbyUrl.Read(settings),
             () => settings.GetVisitorRetention(),
             () => settings.GetMetricsToken(),
             () => settings.HstsIncludesSubDomains(),
-            () => SecondFactorRule.Of(settings),
-            () => (SignInRule.Of(settings), SignUpRule.Of(settings, sendsEmails: true)),
+            () => SecondFactorRule.Read(settings),
+            () => (SignInRule.Read(settings), SignUpRule.Read(settings, sendsEmails: true)),
             () => string.Join(' ', CuratorAuthorizer.ListEmails(settings)),
             () => string.Join(' ', OperatorAuthorizer.ReadConfiguredEmails(settings)),
-            () => PartnerSettings.Of(settings),
+            () => PartnerSettings.Read(settings),
             () => AiServices.ReadSettings(settings),
             () => AiRateLimiter.ReadRoundsPerHour(settings),
             () => NewVisitorLimit.ReadPerHour(settings),
-            () => SpeechSettings.Of(settings),
+            () => SpeechSettings.Load(settings),
             () => VirusScanner.ReadEndpoint(settings),
-            () => WebhookUrlPolicy.Of(settings).Parse("http://interview.example"),
+            () => WebhookUrlPolicy.Read(settings).Parse("http://interview.example"),
             () => string.Join('\n', ProviderSettings.ReadAll(settings)),
             () => Note(builder),
         ];
-        return string.Join('\n', readings.Select(Said));
+        return string.Join('\n', readings.Select(FormatValue));
     }
 
     /// <summary>Returns the destination of emails that aren't sent.</summary>
@@ -103,7 +103,7 @@ public sealed class PromisedSettingTests
         return services.GetService<IEmailTransport>()?.Note;
     }
 
-    private static string Said(Func<object?> reading)
+    private static string FormatValue(Func<object?> reading)
     {
         try
         {

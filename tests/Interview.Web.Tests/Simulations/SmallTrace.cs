@@ -6,7 +6,7 @@ namespace Interview.Web.Tests.Simulations;
 internal static class SmallTrace
 {
     /// <summary>The message that's still in flight.</summary>
-    public const int UnderWay = 6;
+    public const int InFlight = 6;
 
     /// <summary>P asks Q, who tells R; but R is down. Q answers, and P does not wait for it.</summary>
     public static Trace Of()

@@ -125,8 +125,8 @@ public sealed class SpaceTimeDiagramTests : BunitContext
     [Fact]
     public void A_message_that_is_sent_later_is_not_under_way_yet()
     {
-        Assert.Single(Static(current: SmallTrace.UnderWay).FindAll(".open-end"));
-        Assert.Empty(Static(current: SmallTrace.UnderWay - 1).FindAll(".open-end"));
+        Assert.Single(Static(current: SmallTrace.InFlight).FindAll(".open-end"));
+        Assert.Empty(Static(current: SmallTrace.InFlight - 1).FindAll(".open-end"));
     }
 
     [Fact]

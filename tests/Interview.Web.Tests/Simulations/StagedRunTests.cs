@@ -95,7 +95,7 @@ public sealed class StagedRunTests(App app)
             from story in Stories
             let scenario = ScenarioCatalog.Find(story.Slug)!
             let settings = Settings.Read(scenario, story.Situations[0].Settings).Settings
-            let guess = StagedRun.Of(scenario, story, settings, scenario.Run(settings, 1)).Guess!
+            let guess = StagedRun.Build(scenario, story, settings, scenario.Run(settings, 1)).Guess!
             select guess.Choices.IndexOf(guess.Answer);
 
         Assert.All(positions.CountBy(position => position), count => Assert.InRange(count.Value, 0, 59 / 2));
@@ -106,6 +106,6 @@ public sealed class StagedRunTests(App app)
     private static StagedRun Stage(string query, ScenarioStory? story)
     {
         var settings = Settings.Read(Quorum, query).Settings;
-        return StagedRun.Of(Quorum, story, settings, Quorum.Run(settings, 1));
+        return StagedRun.Build(Quorum, story, settings, Quorum.Run(settings, 1));
     }
 }

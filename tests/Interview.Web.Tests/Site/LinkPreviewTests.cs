@@ -28,11 +28,11 @@ public sealed class LinkPreviewTests(App app)
     {
         var page = await _browser.Page(address);
 
-        Assert.Equal(title, Said(page, "og:title"));
-        Assert.NotEmpty(Said(page, "og:description"));
-        Assert.Equal("summary_large_image", Said(page, "twitter:card"));
-        Assert.Equal($"https://localhost{address}", Said(page, "og:url"));
-        Assert.Equal($"https://localhost{picture}", Said(page, "og:image"));
+        Assert.Equal(title, ReadMeta(page, "og:title"));
+        Assert.NotEmpty(ReadMeta(page, "og:description"));
+        Assert.Equal("summary_large_image", ReadMeta(page, "twitter:card"));
+        Assert.Equal($"https://localhost{address}", ReadMeta(page, "og:url"));
+        Assert.Equal($"https://localhost{picture}", ReadMeta(page, "og:image"));
         var drawn = await _browser.GetByteArrayAsync(
             new Uri(picture, UriKind.Relative), TestContext.Current.CancellationToken);
         Assert.Equal(PngSignature, drawn[..PngSignature.Length]);
@@ -44,8 +44,8 @@ public sealed class LinkPreviewTests(App app)
         var guide = Bank.Guides.Single(guide => guide.Topic == "replication/why");
         var story = Bank.Stories.Single(story => story.Slug == "quorum");
 
-        Assert.Equal(guide.Summary, Said(await _browser.Page("/guides/replication"), "og:description"));
-        Assert.Equal(story.Summary, Said(await _browser.Page("/scenarios/quorum"), "og:description"));
+        Assert.Equal(guide.Summary, ReadMeta(await _browser.Page("/guides/replication"), "og:description"));
+        Assert.Equal(story.Summary, ReadMeta(await _browser.Page("/scenarios/quorum"), "og:description"));
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class LinkPreviewTests(App app)
         {
             var page = await _browser.Page($"/questions/{question.Id}");
 
-            var description = Said(page, "og:description");
+            var description = ReadMeta(page, "og:description");
             Assert.InRange(description.Length, 20, 210);
             Assert.StartsWith(description.TrimEnd('…'), InOneLine(question.Prompt.Plain), StringComparison.Ordinal);
             var explanation = InOneLine(question.Explanation.Plain)[..40];
@@ -71,11 +71,11 @@ public sealed class LinkPreviewTests(App app)
 
         var page = await site.CreateClient().Page("/guides");
 
-        Assert.Equal("https://interview.example/guides", Said(page, "og:url"));
-        Assert.Equal("https://interview.example/images/preview.png", Said(page, "og:image"));
+        Assert.Equal("https://interview.example/guides", ReadMeta(page, "og:url"));
+        Assert.Equal("https://interview.example/images/preview.png", ReadMeta(page, "og:image"));
     }
 
-    private static string Said(IHtmlDocument page, string name) =>
+    private static string ReadMeta(IHtmlDocument page, string name) =>
         Assert.Single(page.Head!.QuerySelectorAll($"meta[property='{name}'], meta[name='{name}']"))
             .GetAttribute("content")!;
 

@@ -14,11 +14,12 @@ internal sealed record CandidateProgress(Guid Id, Guid TeamId, Guid AssessmentId
     public required DateTimeOffset? LastAnswerAt { get; init; }
 
     /// <summary>Returns the loss caused by replacing this copy with another, or null if nothing is lost.</summary>
-    public TeamAct? FindLoss(CandidateProgress? replacement) => replacement switch
+    public TeamAction? FindLoss(CandidateProgress? replacement) => replacement switch
     {
-        null => TeamAct.LostInvitation,
-        { HasStarted: false } when HasStarted => TeamAct.LostAttempt,
-        _ when replacement.AnswerCount < AnswerCount || replacement.LastAnswerAt < LastAnswerAt => TeamAct.LostAnswers,
+        null => TeamAction.LostInvitation,
+        { HasStarted: false } when HasStarted => TeamAction.LostAttempt,
+        _ when replacement.AnswerCount < AnswerCount || replacement.LastAnswerAt < LastAnswerAt =>
+            TeamAction.LostAnswers,
         _ => null,
     };
 }

@@ -31,7 +31,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
             if (isEarlierRelease)
             {
                 var details = new AuditDetails { Reason = "Their attempt was lost when a backup was restored." };
-                await work.WriteAuditEntry(TeamAct.WithdrewCandidate, loss.Subject, details);
+                await work.WriteAuditEntry(TeamAction.WithdrewCandidate, loss.Subject, details);
             }
         }
 
@@ -65,7 +65,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         {
             var losses = new TeamLosses(old, teams.GetValueOrDefault(id, TeamSnapshot.Empty), now);
             var entries = losses.ListEntries();
-            Losses.AddRange(entries.Where(entry => entry.Act != TeamAct.RestoredBackup).Select(TeamLosses.Describe));
+            Losses.AddRange(entries.Where(entry => entry.Act != TeamAction.RestoredBackup).Select(TeamLosses.Describe));
             if (teams.ContainsKey(id))
             {
                 allEntries.AddRange(entries);
@@ -82,7 +82,7 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         Id = Guid.CreateVersion7(time.GetNow()),
         At = time.GetNow(),
         By = Guid.Empty,
-        Act = TeamAct.RestoredBackup,
+        Act = TeamAction.RestoredBackup,
         Subject = teamId,
         Detail = oldTeams.ContainsKey(teamId) ? "" : "unknown",
     };

@@ -9,10 +9,13 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     private const string Started = "started";
 
     /// <summary>A restore can't undo these, or their effects are handled for each candidate.</summary>
-    private static readonly HashSet<TeamAct> IgnoredActions =
+    private static readonly HashSet<TeamAction> IgnoredActions =
     [
-        TeamAct.Downloaded, TeamAct.DownloadedFile, TeamAct.EmailedInvitations, TeamAct.EmailedSample,
-        TeamAct.EmailedDecisions, TeamAct.InvitedCandidates, TeamAct.WithdrewApplication, TeamAct.DeletedOnDate,
+        TeamAction.Downloaded, TeamAction.DownloadedFile, TeamAction.EmailedInvitations, TeamAction.EmailedSample,
+        TeamAction.EmailedDecisions,
+        TeamAction.InvitedCandidates,
+        TeamAction.WithdrewApplication,
+        TeamAction.DeletedOnDate,
     ];
 
     /// <summary>Describes a loss for the operator, with IDs instead of names.</summary>
@@ -21,10 +24,10 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
         var subject = loss.CandidateNumber is { } number ? $"candidate {number} ({loss.Subject})" : $"{loss.Subject}";
         var what = loss.Act switch
         {
-            TeamAct.LostInvitation when loss.Detail == Started => "the invitation and attempt of",
-            TeamAct.LostInvitation => "the invitation of",
-            TeamAct.LostAttempt => "the attempt of",
-            TeamAct.LostAnswers => "the latest answers of",
+            TeamAction.LostInvitation when loss.Detail == Started => "the invitation and attempt of",
+            TeamAction.LostInvitation => "the invitation of",
+            TeamAction.LostAttempt => "the attempt of",
+            TeamAction.LostAnswers => "the latest answers of",
             _ => $"{loss.Detail.Split(':')[0]} for",
         };
         return $"{what} {subject} in team {loss.OrganizationId}";
@@ -43,12 +46,12 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
 
     /// <summary>Determines whether a link would allow a second attempt that the team hasn't granted.</summary>
     public bool NeedsWithdrawal(AuditEntryRow loss) =>
-        loss.Act == TeamAct.LostAttempt
+        loss.Act == TeamAction.LostAttempt
         && HasNoAttempt(loss.Subject)
         && old.Candidates.GetValueOrDefault(loss.Subject) is not { HasStarted: false, HasLink: true };
 
     /// <summary>Keeps the ID, so a later restore finds the original. Drops the reason, which may hold a name.</summary>
-    private static AuditEntryRow Copy(AuditEntryRow entry, TeamAct act, string detail) => new()
+    private static AuditEntryRow Copy(AuditEntryRow entry, TeamAction act, string detail) => new()
     {
         OrganizationId = entry.OrganizationId,
         Id = entry.Id,
@@ -67,7 +70,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     {
         // The backup may be the newer copy, and lack a candidate on purpose.
         var deleted = restored.Log.ExceptBy(old.Log.Select(entry => entry.Id), entry => entry.Id)
-            .Where(entry => entry.Act is TeamAct.DeletedCandidate or TeamAct.DeletedOnDate)
+            .Where(entry => entry.Act is TeamAction.DeletedCandidate or TeamAction.DeletedOnDate)
             .Select(entry => entry.Subject)
             .ToHashSet();
         return
@@ -82,7 +85,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
                 By = Guid.Empty,
                 Act = loss.Value,
                 Subject = candidate.Id,
-                Detail = loss == TeamAct.LostInvitation && candidate.HasStarted ? Started : "",
+                Detail = loss == TeamAction.LostInvitation && candidate.HasStarted ? Started : "",
                 AssessmentId = candidate.AssessmentId,
                 CandidateNumber = candidate.Number,
             };
@@ -90,12 +93,13 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
 
     private AuditEntryRow? ConvertMissingEntry(AuditEntryRow entry) => entry.Act switch
     {
-        TeamAct.RestoredBackup or TeamAct.LostChange => entry,
-        TeamAct.LostInvitation when entry.Detail == Started && HasNoAttempt(entry.Subject) =>
-            Copy(entry, TeamAct.LostAttempt, detail: ""),
-        TeamAct.LostInvitation or TeamAct.LostAttempt or TeamAct.LostAnswers => IsRecovered(entry) ? null : entry,
+        TeamAction.RestoredBackup or TeamAction.LostChange => entry,
+        TeamAction.LostInvitation when entry.Detail == Started && HasNoAttempt(entry.Subject) =>
+            Copy(entry, TeamAction.LostAttempt, detail: ""),
+        TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers =>
+            IsRecovered(entry) ? null : entry,
         _ when IgnoredActions.Contains(entry.Act) => null,
-        _ => Copy(entry, TeamAct.LostChange, $"{entry.Act}:{entry.Detail}"),
+        _ => Copy(entry, TeamAction.LostChange, $"{entry.Act}:{entry.Detail}"),
     };
 
     private bool HasNoAttempt(Guid candidateId) =>

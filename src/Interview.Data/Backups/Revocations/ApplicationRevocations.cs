@@ -11,7 +11,7 @@ internal static class ApplicationRevocations
 {
     public static async Task<List<Revocation>> Read(InterviewDb old)
     {
-        var entries = await old.AuditEntries.Where(entry => entry.Act == TeamAct.WithdrewApplication).ToListAsync();
+        var entries = await old.AuditEntries.Where(entry => entry.Act == TeamAction.WithdrewApplication).ToListAsync();
         return entries.ConvertAll(entry =>
             new Revocation($"{entry.Act} for {entry.Subject} in team {entry.OrganizationId}", db => Apply(db, entry)));
     }

@@ -13,8 +13,8 @@ namespace Interview.Data.Backups.Revocations;
 /// </remarks>
 internal static class MergeRevocations
 {
-    private static readonly List<TeamAct> MembershipActions =
-        [TeamAct.RemovedMember, TeamAct.ChangedRole, TeamAct.GaveAssessments];
+    private static readonly List<TeamAction> MembershipActions =
+        [TeamAction.RemovedMember, TeamAction.ChangedRole, TeamAction.GaveAssessments];
 
     public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActRow> log, HashSet<Guid> teams)
     {

@@ -12,21 +12,25 @@ namespace Interview.Data.Backups.Revocations;
 internal sealed class TeamRevocations(
     Dictionary<(Guid Team, Guid User), MemberRow> members, Dictionary<Guid, string?> linkHashes)
 {
-    private static readonly Dictionary<TeamAct, Func<InterviewDb, Guid, Task>> Removals = new()
+    private static readonly Dictionary<TeamAction, Func<InterviewDb, Guid, Task>> Removals = new()
     {
-        [TeamAct.WithdrewKey] = RevokeKey,
-        [TeamAct.DeletedCandidate] = DeleteCandidate,
-        [TeamAct.RemovedWebhook] = (db, id) => db.Webhooks.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAct.RemovedJoinRule] = (db, id) => db.JoinRules.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAct.WithdrewReport] = (db, id) => db.ReportLinks.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAct.WithdrewInvitation] = (db, id) => db.MemberInvitations.Where(row => row.Id == id).ExecuteDeleteAsync(),
+        [TeamAction.WithdrewKey] = RevokeKey,
+        [TeamAction.DeletedCandidate] = DeleteCandidate,
+        [TeamAction.RemovedWebhook] = (db, id) => db.Webhooks.Where(row => row.Id == id).ExecuteDeleteAsync(),
+        [TeamAction.RemovedJoinRule] = (db, id) => db.JoinRules.Where(row => row.Id == id).ExecuteDeleteAsync(),
+        [TeamAction.WithdrewReport] = (db, id) => db.ReportLinks.Where(row => row.Id == id).ExecuteDeleteAsync(),
+        [TeamAction.WithdrewInvitation] = (db, id) =>
+            db.MemberInvitations.Where(row => row.Id == id).ExecuteDeleteAsync(),
     };
 
-    private static readonly List<TeamAct> ReplayedActions =
+    private static readonly List<TeamAction> ReplayedActions =
     [
         .. Removals.Keys,
-        TeamAct.Joined, TeamAct.ChangedRole, TeamAct.GaveAssessments, TeamAct.RemovedMember,
-        TeamAct.WithdrewCandidate, TeamAct.RenewedInvitation, TeamAct.ChangedPublicLink, TeamAct.AskedForDeletion,
+        TeamAction.Joined, TeamAction.ChangedRole, TeamAction.GaveAssessments, TeamAction.RemovedMember,
+        TeamAction.WithdrewCandidate,
+        TeamAction.RenewedInvitation,
+        TeamAction.ChangedPublicLink,
+        TeamAction.AskedForDeletion,
     ];
 
     public static async Task<List<Revocation>> Read(InterviewDb old)
@@ -79,11 +83,11 @@ internal sealed class TeamRevocations(
         var linkHash = linkHashes.GetValueOrDefault(entry.Subject);
         await (entry.Act switch
         {
-            TeamAct.Joined or TeamAct.ChangedRole or TeamAct.GaveAssessments or TeamAct.RemovedMember =>
+            TeamAction.Joined or TeamAction.ChangedRole or TeamAction.GaveAssessments or TeamAction.RemovedMember =>
                 UpdateMember(db, entry),
-            TeamAct.WithdrewCandidate or TeamAct.RenewedInvitation or TeamAct.AskedForDeletion =>
+            TeamAction.WithdrewCandidate or TeamAction.RenewedInvitation or TeamAction.AskedForDeletion =>
                 InvitationStore.Apply(db, candidate, entry.At, invitation => invitation.Replay(entry, linkHash)),
-            TeamAct.ChangedPublicLink => db.Assessments.Where(row => row.Id == entry.Subject)
+            TeamAction.ChangedPublicLink => db.Assessments.Where(row => row.Id == entry.Subject)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenKeyHash, linkHash)),
             _ => Removals[entry.Act](db, entry.Subject),
         });
@@ -98,7 +102,7 @@ internal sealed class TeamRevocations(
     {
         var team = entry.OrganizationId;
         var teamMembers = db.Members.Where(row => row.OrganizationId == team);
-        if (entry.Act == TeamAct.Joined)
+        if (entry.Act == TeamAction.Joined)
         {
             // The entry doesn't say which invitation was used up, so none may work again.
             await db.MemberInvitations.Where(row => row.OrganizationId == team).ExecuteDeleteAsync();

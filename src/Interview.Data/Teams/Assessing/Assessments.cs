@@ -95,7 +95,7 @@ public sealed class Assessments
             await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
                 .SetProperty(it => it.Terms, terms)
                 .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
-            await work.WriteAuditEntry(TeamAct.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+            await work.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
             if (terms.OpensAt > row.Terms.OpensAt)
             {
                 var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
@@ -193,7 +193,8 @@ public sealed class Assessments
             HasOneReviewer = await Graders.HasSingleGrader(work),
         });
         var asks = $"version {version} of “{(await QuestionSets.QuerySet(work, set).SingleAsync()).Title}”";
-        await work.WriteAuditEntry(TeamAct.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = asks });
+        await work.WriteAuditEntry(
+            TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = asks });
         return id;
     }
 
@@ -207,7 +208,7 @@ public sealed class Assessments
             return TeamOutcome.NotFound;
         }
 
-        await work.WriteAuditEntry(TeamAct.ChangedPublicLink, assessment, $"{maxCandidates}");
+        await work.WriteAuditEntry(TeamAction.ChangedPublicLink, assessment, $"{maxCandidates}");
         return TeamOutcome.Succeeded;
     }
 

@@ -80,5 +80,5 @@ public sealed record AttemptItem(
     internal bool IsDrawn => Slot?.Part is DrawnPart;
 
     /// <summary>Returns the grade that a member gave this answer, or null.</summary>
-    internal ReviewMark? FindGradeBy(Guid member) => Marks.FirstOrDefault(given => given.Reviewer == member)?.Mark;
+    internal RubricGrade? FindGradeBy(Guid member) => Marks.FirstOrDefault(given => given.Reviewer == member)?.Mark;
 }

@@ -56,7 +56,7 @@ public sealed class CandidateData
 
             await Delete(work.Db, row, work.Now);
             var facts = new AuditDetails { Assessment = row.AssessmentId, Candidate = row.Number };
-            await work.WriteAuditEntry(TeamAct.DeletedCandidate, candidate, facts);
+            await work.WriteAuditEntry(TeamAction.DeletedCandidate, candidate, facts);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -97,7 +97,7 @@ public sealed class CandidateData
         await TeamContext.Lock(db, row.OrganizationId);
         var isLogged = await db.AuditEntries.AnyAsync(entry => entry.AssessmentId == assessment
             && entry.CandidateNumber == null
-            && entry.Act == TeamAct.DeletedOnDate
+            && entry.Act == TeamAction.DeletedOnDate
             && entry.At >= row.Terms.KeepUntil);
         if (isLogged)
         {
@@ -106,7 +106,7 @@ public sealed class CandidateData
 
         var count = await db.Candidates.CountAsync(candidate => candidate.AssessmentId == assessment);
         var work = new TeamContext(db, Guid.Empty, row.OrganizationId, TeamRole.Viewer, now);
-        await work.WriteAuditEntry(TeamAct.DeletedOnDate, assessment, new AuditDetails { Affected = count });
+        await work.WriteAuditEntry(TeamAction.DeletedOnDate, assessment, new AuditDetails { Affected = count });
     }
 
     private async Task Delete(InterviewDb db, CandidateRow row, DateTimeOffset now)

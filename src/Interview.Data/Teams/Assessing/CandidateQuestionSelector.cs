@@ -64,7 +64,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         return item =>
         {
             var (count, share) = known.GetValueOrDefault(item.ContentHash);
-            return DrawLuck.Expected(item.Level, count, share);
+            return DrawBalancing.Expected(item.Level, count, share);
         };
     }
 

@@ -166,7 +166,7 @@ public sealed class Candidates
                     && CandidateReminders.IsEarlyEnough(assessment.Terms, work.Now, person.Deadline),
             }).ToList();
         await InvitationStore.Add(work.Db, rows);
-        await work.WriteAuditEntry(TeamAct.InvitedCandidates, assessmentId, $"{rows.Count}");
+        await work.WriteAuditEntry(TeamAction.InvitedCandidates, assessmentId, $"{rows.Count}");
         return [.. rows.Zip(keys, (row, key) => new CandidateLink(row.Id, key))];
     }
 

@@ -30,7 +30,7 @@ public sealed class DeletionRequests
             {
                 var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
                 var work = new TeamContext(db, candidate.Id, assessment.OrganizationId, TeamRole.Viewer, now);
-                await TeamNotifications.NotifyOthers(work, News.DeletionAsked, assessment.Id);
+                await TeamNotifications.NotifyOthers(work, NoticeKinds.DeletionAsked, assessment.Id);
                 await db.SaveChangesAsync();
             }
 

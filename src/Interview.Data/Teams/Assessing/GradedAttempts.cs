@@ -147,7 +147,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
                 review => review.CandidateId,
                 (candidate, review) => new { candidate.SessionId, review.ReviewerId, review.Marks })
             .ToListAsync(cancel))
-            .ToLookup(review => review.SessionId, review => (review.ReviewerId, ReviewMark.Deserialize(review.Marks)));
+            .ToLookup(review => review.SessionId, review => (review.ReviewerId, RubricGrade.Deserialize(review.Marks)));
         return sessions.ConvertAll(session => new AttemptMetadata(
             session.Id,
             session.Deadline,

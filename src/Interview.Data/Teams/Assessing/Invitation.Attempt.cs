@@ -46,7 +46,7 @@ internal sealed partial record Invitation
             Session = session,
         };
         return extra > Row.ExtraMinutes
-            ? started.Audit(TeamAct.ChoseExtraTime, new() { Detail = $"{extra}" })
+            ? started.Audit(TeamAction.ChoseExtraTime, new() { Detail = $"{extra}" })
             : started;
     }
 
@@ -82,7 +82,7 @@ internal sealed partial record Invitation
         var extended = this with { Session = Session! with { Deadline = Session.Deadline?.AddMinutes(minutes) } };
         return minutes == 0 ? this : extended
             .Record(EvidenceKind.Extended, Now, minutes)
-            .Audit(TeamAct.ExtendedAttempt, new() { Detail = $"{minutes}" });
+            .Audit(TeamAction.ExtendedAttempt, new() { Detail = $"{minutes}" });
     }
 
     /// <summary>Offers more time on a finished attempt, from when the candidate continues. Zero cancels that.</summary>
@@ -104,7 +104,7 @@ internal sealed partial record Invitation
         }
 
         var row = Row with { ReopenedMinutes = minutes == 0 ? null : minutes };
-        return row == Row ? this : With(row).Audit(TeamAct.ReopenedAttempt, new() { Detail = $"{minutes}" });
+        return row == Row ? this : With(row).Audit(TeamAction.ReopenedAttempt, new() { Detail = $"{minutes}" });
     }
 
     /// <summary>Gives back the time that was lost to an outage that has just ended.</summary>
@@ -112,7 +112,7 @@ internal sealed partial record Invitation
     {
         if (Status == InvitationStatus.Expired && Row.Deadline > outageStart && Now < Terms.ClosesAt)
         {
-            return SetDeadline(Row.Deadline + (Now - outageStart), TeamAct.CompensatedForOutage);
+            return SetDeadline(Row.Deadline + (Now - outageStart), TeamAction.CompensatedForOutage);
         }
 
         var isClosed = Status == InvitationStatus.Withdrawn || Row.IsFinished;
@@ -124,7 +124,7 @@ internal sealed partial record Invitation
         var seconds = session.PausedSeconds - Session.PausedSeconds;
         return (this with { Session = session })
             .Record(EvidenceKind.Outage, Now.AddSeconds(-seconds), seconds)
-            .Audit(TeamAct.CompensatedForOutage, new() { Detail = $"{seconds}" });
+            .Audit(TeamAction.CompensatedForOutage, new() { Detail = $"{seconds}" });
     }
 
     /// <summary>Marks the end of the attempt as published, and its result as due.</summary>
@@ -159,7 +159,7 @@ internal sealed partial record Invitation
         return (this with { Row = Row with { ReopenedMinutes = null }, Session = session })
             .RetractEnd()
             .Record(EvidenceKind.Reopened, Now, minutes)
-            .Audit(TeamAct.ResumedAttempt);
+            .Audit(TeamAction.ResumedAttempt);
     }
 
     private Invitation Record(EvidenceKind kind, DateTimeOffset at, int size) =>

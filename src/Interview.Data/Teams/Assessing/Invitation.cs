@@ -11,7 +11,7 @@ internal sealed partial record Invitation(
     CandidateRow Row, SessionRow? Session, AssessmentTerms Terms, DateTimeOffset Now)
 {
     /// <summary>The audit entries to commit with this state.</summary>
-    public ImmutableList<(TeamAct Act, AuditDetails Details)> AuditEntries { get; private init; } = [];
+    public ImmutableList<(TeamAction Act, AuditDetails Details)> AuditEntries { get; private init; } = [];
 
     /// <summary>The event to add to the candidate's report, if any.</summary>
     public Evidence? Evidence { get; private init; }
@@ -68,7 +68,7 @@ internal sealed partial record Invitation(
 
         return With(Row with { Deadline = Terms.RenewDeadline(Row.Deadline, Now) })
             .ReplaceLink(LinkKey.Hash(key))
-            .Audit(TeamAct.RenewedInvitation);
+            .Audit(TeamAction.RenewedInvitation);
     }
 
     public TeamResult<Invitation> Withdraw()
@@ -78,7 +78,7 @@ internal sealed partial record Invitation(
             return TeamOutcome.AlreadyStarted;
         }
 
-        return Row.KeyHash is null ? this : ReplaceLink(hash: null).Audit(TeamAct.WithdrewCandidate);
+        return Row.KeyHash is null ? this : ReplaceLink(hash: null).Audit(TeamAction.WithdrewCandidate);
     }
 
     /// <summary>Changes the extra time and the deadline before the start. Null keeps a value.</summary>
@@ -118,7 +118,7 @@ internal sealed partial record Invitation(
     {
         var closed = Reopen(minutes: 0).Value ?? this;
         return closed.With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
-            TeamAct.DecidedCandidate,
+            TeamAction.DecidedCandidate,
             new() { Detail = $"{decision}", Before = $"{Row.Decision}", After = $"{decision}", Reason = reason });
     }
 
@@ -126,7 +126,9 @@ internal sealed partial record Invitation(
     public Invitation PublishStatus() => With(Row with { PublishedStatus = Status });
 
     public Invitation RequestDeletion() =>
-        Row.DeletionAskedAt is null ? With(Row with { DeletionAskedAt = Now }).Audit(TeamAct.AskedForDeletion) : this;
+        Row.DeletionAskedAt is null
+            ? With(Row with { DeletionAskedAt = Now }).Audit(TeamAction.AskedForDeletion)
+            : this;
 
     /// <summary>Removes the person from the team's records, but keeps their answers.</summary>
     public Invitation Anonymize()
@@ -140,12 +142,14 @@ internal sealed partial record Invitation(
             LockedKey = null,
             ReopenedMinutes = null,
         }).ReleaseBrowser();
-        return Row.IsColleague ? anonymous : anonymous.Audit(TeamAct.WithdrewApplication);
+        return Row.IsColleague ? anonymous : anonymous.Audit(TeamAction.WithdrewApplication);
     }
 
     /// <summary>Repeats an action that a restored backup lacks. The caller restores its audit entry.</summary>
     public Invitation Replay(AuditEntryRow entry, string? linkHash) =>
-        entry.Act == TeamAct.AskedForDeletion ? With(Row with { DeletionAskedAt = entry.At }) : ReplaceLink(linkHash);
+        entry.Act == TeamAction.AskedForDeletion
+            ? With(Row with { DeletionAskedAt = entry.At })
+            : ReplaceLink(linkHash);
 
     private TeamOutcome RefuseForStatus() => Status switch
     {
@@ -162,10 +166,10 @@ internal sealed partial record Invitation(
     private Invitation SetExtraTime(int minutes) => minutes == Row.ExtraMinutes
         ? this
         : With(Row with { ExtraMinutes = minutes }).Audit(
-            TeamAct.SetExtraTime,
+            TeamAction.SetExtraTime,
             new() { Detail = $"{minutes}", Before = $"{Row.ExtraMinutes} minutes", After = $"{minutes} minutes" });
 
-    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAct act = TeamAct.SetDeadline) =>
+    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAction act = TeamAction.SetDeadline) =>
         deadline == Row.Deadline ? this : With(Row with { Deadline = deadline }).Audit(act, new()
         {
             Before = TermsDiff.FormatTime(Terms.ClampDeadline(Row.Deadline)),
@@ -174,6 +178,6 @@ internal sealed partial record Invitation(
 
     private Invitation With(CandidateRow row) => this with { Row = row };
 
-    private Invitation Audit(TeamAct act, AuditDetails? details = null) =>
+    private Invitation Audit(TeamAction act, AuditDetails? details = null) =>
         this with { AuditEntries = AuditEntries.Add((act, details ?? new())) };
 }

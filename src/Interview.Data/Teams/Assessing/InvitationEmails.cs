@@ -19,9 +19,9 @@ public static class InvitationEmails
     /// </summary>
     /// <remarks>Invitations, decisions, and samples each have a limit of their own.</remarks>
     internal static async Task<bool> TryReserveQuota(
-        TeamContext work, int count, TeamAct act = TeamAct.EmailedInvitations)
+        TeamContext work, int count, TeamAction act = TeamAction.EmailedInvitations)
     {
-        var limit = act == TeamAct.EmailedSample ? SamplesPerDay : PerDay;
+        var limit = act == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
         var owners = await QueryOwners(work.Db).Where(row => row.OrganizationId == work.Organization)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
@@ -47,7 +47,7 @@ public static class InvitationEmails
         db.Members.Where(row => row.Role == TeamRole.Owner);
 
     /// <summary>Returns the number of emails that an owner's organizations sent in the last 24 hours.</summary>
-    private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAct act)
+    private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction act)
     {
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);
         var since = work.Now.AddDays(-1);

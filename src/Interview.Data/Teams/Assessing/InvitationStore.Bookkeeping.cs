@@ -35,7 +35,7 @@ internal static partial class InvitationStore
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DecisionEmailState, state));
 
     public static Task<int> SetSentDecision(
-        IQueryable<CandidateRow> rows, DecisionLetter letter, EmailState state, DateTimeOffset now) =>
+        IQueryable<CandidateRow> rows, DecisionMailing letter, EmailState state, DateTimeOffset now) =>
         rows.ExecuteUpdateAsync(set => set
             .SetProperty(row => row.SentDecision, letter.Decision)
             .SetProperty(row => row.DecisionMessage, letter.Message)

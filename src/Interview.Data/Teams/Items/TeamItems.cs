@@ -171,7 +171,7 @@ public sealed class TeamItems
 
             var count = await waiting.ExecuteUpdateAsync(
                 rows => rows.SetProperty(row => row.State, ItemState.Published));
-            await work.WriteAuditEntry(TeamAct.PublishedWaitingItems, organization, $"{count}");
+            await work.WriteAuditEntry(TeamAction.PublishedWaitingItems, organization, $"{count}");
             return count;
         }, cancel);
 
@@ -257,7 +257,7 @@ public sealed class TeamItems
         var outcome = await Save(work, [question]);
         if (!wasPublished && await published.AnyAsync())
         {
-            await work.WriteAuditEntry(TeamAct.PublishedItem, key, question.Title);
+            await work.WriteAuditEntry(TeamAction.PublishedItem, key, question.Title);
         }
 
         return outcome;
@@ -319,7 +319,7 @@ public sealed class TeamItems
         await ItemEvents.Add(work, item.Id, item.ContentHash, step, comment);
         if (step is ItemStep.Published or ItemStep.Retired)
         {
-            var act = step == ItemStep.Published ? TeamAct.PublishedItem : TeamAct.RetiredItem;
+            var act = step == ItemStep.Published ? TeamAction.PublishedItem : TeamAction.RetiredItem;
             await work.WriteAuditEntry(act, item.Id, ToItem(item)?.Question.Title ?? "");
         }
 

@@ -6,7 +6,7 @@ namespace Interview.Data.Teams.Keys;
 /// <param name="Name">A label that describes the key's purpose.</param>
 /// <param name="Scopes">The key's permissions.</param>
 /// <param name="Maker">The key's creator.</param>
-public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffset CreatedAt, Maker Maker);
+public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffset CreatedAt, GrantCreator Maker);
 
 /// <summary>A client authenticated with an API key.</summary>
 /// <param name="Key">The key's ID, which services accept instead of a member's ID.</param>

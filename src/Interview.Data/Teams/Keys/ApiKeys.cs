@@ -95,7 +95,7 @@ public sealed class ApiKeys
             CreatedAt = work.Now,
         };
         work.Db.ApiKeys.Add(row);
-        await work.WriteAuditEntry(TeamAct.CreatedKey, row.Id, row.Name);
+        await work.WriteAuditEntry(TeamAction.CreatedKey, row.Id, row.Name);
         return row.Id;
     }
 
@@ -110,7 +110,7 @@ public sealed class ApiKeys
 
         await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
-        await work.WriteAuditEntry(TeamAct.WithdrewKey, key, name);
+        await work.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
         return TeamOutcome.Succeeded;
     }
 

@@ -11,10 +11,10 @@ internal static class SuspendedKeys
 {
     /// <summary>Queries the audit entries that record the creation of suspended keys.</summary>
     public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(made =>
-        made.Act == TeamAct.CreatedKey
+        made.Act == TeamAction.CreatedKey
         && db.Accounts.Any(maker => maker.Id == made.By && maker.BlockedAt != null)
         && !db.AuditEntries.Any(kept => kept.OrganizationId == made.OrganizationId
-            && kept.Act == TeamAct.KeptLeftover
+            && kept.Act == TeamAction.KeptLeftover
             && kept.Subject == made.Subject
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));
 

@@ -30,7 +30,7 @@ public sealed class Estimates
     /// <summary>
     /// Returns a member's estimates, plus the others' once at least three members, and all who started, have finished.
     /// </summary>
-    public Task<EstimateSheet?> GetSheet(
+    public Task<EstimateOverview?> GetSheet(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Review, async work =>
             await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
@@ -126,7 +126,7 @@ public sealed class Estimates
         var after = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
         if (after.ListComplete(slots).Find(judge => judge.Member == work.User) is { } completed)
         {
-            await work.WriteAuditEntry(TeamAct.Estimated, assessment, new AuditDetails
+            await work.WriteAuditEntry(TeamAction.Estimated, assessment, new AuditDetails
             {
                 Detail = DescribeTiming(completed.FollowsScores),
                 Before = DescribePassingScore(before.ComputePassingScore(slots)),
@@ -169,7 +169,7 @@ public sealed class Estimates
         return pending;
     }
 
-    private async Task<EstimateSheet> BuildSheet(TeamContext work, StoredAttempts sheets, CancellationToken cancel)
+    private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts sheets, CancellationToken cancel)
     {
         var estimates = await StoredEstimates.Load(work.Db, sheets.Assessment.Id, cancel);
         var members = await work.Db.Members.Where(member => member.OrganizationId == work.Organization)
@@ -195,7 +195,7 @@ public sealed class Estimates
                 [.. others.Select(judge => judge.Estimates[slot.Number])]));
         }
 
-        return new EstimateSheet(
+        return new EstimateOverview(
             [.. slots], [.. others.Select(judge => members.GetValueOrDefault(judge.Member))], done.Count, busy);
     }
 

@@ -22,8 +22,8 @@ internal sealed class Standings
         var scored = attempts.FindAll(attempt => attempt is { IsTrial: false, IsScored: true });
         MaxPoints = slots.Sum(slot => slot.Points);
         Test = ComputeStatistics(slots, scored);
-        Precision = Precision.Of(slots.Select(slot => slot.Points), Test, passingScore);
-        _ease = DrawLuck.Ease([.. scored.SelectMany(ComputeScoreDeltas)]);
+        Precision = Precision.Compute(slots.Select(slot => slot.Points), Test, passingScore);
+        _ease = DrawBalancing.ComputeEase([.. scored.SelectMany(ComputeScoreDeltas)]);
     }
 
     /// <summary>The maximum possible points.</summary>

@@ -24,7 +24,7 @@ internal sealed record StoredEstimates(ImmutableArray<MemberEstimates> Judges)
         [.. Judges.Where(judge => slots.All(slot => judge.Estimates.ContainsKey(slot.Number)))];
 
     /// <summary>Returns the passing score, or null until enough members have finished estimating.</summary>
-    public CutScore? ComputePassingScore(ImmutableArray<SetSlot> slots) => CutScore.Of(
+    public CutScore? ComputePassingScore(ImmutableArray<SetSlot> slots) => CutScore.Compute(
         [.. slots.Select(slot => slot.Points)],
         ListComplete(slots).Select(judge => slots.Select(slot => judge.Estimates[slot.Number])));
 }

@@ -47,7 +47,7 @@ public sealed class TypedPassingScores
 
             var unscaled = rounded / GetCountedShare(stored);
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(item => item.PassingScore, unscaled));
-            await work.WriteAuditEntry(TeamAct.SetPassingScore, assessment, new AuditDetails
+            await work.WriteAuditEntry(TeamAction.SetPassingScore, assessment, new AuditDetails
             {
                 Detail = Estimates.DescribeTiming(await Estimates.HasScores(work, assessment)),
                 Before = Describe(FindTyped(stored), maxPoints),

@@ -37,7 +37,7 @@ public sealed class BlindGrading
                 work, assessments.Where(row => !largeIds.Contains(row.Id)), WrittenAnswers.MayNeedGrading, cancel);
             var counts = small.ToDictionary(
                 stored => stored.Assessment,
-                stored => stored.Grade(drawsVariants: false).Sum(paper => paper.ListAwaitingGrade(user).Count()));
+                stored => stored.Grade(drawsVariants: false).Sum(graded => graded.ListAwaitingGrade(user).Count()));
             foreach (var row in large)
             {
                 counts[row] = (await _cohorts.Load(work, row, cancel)).CountAwaitingGrade(user);
@@ -68,7 +68,7 @@ public sealed class BlindGrading
         Guid organization,
         Guid assessment,
         Guid attempt,
-        ReviewMark mark,
+        RubricGrade mark,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
@@ -98,16 +98,16 @@ public sealed class BlindGrading
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    private static IEnumerable<AttemptItem> ListGradable(GradedAttempt paper, Guid member) =>
-        paper.Items.Where(item => item.TakesMarks && item.FindGradeBy(member) is not null)
-            .Concat(paper.ListAwaitingGrade(member));
+    private static IEnumerable<AttemptItem> ListGradable(GradedAttempt graded, Guid member) =>
+        graded.Items.Where(item => item.TakesMarks && item.FindGradeBy(member) is not null)
+            .Concat(graded.ListAwaitingGrade(member));
 
     private static List<GradingBatch> GroupByQuestion(List<GradedAttempt> attempts, Guid member) =>
     [
         .. attempts
             .SelectMany(
-                paper => ListGradable(paper, member),
-                (paper, item) => new BlindAnswer(paper.Session, item with { Score = null }, item.FindGradeBy(member)))
+                graded => ListGradable(graded, member),
+                (graded, item) => new BlindAnswer(graded.Session, item with { Score = null }, item.FindGradeBy(member)))
             .GroupBy(answer => answer.Item.ContentHash, StringComparer.Ordinal)
             .OrderBy(same => same.Min(answer => answer.Item.Slot?.Number))
             .ThenBy(same => same.Key, StringComparer.Ordinal)

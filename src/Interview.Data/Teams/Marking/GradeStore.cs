@@ -17,11 +17,11 @@ internal static class GradeStore
     /// <param name="attempt">The attempt before these grades are applied.</param>
     /// <param name="comment">The member's comment on the whole attempt, or null to leave it unchanged.</param>
     public static async Task Save(
-        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks, string? comment)
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks, string? comment)
     {
         var (candidate, member) = (attempt.Candidate!, work.User);
         var items = attempt.Items.ToDictionary(item => item.Place);
-        var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<ReviewMark>().ToList();
+        var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
         var all = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
             .UnionBy(before, mark => mark.Place).OrderBy(mark => mark.Place);
         var own = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
@@ -31,7 +31,7 @@ internal static class GradeStore
         {
             CandidateId = candidate.Id,
             ReviewerId = member,
-            Marks = ReviewMark.Serialize(all),
+            Marks = RubricGrade.Serialize(all),
             Comment = comment,
             At = work.Now,
         });
@@ -47,7 +47,7 @@ internal static class GradeStore
         var isChange = marks.Any(mark => before.Exists(reviewMark => reviewMark.Place == mark.Place));
         var detail = marks is [var only] ? items[only.Place].Question.Title : "";
         await work.WriteAuditEntry(
-            isChange ? TeamAct.ChangedMark : TeamAct.MarkedAnswers,
+            isChange ? TeamAction.ChangedMark : TeamAction.MarkedAnswers,
             candidate.AssessmentId,
             new AuditDetails { Detail = detail });
     }
@@ -60,7 +60,7 @@ internal static class GradeStore
         foreach (var review in await reviews.ToListAsync())
         {
             var own = reviews.Where(row => row.ReviewerId == review.ReviewerId);
-            var marks = ReviewMark.Deserialize(review.Marks);
+            var marks = RubricGrade.Deserialize(review.Marks);
             if (marks is [var only] && only.Place == place && review.Comment.Length == 0)
             {
                 // A review without grades would mean that the member chose not to grade.
@@ -68,20 +68,20 @@ internal static class GradeStore
                 continue;
             }
 
-            var others = ReviewMark.Serialize(marks.Where(mark => mark.Place != place));
+            var others = RubricGrade.Serialize(marks.Where(mark => mark.Place != place));
             await own.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, others));
         }
     }
 
     /// <summary>Notifies the other graders if these grades differ too much from another reviewer's.</summary>
     private static async Task RequestThirdGrade(
-        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks)
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
     {
         var disputed = (
             from item in attempt.Items
             join mark in marks on item.Place equals mark.Place
             let others = item.Marks.RemoveAll(given => given.Reviewer == work.User)
-            where others is [var other] && DoubleMarking.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
+            where others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
             select others[0].Reviewer).ToList();
         if (disputed.Count > 0)
         {

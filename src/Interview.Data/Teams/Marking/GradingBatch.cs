@@ -17,7 +17,7 @@ public sealed record GradingBatch(string ContentHash, ImmutableArray<BlindAnswer
 /// <param name="Attempt">The attempt's ID. No page reveals which candidate it belongs to.</param>
 /// <param name="Item">The question and the answer.</param>
 /// <param name="Own">The member's own grade, if any.</param>
-public sealed record BlindAnswer(Guid Attempt, AttemptItem Item, ReviewMark? Own);
+public sealed record BlindAnswer(Guid Attempt, AttemptItem Item, RubricGrade? Own);
 
 /// <summary>An assessment with answers awaiting a member's grades.</summary>
 /// <param name="Answers">The number of answers awaiting the member's grade.</param>

@@ -22,7 +22,7 @@ public sealed record GradingReport(
     public int Agreed => Points - Questions.SelectMany(question => question.Points).Sum(point => point.Differences);
 
     /// <summary>Whether agreement is high enough that one reviewer per answer would suffice.</summary>
-    public bool IsOneEnough => DoubleMarking.IsOneEnough(Compared, Agreed, Points);
+    public bool IsOneEnough => DoubleGrading.IsOneEnough(Compared, Agreed, Points);
 }
 
 /// <summary>A member who is eligible to grade, and their progress.</summary>
@@ -52,7 +52,7 @@ public sealed record QuestionGrading(
     internal static QuestionGrading Of(List<AttemptItem> answers, List<(ReviewerGrade One, ReviewerGrade Other)> pairs)
     {
         var differences = pairs
-            .SelectMany(pair => DoubleMarking.Differences(pair.One.Mark.Found, pair.Other.Mark.Found))
+            .SelectMany(pair => DoubleGrading.Differences(pair.One.Mark.Found, pair.Other.Mark.Found))
             .CountBy(point => point).ToDictionary();
         return new QuestionGrading(
             answers[0].Question.Title,

@@ -50,8 +50,8 @@ public sealed class GradingTeams
             }
 
             await TeamNotifications.NotifyGradesDue(work, assessment, [marker]);
-            var addition = marker == user ? TeamAct.StartedMarking : TeamAct.AskedMarker;
-            await work.WriteAuditEntry(isWanted ? addition : TeamAct.StoppedMarking, assessment);
+            var addition = marker == user ? TeamAction.StartedMarking : TeamAction.AskedMarker;
+            await work.WriteAuditEntry(isWanted ? addition : TeamAction.StoppedMarking, assessment);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -69,7 +69,7 @@ public sealed class GradingTeams
 
             await FinalResultPublisher.FlagAssessment(work, assessment);
             var details = new AuditDetails { Before = isWanted ? "2" : "1", After = isWanted ? "1" : "2" };
-            await work.WriteAuditEntry(TeamAct.SetReviewers, assessment, details);
+            await work.WriteAuditEntry(TeamAction.SetReviewers, assessment, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -93,8 +93,8 @@ public sealed class GradingTeams
 
     private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
-        var papers = await _written.Load(work.Db, assessment, work.Now, cancel);
-        var answers = papers.SelectMany(paper => paper.Items).Where(item => item.TakesMarks).ToList();
+        var attempts = await _written.Load(work.Db, assessment, work.Now, cancel);
+        var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesMarks).ToList();
         var markers = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
         var members = await Graders.QueryEligible(work.Db, assessment.Id)
             .OrderBy(member => member.JoinedAt)
@@ -114,7 +114,7 @@ public sealed class GradingTeams
                     member.Email,
                     markers.Contains(member.Id),
                     answers.Count(item => item.FindGradeBy(member.Id) is not null),
-                    papers.Sum(paper => paper.ListAwaitingGrade(member.Id).Count()),
+                    attempts.Sum(attempt => attempt.ListAwaitingGrade(member.Id).Count()),
                     ComputeLeniency(pairs, member.Id))),
             ],
             [

@@ -33,15 +33,15 @@ internal static class ReviewScoring
             || item.Question is not OpenQuestion
             || sitting.Candidate is not { Decision: Decision.Open };
         var needed = isSingle ? 1
-            : found is [var first, var other] && DoubleMarking.NeedThird(first, other, points) ? 3
+            : found is [var first, var other] && DoubleGrading.NeedThird(first, other, points) ? 3
             : 2;
         return item with
         {
             Marks = marks,
             MarksMissing = item.TakesMarks ? Math.Max(0, needed - marks.Length) : 0,
             Score = marks.IsEmpty ? item.Response is null ? item.Score : null
-                : marks.Any(given => given.Mark.IsThird) ? DoubleMarking.Majority(found, points)
-                : DoubleMarking.Mean(found, points),
+                : marks.Any(given => given.Mark.IsThird) ? DoubleGrading.Majority(found, points)
+                : DoubleGrading.Mean(found, points),
         };
     }
 }

@@ -30,7 +30,8 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
                 var over = GradedAttempts.QueryFinishedIds(work.Db, assessment.Id, work.Now)
                     .Where(session => candidates.Any(candidateRow => candidateRow.SessionId == session));
                 hidden.UnionWith((await Load(work.Db, assessment, over, cancel))
-                    .Where(paper => paper.ListAwaitingGrade(work.User).Any()).Select(paper => paper.Candidate!.Id));
+                    .Where(attempt => attempt.ListAwaitingGrade(work.User).Any())
+                    .Select(attempt => attempt.Candidate!.Id));
             }
         }
 

@@ -40,7 +40,7 @@ public sealed class AuditLog
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.Downloaded, assessment ?? organization, $"{Download.Log}");
+            await work.WriteAuditEntry(TeamAction.Downloaded, assessment ?? organization, $"{Download.Log}");
             return TeamOutcome.Succeeded;
         }, cancel);
         if (outcome != TeamOutcome.Succeeded)
@@ -63,7 +63,7 @@ public sealed class AuditLog
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.Downloaded, subject, $"{download}");
+            await work.WriteAuditEntry(TeamAction.Downloaded, subject, $"{download}");
             return TeamOutcome.Succeeded;
         }, cancel);
 

@@ -7,8 +7,8 @@ namespace Interview.Data.Teams.Members;
 /// <summary>Uses the audit log to find who created each means of access to an organization.</summary>
 internal sealed class CreatorLookup
 {
-    private static readonly List<TeamAct> CreationActions =
-        [TeamAct.InvitedMember, TeamAct.CreatedKey, TeamAct.SharedReport, TeamAct.AddedWebhook, TeamAct.SetJoinRule];
+    private static readonly List<TeamAction> CreationActions =
+        [TeamAction.InvitedMember, TeamAction.CreatedKey, TeamAction.SharedReport, TeamAction.AddedWebhook, TeamAction.SetJoinRule];
 
     private readonly ILookup<Guid, CreationEntry> _entries;
 
@@ -30,16 +30,17 @@ internal sealed class CreatorLookup
     }
 
     /// <summary>Returns the creator of an invitation, key, webhook, or join rule.</summary>
-    public Maker GetCreator(Guid thing) => GetFirstCreator(_entries[thing]);
+    public GrantCreator GetCreator(Guid thing) => GetFirstCreator(_entries[thing]);
 
     /// <summary>
     /// Returns the creator of a results link. The audit log records its assessment, time, and lifetime in days.
     /// </summary>
-    public Maker GetCreator(ReportLinkRow link) => GetFirstCreator(_entries[link.AssessmentId].Where(entry =>
+    public GrantCreator GetCreator(ReportLinkRow link) => GetFirstCreator(_entries[link.AssessmentId].Where(entry =>
         entry.Entry.At.AddDays(int.Parse(entry.Entry.Detail, CultureInfo.InvariantCulture)) == link.ExpiresAt));
 
-    private static Maker GetFirstCreator(IEnumerable<CreationEntry> entries) =>
-        entries.Select(entry => new Maker(entry.Entry.By, entry.Email)).FirstOrDefault(new Maker(Guid.Empty, null));
+    private static GrantCreator GetFirstCreator(IEnumerable<CreationEntry> entries) =>
+        entries.Select(entry => new GrantCreator(entry.Entry.By, entry.Email))
+            .FirstOrDefault(new GrantCreator(Guid.Empty, null));
 
     private sealed record CreationEntry(AuditEntryRow Entry, string? Email);
 }

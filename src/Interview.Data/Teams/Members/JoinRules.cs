@@ -81,7 +81,7 @@ public sealed class JoinRules
                 Role = role,
             };
             work.Db.JoinRules.Add(rule);
-            await work.WriteAuditEntry(TeamAct.SetJoinRule, rule.Id, domain);
+            await work.WriteAuditEntry(TeamAction.SetJoinRule, rule.Id, domain);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -137,14 +137,14 @@ public sealed class JoinRules
         await TeamContext.Lock(db, organization);
         if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user)
             || await db.AuditEntries.AnyAsync(row =>
-                row.OrganizationId == organization && row.Act == TeamAct.RemovedMember && row.Subject == user))
+                row.OrganizationId == organization && row.Act == TeamAction.RemovedMember && row.Subject == user))
         {
             return false;
         }
 
         db.Members.Add(Organizations.CreateMemberRow(organization, user, rule.Role, now));
         await new TeamContext(db, user, organization, rule.Role, now)
-            .WriteAuditEntry(TeamAct.Joined, user, rule.Domain);
+            .WriteAuditEntry(TeamAction.Joined, user, rule.Domain);
         return true;
     }
 
@@ -163,7 +163,7 @@ public sealed class JoinRules
             return TeamOutcome.NotFound;
         }
 
-        await work.WriteAuditEntry(TeamAct.RemovedJoinRule, rule, domain);
+        await work.WriteAuditEntry(TeamAction.RemovedJoinRule, rule, domain);
         return TeamOutcome.Succeeded;
     }
 

@@ -2,7 +2,7 @@ namespace Interview.Data.Teams.Members;
 
 /// <summary>An unused invitation to join a team.</summary>
 /// <param name="Role">The role that the new member gets.</param>
-public sealed record MemberInvitation(Guid Id, TeamRole Role, DateTimeOffset ExpiresAt, Maker Maker);
+public sealed record MemberInvitation(Guid Id, TeamRole Role, DateTimeOffset ExpiresAt, GrantCreator Maker);
 
 /// <summary>The details shown to someone who opens a team invitation link.</summary>
 /// <param name="Organization">The organization's name.</param>

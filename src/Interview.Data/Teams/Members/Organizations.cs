@@ -57,7 +57,8 @@ public sealed class Organizations
             db.Organizations.Add(
                 new OrganizationRow { Id = id, Name = name.Trim(), CreatedAt = now, SkipsQuestionApproval = true });
             db.Members.Add(CreateMemberRow(id, user, TeamRole.Owner, now));
-            await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(TeamAct.CreatedOrganization, id);
+            await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(
+                TeamAction.CreatedOrganization, id);
             return id;
         }, cancel);
 
@@ -124,7 +125,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.RenamedOrganization, organization, details);
+            await work.WriteAuditEntry(TeamAction.RenamedOrganization, organization, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -142,7 +143,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.ChangedApproval, organization, isWanted ? "on" : "off");
+            await work.WriteAuditEntry(TeamAction.ChangedApproval, organization, isWanted ? "on" : "off");
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -158,7 +159,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.ChangedSetReviews, organization, isWanted ? "on" : "off");
+            await work.WriteAuditEntry(TeamAction.ChangedSetReviews, organization, isWanted ? "on" : "off");
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -194,7 +195,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.WithdrewInvitation, invitation);
+            await work.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -237,7 +238,8 @@ public sealed class Organizations
 
             var now = _time.GetNow();
             db.Members.Add(CreateMemberRow(organization, user, invitation.Role, now));
-            await new TeamContext(db, user, organization, invitation.Role, now).WriteAuditEntry(TeamAct.Joined, user);
+            await new TeamContext(db, user, organization, invitation.Role, now).WriteAuditEntry(
+                TeamAction.Joined, user);
             return organization;
         },
         cancel);
@@ -266,7 +268,7 @@ public sealed class Organizations
             }
 
             var details = new AuditDetails { Detail = $"{role}", Before = $"{before!.Role}", After = $"{role}" };
-            await work.WriteAuditEntry(TeamAct.ChangedRole, member, details);
+            await work.WriteAuditEntry(TeamAction.ChangedRole, member, details);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -285,7 +287,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAct.RemovedMember, member);
+            await work.WriteAuditEntry(TeamAction.RemovedMember, member);
             return TeamOutcome.Succeeded;
         }, cancel);
 
@@ -308,7 +310,7 @@ public sealed class Organizations
             ExpiresAt = work.Now + InvitationLifetime,
         };
         work.Db.MemberInvitations.Add(invitation);
-        await work.WriteAuditEntry(TeamAct.InvitedMember, invitation.Id, $"{role}");
+        await work.WriteAuditEntry(TeamAction.InvitedMember, invitation.Id, $"{role}");
         return key;
     }
 

@@ -21,7 +21,7 @@ namespace Interview.Data.Teams.Members;
 /// <item>Losing the right to review revokes their access to candidates' interview rooms.</item>
 /// <item>A role change clears a viewer's assigned assessments, so a new viewer sees none.</item>
 /// <item>Leaving deletes their trial runs and their drafts on the organization's pages.</item>
-/// <item>Keys and similar access stay, as others rely on them. <see cref="Leftovers"/> lets owners decide.</item>
+/// <item>Keys and similar access stay, as others rely on them. <see cref="OrphanedGrants"/> lets owners decide.</item>
 /// <item>Their grades, notes, and decisions are kept, as are candidates' links.</item>
 /// </list>
 /// </remarks>
@@ -34,9 +34,9 @@ internal static class TeamOffboarding
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
         db.MemberInvitations.Where(invitation => db.AuditEntries.Any(made =>
             made.OrganizationId == invitation.OrganizationId
-            && made.Act == TeamAct.InvitedMember
+            && made.Act == TeamAction.InvitedMember
             && made.Subject == invitation.Id
-            && db.Accounts.Any(maker => maker.Id == made.By && maker.BlockedAt == null)
+            && db.Accounts.Any(creator => creator.Id == made.By && creator.BlockedAt == null)
             && db.Members.Any(member => member.OrganizationId == made.OrganizationId
                 && member.UserId == made.By
                 && ManagerRoles.Contains(member.Role))));

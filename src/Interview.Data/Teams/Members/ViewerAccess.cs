@@ -48,7 +48,7 @@ public sealed class ViewerAccess
             }
 
             await work.WriteAuditEntry(
-                TeamAct.GaveAssessments,
+                TeamAction.GaveAssessments,
                 member,
                 new AuditDetails
                 {

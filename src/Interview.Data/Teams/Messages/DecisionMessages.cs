@@ -61,7 +61,7 @@ public sealed class DecisionMessages
     /// </summary>
     /// <returns>The number of candidates notified.</returns>
     public async Task<TeamResult<int>> Send(
-        Guid user, Guid organization, Guid assessment, DecisionLetter letter, CancellationToken cancel = default)
+        Guid user, Guid organization, Guid assessment, DecisionMailing letter, CancellationToken cancel = default)
     {
         if (!letter.IsValid)
         {
@@ -82,7 +82,7 @@ public sealed class DecisionMessages
             var count = unnotified.Count(row => emails.ContainsKey(row.Id));
             if (count > 0)
             {
-                var isReserved = await InvitationEmails.TryReserveQuota(work, count, TeamAct.EmailedDecisions);
+                var isReserved = await InvitationEmails.TryReserveQuota(work, count, TeamAction.EmailedDecisions);
                 if (!isReserved)
                 {
                     return TeamOutcome.TooManyDecisionEmails;
@@ -102,7 +102,7 @@ public sealed class DecisionMessages
     private static IQueryable<CandidateRow> QueryReachable(InterviewDb db, Guid assessment) =>
         db.Candidates.Where(row => row.AssessmentId == assessment && !row.IsColleague && row.Name != null);
 
-    private static IQueryable<CandidateRow> QueryUnnotified(InterviewDb db, Guid assessment, DecisionLetter letter)
+    private static IQueryable<CandidateRow> QueryUnnotified(InterviewDb db, Guid assessment, DecisionMailing letter)
     {
         var (ids, decision) = (letter.Candidates.ToList(), letter.Decision);
         return QueryReachable(db, assessment)
@@ -118,7 +118,7 @@ public sealed class DecisionMessages
             ? new SentDecision(sent, message, at, row.DecisionEmailState)
             : null);
 
-    private static async Task Notify(TeamContext work, Guid candidate, DecisionLetter letter, byte[]? email)
+    private static async Task Notify(TeamContext work, Guid candidate, DecisionMailing letter, byte[]? email)
     {
         var state = email is null ? EmailState.NoServer : EmailState.Waiting;
         await InvitationStore.SetSentDecision(work.QueryCandidate(candidate), letter, state, work.Now);
@@ -131,10 +131,11 @@ public sealed class DecisionMessages
                 email, work.Now, EmailQueue.MaxLifetime, candidate: candidate, later: FollowUpEmailKind.Decision));
         }
 
-        await work.WriteAuditEntry(TeamAct.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
+        await work.WriteAuditEntry(
+            TeamAction.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
     }
 
-    private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionLetter letter) =>
+    private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionMailing letter) =>
         !letter.SavesAsTemplate ? Task.CompletedTask
         : letter.Decision == Decision.Advance
             ? assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, letter.Message))
@@ -144,7 +145,7 @@ public sealed class DecisionMessages
     /// Builds the encrypted emails, keyed by candidate. Returns null if the assessment doesn't exist.
     /// </summary>
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
-        TeamContext work, Guid assessment, DecisionLetter letter, CancellationToken cancel)
+        TeamContext work, Guid assessment, DecisionMailing letter, CancellationToken cancel)
     {
         if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } own)
         {

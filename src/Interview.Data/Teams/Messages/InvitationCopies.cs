@@ -27,7 +27,7 @@ public sealed class InvitationCopies
                 return TeamOutcome.UnconfirmedEmail;
             }
 
-            if (!await InvitationEmails.TryReserveQuota(work, 1, TeamAct.EmailedSample))
+            if (!await InvitationEmails.TryReserveQuota(work, 1, TeamAction.EmailedSample))
             {
                 return TeamOutcome.TooManySamples;
             }

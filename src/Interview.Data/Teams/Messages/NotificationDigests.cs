@@ -120,4 +120,4 @@ public sealed record Digest(Guid User, Guid Organization, string Address, Immuta
 /// <summary>One kind of team event in an email digest, with its subject and count.</summary>
 /// <param name="Subject">The assessment, the question set, or the question.</param>
 /// <param name="Count">The number of occurrences.</param>
-public sealed record Notice(News Kind, Guid Subject, int Count);
+public sealed record Notice(NoticeKinds Kind, Guid Subject, int Count);

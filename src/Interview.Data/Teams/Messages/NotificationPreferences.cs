@@ -6,8 +6,9 @@ namespace Interview.Data.Teams.Messages;
 /// <summary>Stores each member's email notification preferences.</summary>
 public sealed class NotificationPreferences
 {
-    private const News ForReviewers = News.MarksDue | News.ApprovalDue;
-    private const News ForCurators = News.ChangesWanted | News.DeletionAsked | News.InvitationProblems;
+    private const NoticeKinds ForReviewers = NoticeKinds.MarksDue | NoticeKinds.ApprovalDue;
+    private const NoticeKinds ForCurators =
+        NoticeKinds.ChangesWanted | NoticeKinds.DeletionAsked | NoticeKinds.InvitationProblems;
 
     private readonly TeamAuthorizer _authorizer;
 
@@ -17,21 +18,22 @@ public sealed class NotificationPreferences
     }
 
     /// <summary>Returns the notifications available to a role.</summary>
-    public static News GetAvailable(TeamRole role) => News.Finished
-        | (role.Allows(TeamRight.Review) ? ForReviewers : News.None)
-        | (role.Allows(TeamRight.Curate) ? ForCurators : News.None);
+    public static NoticeKinds GetAvailable(TeamRole role) => NoticeKinds.Finished
+        | (role.Allows(TeamRight.Review) ? ForReviewers : NoticeKinds.None)
+        | (role.Allows(TeamRight.Curate) ? ForCurators : NoticeKinds.None);
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
-    public Task<News?> GetForMember(Guid user, Guid organization, CancellationToken cancel = default) =>
+    public Task<NoticeKinds?> GetForMember(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await QueryCurrentMember(work).SingleOrDefaultAsync(cancel) is { } member
                 ? GetSubscriptions(member)
-                : (News?)null, cancel);
+                : (NoticeKinds?)null, cancel);
 
     /// <summary>
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
     /// </summary>
-    public Task<TeamOutcome> Save(Guid user, Guid organization, News wanted, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Save(
+        Guid user, Guid organization, NoticeKinds wanted, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
             var offered = GetAvailable(work.Role);
@@ -45,7 +47,7 @@ public sealed class NotificationPreferences
     /// Returns a member's subscriptions. The default is their pending work, plus finished attempts for members who can
     /// invite.
     /// </summary>
-    internal static News GetSubscriptions(MemberRow member) => GetAvailable(member.Role)
+    internal static NoticeKinds GetSubscriptions(MemberRow member) => GetAvailable(member.Role)
         & (member.Wanted ?? (member.Role.Allows(TeamRight.Curate) ? GetAvailable(member.Role) : ForReviewers));
 
     private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>

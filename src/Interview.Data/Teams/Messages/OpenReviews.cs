@@ -45,22 +45,24 @@ public sealed class OpenReviews
         var isOwn = row.ChangedBy == work.User;
         var isUnchanged = steps.LastOrDefault()?.ContentHash == LinkKey.Hash(row.Draft);
         var kind =
-            row.IsInReview ? GetApprovalNotice(isOwn) : isUnchanged ? GetChangesNotice(work, isOwn, steps) : News.None;
-        return kind == News.None ? null : new OpenReview(kind, row.Id, row.Title, IsSet: true);
+            row.IsInReview
+                ? GetApprovalNotice(isOwn)
+                : isUnchanged ? GetChangesNotice(work, isOwn, steps) : NoticeKinds.None;
+        return kind == NoticeKinds.None ? null : new OpenReview(kind, row.Id, row.Title, IsSet: true);
     }
 
-    private static News GetApprovalNotice(bool isOwn) => isOwn ? News.None : News.ApprovalDue;
+    private static NoticeKinds GetApprovalNotice(bool isOwn) => isOwn ? NoticeKinds.None : NoticeKinds.ApprovalDue;
 
     /// <summary>
     /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
     /// requested the review.
     /// </summary>
-    private static News GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps) =>
+    private static NoticeKinds GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps) =>
         steps is [.., var asked, { Step: ItemStep.SentBack }]
         && (isOwn || asked.By == work.User)
         && work.Role.Allows(TeamRight.Curate)
-            ? News.ChangesWanted
-            : News.None;
+            ? NoticeKinds.ChangesWanted
+            : NoticeKinds.None;
 
     private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<ItemEventRow> steps)
     {
@@ -69,14 +71,14 @@ public sealed class OpenReviews
                 && eventRow.ContentHash == row.ContentHash
                 && eventRow.By == work.User);
         var kind = row.State == ItemState.InReview ? GetApprovalNotice(isOwn) : GetChangesNotice(work, isOwn, steps);
-        return kind != News.None && _own.ToQuestion(row) is { } question
+        return kind != NoticeKinds.None && _own.ToQuestion(row) is { } question
             ? new OpenReview(kind, row.Id, question.Title, IsSet: false)
             : null;
     }
 }
 
 /// <summary>A question or question set that a member needs to approve or revise.</summary>
-/// <param name="Kind"><see cref="News.ApprovalDue"/> or <see cref="News.ChangesWanted"/>.</param>
+/// <param name="Kind"><see cref="NoticeKinds.ApprovalDue"/> or <see cref="NoticeKinds.ChangesWanted"/>.</param>
 /// <param name="Id">The id of the set, or the key of the question.</param>
 /// <param name="IsSet">Whether it's a set.</param>
-public sealed record OpenReview(News Kind, Guid Id, string Title, bool IsSet);
+public sealed record OpenReview(NoticeKinds Kind, Guid Id, string Title, bool IsSet);

@@ -9,7 +9,8 @@ namespace Interview.Data.Teams.Messages;
 /// <summary>Queues notifications for members in the same transaction as the event.</summary>
 internal static class TeamNotifications
 {
-    private const News RoutineNews = News.Finished | News.MarksDue | News.Expired | News.Withdrew;
+    private const NoticeKinds RoutineKinds =
+        NoticeKinds.Finished | NoticeKinds.MarksDue | NoticeKinds.Expired | NoticeKinds.Withdrew;
 
     /// <summary>How long candidate notifications are batched after an email, since there can be hundreds.</summary>
     private static readonly TimeSpan CandidateDigestInterval = TimeSpan.FromHours(4);
@@ -26,9 +27,14 @@ internal static class TeamNotifications
         if (assessment is not null)
         {
             var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
-            Add(db, members, News.Finished, assessment.Id, now);
+            Add(db, members, NoticeKinds.Finished, assessment.Id, now);
             var markers = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
-            Add(db, members.FindAll(member => markers.Contains(member.UserId)), News.MarksDue, assessment.Id, now);
+            Add(
+                db,
+                members.FindAll(member => markers.Contains(member.UserId)),
+                NoticeKinds.MarksDue,
+                assessment.Id,
+                now);
             await db.SaveChangesAsync();
         }
     }
@@ -39,11 +45,11 @@ internal static class TeamNotifications
     {
         var kinds = candidates.Select(candidate => candidate.PublishedStatus switch
         {
-            InvitationStatus.Undelivered => News.Undelivered,
-            InvitationStatus.Expired => News.Expired,
-            InvitationStatus.Withdrawn when candidate.Name is null => News.Withdrew,
-            _ => News.None,
-        }).Where(kind => kind != News.None).ToList();
+            InvitationStatus.Undelivered => NoticeKinds.Undelivered,
+            InvitationStatus.Expired => NoticeKinds.Expired,
+            InvitationStatus.Withdrawn when candidate.Name is null => NoticeKinds.Withdrew,
+            _ => NoticeKinds.None,
+        }).Where(kind => kind != NoticeKinds.None).ToList();
         if (kinds.Count > 0)
         {
             var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId);
@@ -58,7 +64,7 @@ internal static class TeamNotifications
     {
         var members = await QueryMembers(work.Db, work.Organization)
             .Where(row => markers.Contains(row.UserId) && row.UserId != work.User).ToListAsync();
-        Add(work.Db, members, News.MarksDue, assessment, work.Now);
+        Add(work.Db, members, NoticeKinds.MarksDue, assessment, work.Now);
         await work.Db.SaveChangesAsync();
     }
 
@@ -67,14 +73,15 @@ internal static class TeamNotifications
     {
         if (step is ItemStep.SentToReview or ItemStep.SentBack)
         {
-            await NotifyOthers(work, step == ItemStep.SentBack ? News.ChangesWanted : News.ApprovalDue, item);
+            await NotifyOthers(
+                work, step == ItemStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue, item);
         }
     }
 
     /// <summary>
     /// Notifies everyone but the current member. Whether it's still pending for each is checked at send time.
     /// </summary>
-    public static async Task NotifyOthers(TeamContext work, News kind, Guid subject)
+    public static async Task NotifyOthers(TeamContext work, NoticeKinds kind, Guid subject)
     {
         var others = await QueryMembers(work.Db, work.Organization).Where(row => row.UserId != work.User).ToListAsync();
         Add(work.Db, others, kind, subject, work.Now);
@@ -82,13 +89,13 @@ internal static class TeamNotifications
     }
 
     /// <summary>Returns when to notify a member, given the time of their last email.</summary>
-    public static DateTimeOffset ComputeDueTime(News kind, DateTimeOffset? lastSentAt, DateTimeOffset now) =>
-        lastSentAt + (RoutineNews.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
+    public static DateTimeOffset ComputeDueTime(NoticeKinds kind, DateTimeOffset? lastSentAt, DateTimeOffset now) =>
+        lastSentAt + (RoutineKinds.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
 
     private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid organization) =>
         db.Members.Where(row => row.OrganizationId == organization);
 
-    private static void Add(InterviewDb db, List<MemberRow> members, News kind, Guid subject, DateTimeOffset now)
+    private static void Add(InterviewDb db, List<MemberRow> members, NoticeKinds kind, Guid subject, DateTimeOffset now)
     {
         db.Notices.AddRange(members.Where(
             member => NotificationPreferences.GetSubscriptions(member).HasFlag(kind)).Select(member =>

@@ -27,7 +27,7 @@ public sealed record CandidateFile(
     public bool AwaitsDecision { get; init; }
 
     /// <summary>The candidate's answers, in order.</summary>
-    public ImmutableArray<FiledAnswer> Answers { get; init; } = [];
+    public ImmutableArray<CandidateFileAnswer> Answers { get; init; } = [];
 
     /// <summary>The reviewers' comments on the whole attempt.</summary>
     public ImmutableArray<string> Comments { get; init; } = [];
@@ -56,7 +56,7 @@ public sealed record CandidateFile(
 /// <param name="Answer">The answer as plain text, or null if unanswered.</param>
 /// <param name="SavedAt">When it was last saved, or null.</param>
 /// <param name="Took">How long the candidate looked at the question.</param>
-public sealed record FiledAnswer(string Title, string? Answer, DateTimeOffset? SavedAt, TimeSpan Took)
+public sealed record CandidateFileAnswer(string Title, string? Answer, DateTimeOffset? SavedAt, TimeSpan Took)
 {
     /// <summary>Typed text that doesn't count as the answer, if any.</summary>
     public string? Uncounted { get; init; }
@@ -71,7 +71,7 @@ public sealed record FiledAnswer(string Title, string? Answer, DateTimeOffset? S
     public bool IsLeftOut { get; init; }
 
     /// <summary>Each reviewer's grade, without their names.</summary>
-    public ImmutableArray<FiledMark> Marks { get; init; } = [];
+    public ImmutableArray<CandidateFileGrade> Marks { get; init; } = [];
 }
 
 /// <summary>A reviewer's grade in a candidate's data export.</summary>
@@ -79,7 +79,7 @@ public sealed record FiledAnswer(string Title, string? Answer, DateTimeOffset? S
 /// <param name="MaxPoints">The total number of rubric points.</param>
 /// <param name="Points">The text of each rubric point met; empty if the question is withheld.</param>
 /// <param name="Comment">The reviewer's comment, if any.</param>
-public sealed record FiledMark(int Found, int MaxPoints, ImmutableArray<string> Points, string? Comment);
+public sealed record CandidateFileGrade(int Found, int MaxPoints, ImmutableArray<string> Points, string? Comment);
 
 /// <summary>The audience of a candidate's data export.</summary>
 public enum FileCopy

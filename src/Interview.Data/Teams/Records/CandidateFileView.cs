@@ -37,11 +37,11 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// <summary>
     /// Converts an answer. For an auto-graded answer, showing the points would reveal the answer key.
     /// </summary>
-    public FiledAnswer ToFiledAnswer(AttemptItem item, DateTimeOffset? savedAt)
+    public CandidateFileAnswer ToFiledAnswer(AttemptItem item, DateTimeOffset? savedAt)
     {
         var isFree = !InUse.Contains(item.Question.Id) && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
         var (isShown, isJudged) = (isFree && HasQuestions, JudgedUntil is not null);
-        return new FiledAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
+        return new CandidateFileAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
         {
             Uncounted = item.Uncounted?.Text ?? item.FailedCode,
             Question = isShown ? (item.Question.Prompt.Plain, item.Question.RightAnswer.Plain) : null,
@@ -52,7 +52,7 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
             Marks = isJudged ? [.. item.Marks.Select(given => ToFiledGrade(given.Mark))] : [],
         };
 
-        FiledMark ToFiledGrade(ReviewMark mark) => new(
+        CandidateFileGrade ToFiledGrade(RubricGrade mark) => new(
             mark.Found.Length,
             item.Rubric.Length,
             isShown ? [.. mark.Found.Order().Select(point => item.Rubric[point].Plain)] : [],

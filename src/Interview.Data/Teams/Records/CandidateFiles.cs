@@ -45,7 +45,7 @@ public sealed class CandidateFiles
 
             var outcome = await _authorizer.Write(user, organization, TeamRight.Curate, async writer =>
             {
-                await writer.WriteAuditEntry(TeamAct.DownloadedFile, candidate, $"{copy}");
+                await writer.WriteAuditEntry(TeamAction.DownloadedFile, candidate, $"{copy}");
                 return TeamOutcome.Succeeded;
             }, cancel);
             if (outcome != TeamOutcome.Succeeded)

@@ -95,7 +95,7 @@ public sealed class DemographicSurveys
             GroupTable BuildTable(GroupQuestion question) => new(question,
             [
                 .. AdverseImpact
-                    .Of(everyone, question.Groups.ToDictionary(
+                    .Compute(everyone, question.Groups.ToDictionary(
                         group => group, group => GetCount(question.GetCounterName(group)), StringComparer.Ordinal))
                     .Select(impact => new GroupRate(
                         impact.Group,

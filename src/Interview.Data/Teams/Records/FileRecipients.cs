@@ -15,8 +15,8 @@ namespace Interview.Data.Teams.Records;
 /// </param>
 public sealed record FileRecipients(int Members, ImmutableArray<string> Systems, ImmutableArray<AuditEntry> Acts)
 {
-    private static readonly List<TeamAct> DisclosureActions =
-        [TeamAct.SharedReport, TeamAct.Downloaded, TeamAct.DownloadedFile];
+    private static readonly List<TeamAction> DisclosureActions =
+        [TeamAction.SharedReport, TeamAction.Downloaded, TeamAction.DownloadedFile];
 
     /// <summary>
     /// Loads the recipients from the audit log. Results include a candidate once their attempt has ended.
@@ -52,7 +52,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
             [.. acts.Where(act => act.Subject == row.Id || GetDisclosureEnd(act) >= endedAt)]);
     }
 
-    private static DateTimeOffset GetDisclosureEnd(AuditEntry act) => act.Act == TeamAct.SharedReport
+    private static DateTimeOffset GetDisclosureEnd(AuditEntry act) => act.Act == TeamAction.SharedReport
         ? act.At.AddDays(int.Parse(act.Detail, CultureInfo.InvariantCulture))
         : act.At;
 }

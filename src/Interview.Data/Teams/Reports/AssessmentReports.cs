@@ -96,7 +96,7 @@ public sealed class AssessmentReports
             isBlind
                 ? []
                 : [.. reviews.Select(item =>
-                    new Review(item.By, ReviewMark.Deserialize(item.Row.Marks), item.Row.Comment))])
+                    new Review(item.By, RubricGrade.Deserialize(item.Row.Marks), item.Row.Comment))])
         {
             Scale = board.Scale,
         };

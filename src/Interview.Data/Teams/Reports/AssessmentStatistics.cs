@@ -15,12 +15,12 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Items">The per-question statistics, with the questions that need attention first.</param>
 public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<ItemReport> Items)
 {
-    internal static AssessmentStatistics Of(ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts)
+    internal static AssessmentStatistics Compute(ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts)
     {
         var items = attempts
             .SelectMany(attempt => attempt.Items, (attempt, item) => (Paper: attempt, Item: item))
             .GroupBy(asked => asked.Item.ContentHash, StringComparer.Ordinal)
-            .Select(same => ItemReport.Of([.. same]));
+            .Select(same => ItemReport.Compute([.. same]));
         return new AssessmentStatistics(
             Standings.ComputeStatistics(
                 slots,

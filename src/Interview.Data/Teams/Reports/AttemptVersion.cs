@@ -18,7 +18,7 @@ internal sealed record AttemptVersion(
     public static AttemptVersion Of(GradedAttempt attempt)
     {
         var row = attempt.Candidate;
-        var reviews = attempt.Metadata.Reviews.Select(review => (review.Reviewer, ReviewMark.Serialize(review.Marks)));
+        var reviews = attempt.Metadata.Reviews.Select(review => (review.Reviewer, RubricGrade.Serialize(review.Marks)));
         return new(attempt.Session, row?.Name, row?.Email, row?.ExternalId, row?.Decision, row?.SentDecision)
         {
             Grades = FormatGrades(reviews),

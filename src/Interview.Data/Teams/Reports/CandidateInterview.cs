@@ -13,5 +13,5 @@ public sealed record CandidateInterview(
     Guid Candidate, MockSession Session, string? By, bool IsOwn, string Notes)
 {
     /// <summary>Grades for the follow-up questions on the candidate's own answers, keyed by answer position.</summary>
-    public ImmutableDictionary<int, OpenerMark> OpenerMarks { get; init; } = [];
+    public ImmutableDictionary<int, OpenerGrade> OpenerMarks { get; init; } = [];
 }

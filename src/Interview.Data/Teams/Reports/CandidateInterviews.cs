@@ -196,10 +196,10 @@ public sealed class CandidateInterviews
     /// </summary>
     internal static async Task DeleteTeamHosted(InterviewDb db, IQueryable<CandidateRow> candidates)
     {
-        var held = db.MockSessions.Where(session => session.IsAssessed && db.CandidateInterviews.Any(
+        var rooms = db.MockSessions.Where(session => session.IsAssessed && db.CandidateInterviews.Any(
             row => row.SessionId == session.Id && candidates.Any(candidateRow => candidateRow.Id == row.CandidateId)));
-        await MockSeats.NotifyRooms(db, held);
-        await held.ExecuteDeleteAsync();
+        await MockSeats.NotifyRooms(db, rooms);
+        await rooms.ExecuteDeleteAsync();
     }
 
     /// <summary>
@@ -259,6 +259,6 @@ public sealed class CandidateInterviews
             SessionId = session,
             InterviewerId = work.User,
         });
-        return work.WriteAuditEntry(TeamAct.AddedInterview, candidate);
+        return work.WriteAuditEntry(TeamAction.AddedInterview, candidate);
     }
 }

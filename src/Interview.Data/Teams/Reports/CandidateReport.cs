@@ -39,4 +39,4 @@ public sealed record Evidence(DateTimeOffset At, EvidenceKind Kind, int Size)
 /// <param name="By">The member's email address, or null if the account was deleted.</param>
 /// <param name="Marks">The grades; empty if the member chose only to read.</param>
 /// <param name="Comment">The member's comment; may be empty.</param>
-public sealed record Review(string? By, ImmutableArray<ReviewMark> Marks, string Comment);
+public sealed record Review(string? By, ImmutableArray<RubricGrade> Marks, string Comment);

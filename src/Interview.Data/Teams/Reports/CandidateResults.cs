@@ -33,10 +33,10 @@ public sealed class CandidateResults
                 ? found
                 : null, cancel);
 
-    private static CandidateResult BuildResult(Scoreboard board, GradedAttempt paper, AttemptTime time)
+    private static CandidateResult BuildResult(Scoreboard board, GradedAttempt attempt, AttemptTime time)
     {
-        var ranked = board.Rank(paper);
-        var topics = board.RedactIfBlind(paper).Items
+        var ranked = board.Rank(attempt);
+        var topics = board.RedactIfBlind(attempt).Items
             .Where(item => item is { Score: not null, IsLeftOut: false })
             .GroupBy(item => item.Question.Topic, StringComparer.Ordinal)
             .OrderBy(topic => topic.Key, StringComparer.Ordinal)
@@ -44,8 +44,8 @@ public sealed class CandidateResults
                 topic.Key, topic.Sum(item => item.Score!.Value * item.Points), topic.Sum(item => item.Points)));
         return new CandidateResult(ranked, time)
         {
-            Email = ranked.Name is null ? null : paper.Candidate!.Email,
-            ExternalId = ranked.Name is null ? null : paper.Candidate!.ExternalId,
+            Email = ranked.Name is null ? null : attempt.Candidate!.Email,
+            ExternalId = ranked.Name is null ? null : attempt.Candidate!.ExternalId,
             Topics = [.. topics],
         };
     }
@@ -78,9 +78,9 @@ public sealed class CandidateResults
         return
         [
             .. from session in sessions
-               let paper = board.Cohort.Find(session.Id)
-               where paper?.Candidate is not null
-               select BuildResult(board, paper, AttemptTime.From(session)),
+               let attempt = board.Cohort.Find(session.Id)
+               where attempt?.Candidate is not null
+               select BuildResult(board, attempt, AttemptTime.From(session)),
         ];
     }
 }

@@ -31,7 +31,7 @@ public sealed class CandidateReviews
         Guid user,
         Guid organization,
         Guid candidate,
-        IReadOnlyList<ReviewMark> marks,
+        IReadOnlyList<RubricGrade> marks,
         string comment,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
@@ -59,7 +59,7 @@ public sealed class CandidateReviews
         }, cancel);
 
     private static async Task<TeamOutcome> Save(
-        TeamContext work, GradedAttempt attempt, IReadOnlyList<ReviewMark> marks, string comment)
+        TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks, string comment)
     {
         if (attempt.Metadata.Reviews.Any(review => review.Reviewer == work.User))
         {
@@ -81,7 +81,7 @@ public sealed class CandidateReviews
     }
 
     /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
-    private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<ReviewMark> marks)
+    private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
     {
         var open = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
         return marks.Select(mark => mark.Place).Order().SequenceEqual(open.Keys.Order())

@@ -130,7 +130,7 @@ public sealed class Corrections
         await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, why);
         await FinalResultPublisher.FlagAssessment(work, assessment);
         await work.WriteAuditEntry(
-            next.IsLeftOut ? TeamAct.LeftOutQuestion : TeamAct.CorrectedQuestion,
+            next.IsLeftOut ? TeamAction.LeftOutQuestion : TeamAction.CorrectedQuestion,
             assessment,
             new AuditDetails { Detail = answers.Asked.Title, Reason = reason, Affected = changes.Length });
     }
@@ -146,7 +146,7 @@ public sealed class Corrections
         await ReplaceCorrections(work, assessment, answers.Asked, answers.Corrections[..^1]);
         await FinalResultPublisher.FlagAssessment(work, assessment);
         await work.WriteAuditEntry(
-            TeamAct.UndidCorrection,
+            TeamAction.UndidCorrection,
             assessment,
             new AuditDetails { Detail = answers.Asked.Title, Affected = changes.Length });
     }

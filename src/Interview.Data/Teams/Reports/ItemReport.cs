@@ -45,7 +45,7 @@ public sealed record ItemReport(
     /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
-    internal static ItemReport Of(List<(GradedAttempt Paper, AttemptItem Item)> asked)
+    internal static ItemReport Compute(List<(GradedAttempt Paper, AttemptItem Item)> asked)
     {
         var item = asked[0].Item;
         var question = asked.Select(answer => answer.Item.Question).FirstOrDefault(
@@ -84,10 +84,10 @@ public sealed record ItemReport(
         ]).Items[0];
 
     /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
-    private static double ComputeRestScore(GradedAttempt paper, AttemptItem item)
+    private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
     {
         var (points, highest) = (0.0, 0.0);
-        foreach (var other in paper.Items)
+        foreach (var other in attempt.Items)
         {
             if (other.Place != item.Place && other.Score is { } score)
             {

@@ -16,4 +16,4 @@ public sealed record OpenerList(ImmutableArray<AttemptItem> Answers, ImmutableAr
 /// <param name="Chosen">The selected answers, plus any that were graded before the selection changed.</param>
 /// <param name="Marks">The interviewer's grades, keyed by answer position.</param>
 public sealed record RoomOpeners(
-    Guid Organization, Guid Candidate, ImmutableArray<AttemptItem> Chosen, ImmutableDictionary<int, OpenerMark> Marks);
+    Guid Organization, Guid Candidate, ImmutableArray<AttemptItem> Chosen, ImmutableDictionary<int, OpenerGrade> Marks);

@@ -97,11 +97,11 @@ public sealed class Openers
         Guid candidate,
         Guid session,
         int place,
-        OpenerMark? mark,
+        OpenerGrade? mark,
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if (!Enum.IsDefined(mark ?? OpenerMark.Explained))
+            if (!Enum.IsDefined(mark ?? OpenerGrade.Explained))
             {
                 return TeamOutcome.InvalidChoice;
             }
@@ -130,8 +130,8 @@ public sealed class Openers
         }, cancel);
 
     /// <summary>Parses an interview's stored grades, keyed by answer index.</summary>
-    internal static ImmutableDictionary<int, OpenerMark> ParseGrades(string? json) =>
-        JsonSerializer.Deserialize<ImmutableDictionary<int, OpenerMark>>(json ?? "{}", Json)!;
+    internal static ImmutableDictionary<int, OpenerGrade> ParseGrades(string? json) =>
+        JsonSerializer.Deserialize<ImmutableDictionary<int, OpenerGrade>>(json ?? "{}", Json)!;
 
     private async Task<OpenerList?> Load(TeamContext work, Guid candidate, CancellationToken cancel)
     {

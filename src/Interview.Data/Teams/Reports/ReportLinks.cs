@@ -52,7 +52,7 @@ public sealed class ReportLinks
                 KeyHash = LinkKey.Hash(key),
                 ExpiresAt = work.Now.AddDays(days),
             });
-            await work.WriteAuditEntry(TeamAct.SharedReport, assessment, $"{days}");
+            await work.WriteAuditEntry(TeamAction.SharedReport, assessment, $"{days}");
             return key;
         }, cancel);
 
@@ -126,7 +126,8 @@ public sealed class ReportLinks
             return TeamOutcome.NotFound;
         }
 
-        await work.WriteAuditEntry(TeamAct.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
+        await work.WriteAuditEntry(
+            TeamAction.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
         return TeamOutcome.Succeeded;
     }
 
@@ -138,4 +139,4 @@ public sealed class ReportLinks
 }
 
 /// <summary>A link to the results of an assessment.</summary>
-public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt, Maker Maker);
+public sealed record ReportLink(Guid Id, DateTimeOffset ExpiresAt, GrantCreator Maker);

@@ -46,7 +46,7 @@ internal sealed class Scoreboard
             .ThenBy(ranked => ranked.Number),
     ];
 
-    public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Of(
+    public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Compute(
         Cohort.Slots, [.. Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind)]);
 
     public AssessmentStanding Standing => new([.. Ranking], Statistics, Scale, Cohort.Trial)

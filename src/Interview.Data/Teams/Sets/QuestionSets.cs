@@ -108,7 +108,7 @@ public sealed class QuestionSets
             // The editor shows an empty set with one section, which isn't stored until it's first changed.
             var stored = new SetDraft(
                 row.Title, ParseDraft(row) is { Sections.IsEmpty: false } any ? any : basis.Definition);
-            var merge = SetMerge.Of(basis, changed with { Title = changed.Title.Trim() }, stored);
+            var merge = SetMerge.Compute(basis, changed with { Title = changed.Title.Trim() }, stored);
             if (merge.HasConflict)
             {
                 return new SetSaveResult(stored, merge.Draft);
@@ -246,7 +246,7 @@ public sealed class QuestionSets
             PublishedAt = work.Now,
         });
         await QuerySet(work, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
-        await work.WriteAuditEntry(TeamAct.PublishedSet, set, $"{number}");
+        await work.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
         return frozen.Check(number);
     }
 

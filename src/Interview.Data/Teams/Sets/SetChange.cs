@@ -25,8 +25,8 @@ public abstract record SetChange
                 .Where(pair => pair.Before != pair.After)
                 .Select(pair => new PartChange(pair.Before, pair.After)),
             .. ListOrderChanges(sections, now),
-            .. DiffExclusionGroups(old, now).Select(ids => new ApartChange(ids, IsApart: false)),
-            .. DiffExclusionGroups(now, old).Select(ids => new ApartChange(ids, IsApart: true)),
+            .. DiffExclusionGroups(old, now).Select(ids => new ExclusionChange(ids, IsApart: false)),
+            .. DiffExclusionGroups(now, old).Select(ids => new ExclusionChange(ids, IsApart: true)),
         ];
 
         static bool IsSame(SetSection a, SetSection b) => a.Title == b.Title;
@@ -108,7 +108,7 @@ public sealed record OrderChange(string? Section) : SetChange;
 /// <summary>A group of mutually exclusive questions that was added or removed.</summary>
 /// <param name="Questions">Their ids.</param>
 /// <param name="IsApart">True if the questions are now mutually exclusive; false if they no longer are.</param>
-public sealed record ApartChange(ImmutableArray<string> Questions, bool IsApart) : SetChange;
+public sealed record ExclusionChange(ImmutableArray<string> Questions, bool IsApart) : SetChange;
 
 /// <summary>A question or random draw in a set, flattened for comparing versions.</summary>
 /// <param name="Section">The title of its section.</param>

@@ -41,7 +41,7 @@ public sealed class SetImports
             }
 
             var set = await UpdateOrAdd(work, imported);
-            await work.WriteAuditEntry(TeamAct.ImportedSet, set, $"{imported.Questions.Length}");
+            await work.WriteAuditEntry(TeamAction.ImportedSet, set, $"{imported.Questions.Length}");
             return set;
         }, cancel);
     }

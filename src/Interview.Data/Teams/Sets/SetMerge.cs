@@ -23,7 +23,7 @@ public sealed class SetMerge
     public bool HasConflict { get; private set; }
 
     /// <summary>Merges two drafts that share a base draft.</summary>
-    public static SetMerge Of(SetDraft basis, SetDraft mine, SetDraft theirs) => new(basis, mine, theirs);
+    public static SetMerge Compute(SetDraft basis, SetDraft mine, SetDraft theirs) => new(basis, mine, theirs);
 
     /// <summary>Compares two values deeply, because record equality compares arrays by reference.</summary>
     public static bool AreEqual<T>(T first, T other) =>

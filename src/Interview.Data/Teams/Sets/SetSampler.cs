@@ -30,8 +30,8 @@ internal static class SetSampler
         var average = sections.Sum(section => section.Points * section.Parts.Sum(part => part is DrawnPart draw
             ? draw.Count * GetPool(set, draw).Average(share)
             : set.Items.Where(item => part == new FixedPart(item.Question)).Sum(share)));
-        return DrawLuck.Balanced(
-            Enumerable.Range(0, DrawLuck.Draws)
+        return DrawBalancing.Balanced(
+            Enumerable.Range(0, DrawBalancing.Draws)
                 .Select(number => Pick(set, unchecked(seed + ((ulong)number * SeedStep)))),
             picked => sections.Zip(picked, (section, items) => section.Points * items.Sum(share)).Sum(),
             average);

@@ -76,7 +76,7 @@ public sealed class TrackedCandidates
             var own = work.QueryCandidate(known.Id);
             await InvitationStore.SetTracker(own, application);
             await FinalResultPublisher.FlagCandidate(work, known.Id);
-            await work.WriteAuditEntry(TeamAct.TrackedCandidate, known.Id, $"{application.Tracker}");
+            await work.WriteAuditEntry(TeamAction.TrackedCandidate, known.Id, $"{application.Tracker}");
             var linked = await own.SingleAsync();
             if (linked.ToldResult is not null || linked.PublishedStatus != InvitationStatus.Invited)
             {

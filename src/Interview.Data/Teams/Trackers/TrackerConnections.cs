@@ -125,7 +125,7 @@ public sealed class TrackerConnections
             Tracker = tracker,
             CreatedAt = work.Now,
         });
-        await work.WriteAuditEntry(TeamAct.ConnectedTracker, id, $"{tracker}");
+        await work.WriteAuditEntry(TeamAction.ConnectedTracker, id, $"{tracker}");
         if (before is not null)
         {
             await work.Db.Deliveries.Where(row => row.WebhookId == before.Id)

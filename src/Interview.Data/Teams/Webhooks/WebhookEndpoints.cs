@@ -51,7 +51,7 @@ public sealed class WebhookEndpoints
                 CreatedAt = work.Now,
             };
             work.Db.Webhooks.Add(row);
-            await work.WriteAuditEntry(TeamAct.AddedWebhook, row.Id, new Uri(address).Host);
+            await work.WriteAuditEntry(TeamAction.AddedWebhook, row.Id, new Uri(address).Host);
             return new NewWebhook(row.Id, secret);
         }, cancel);
 
@@ -135,7 +135,7 @@ public sealed class WebhookEndpoints
             return TeamOutcome.NotFound;
         }
 
-        await work.WriteAuditEntry(TeamAct.RemovedWebhook, webhook, new Uri(found.Address).Host);
+        await work.WriteAuditEntry(TeamAction.RemovedWebhook, webhook, new Uri(found.Address).Host);
         return TeamOutcome.Succeeded;
     }
 

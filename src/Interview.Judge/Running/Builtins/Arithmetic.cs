@@ -20,56 +20,56 @@ internal static class Arithmetic
             throw m.Error("ZeroDivisionError", "division by zero");
         }
 
-        if (!left.IsInt || !right.IsInt || op == Operator.Divide || (op == Operator.Power && m.WholeOf(right) < 0))
+        if (!left.IsInt || !right.IsInt || op == Operator.Divide || (op == Operator.Power && m.ToInteger(right) < 0))
         {
             return op <= Operator.Power
-                ? m.Pool.Float(m.Real(op, m.RealOf(left), m.RealOf(right)))
+                ? m.Pool.Float(m.CalculateFloat(op, m.ToDouble(left), m.ToDouble(right)))
                 : throw m.Unsupported(op, left, right);
         }
 
-        var result = m.Whole(op, m.WholeOf(left), m.WholeOf(right));
+        var result = m.CalculateInt(op, m.ToInteger(left), m.ToInteger(right));
         return op >= Operator.And && left.IsBool && right.IsBool ? !result.IsZero : m.Pool.Int(result);
     }
 
     /// <summary>Converts a float with no fractional part to a Python int.</summary>
-    public static Value IntOf(this Machine m, double whole) => m.Pool.Int(
+    public static Value FloatToInt(this Machine m, double whole) => m.Pool.Int(
         double.IsFinite(whole) ? new BigInteger(whole)
         : double.IsNaN(whole) ? throw m.ValueError("cannot convert float NaN to integer")
         : throw m.Error("OverflowError", "cannot convert float infinity to integer"));
 
     /// <summary>Multiplies a finite float by a power of ten and rounds exactly, with ties to even.</summary>
-    public static BigInteger Scaled(double number, int digits)
+    public static BigInteger Scale(double number, int digits)
     {
         var exponent = number == 0 ? 0 : Math.ILogB(number) - 52;
         var numerator = (new BigInteger(Math.ScaleB(number, -exponent)) << Math.Max(exponent, 0))
             * BigInteger.Pow(10, Math.Max(digits, 0));
-        return RoundedQuotient(numerator, BigInteger.Pow(10, Math.Max(-digits, 0)) << Math.Max(-exponent, 0));
+        return DivideRounded(numerator, BigInteger.Pow(10, Math.Max(-digits, 0)) << Math.Max(-exponent, 0));
     }
 
     public static Value Round(this Machine m, Value number, Value digits)
     {
-        var places = digits.IsGiven ? (int)Math.Clamp(m.IndexOf(digits), -400, 400) : 0;
+        var places = digits.IsGiven ? (int)Math.Clamp(m.ToIndex(digits), -400, 400) : 0;
         m.Budget.Spend(50 + Math.Abs(places));
         if (number.IsInt)
         {
             var unit = BigInteger.Pow(10, Math.Max(-places, 0));
-            return m.Pool.Int(RoundedQuotient(m.WholeOf(number), unit) * unit);
+            return m.Pool.Int(DivideRounded(m.ToInteger(number), unit) * unit);
         }
 
-        var real = m.RealOf(number);
-        return !digits.IsGiven ? m.IntOf(Math.Round(real, MidpointRounding.ToEven))
+        var real = m.ToDouble(number);
+        return !digits.IsGiven ? m.FloatToInt(Math.Round(real, MidpointRounding.ToEven))
             : !double.IsFinite(real) ? number
-            : m.Pool.Float(Math.CopySign(double.Parse($"{Scaled(real, places)}E{-places}", null), real));
+            : m.Pool.Float(Math.CopySign(double.Parse($"{Scale(real, places)}E{-places}", null), real));
     }
 
-    private static BigInteger RoundedQuotient(BigInteger numerator, BigInteger denominator)
+    private static BigInteger DivideRounded(BigInteger numerator, BigInteger denominator)
     {
         var (quotient, remainder) = BigInteger.DivRem(BigInteger.Abs(numerator), denominator);
         var half = (2 * remainder).CompareTo(denominator);
         return numerator.Sign * (half > 0 || (half == 0 && !quotient.IsEven) ? quotient + 1 : quotient);
     }
 
-    private static BigInteger Whole(this Machine m, Operator op, BigInteger left, BigInteger right)
+    private static BigInteger CalculateInt(this Machine m, Operator op, BigInteger left, BigInteger right)
     {
         m.Budget.Spend(left.GetBitLength() * right.GetBitLength() / 8192);
         if (op is Operator.ShiftLeft or Operator.ShiftRight && right < 0)
@@ -98,7 +98,7 @@ internal static class Arithmetic
     private static BigInteger Modulo(BigInteger left, BigInteger right) =>
         left % right is var rest && rest.Sign * right.Sign < 0 ? rest + right : rest;
 
-    private static double Real(this Machine m, Operator op, double left, double right) => op switch
+    private static double CalculateFloat(this Machine m, Operator op, double left, double right) => op switch
     {
         Operator.Add => left + right,
         Operator.Subtract => left - right,

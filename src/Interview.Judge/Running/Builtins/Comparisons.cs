@@ -7,21 +7,21 @@ namespace Interview.Judge.Running.Builtins;
 internal static class Comparisons
 {
     /// <summary>For two different values, whether their tags alone show that they aren't equal.</summary>
-    public static bool DifferPlainly(Value left, Value right) =>
+    public static bool DifferByTag(Value left, Value right) =>
         (left.Tag == right.Tag && left.Tag is not (Tag.Object or Tag.Float))
         || (left.Tag != Tag.Object && right.Tag != Tag.Object && !(left.IsNumber && right.IsNumber));
 
     /// <summary>Whether containers count two items as the same: they're identical or equal.</summary>
-    public static bool Same(this Machine m, Value left, Value right) => left == right || m.Equal(left, right);
+    public static bool AreSame(this Machine m, Value left, Value right) => left == right || m.AreEqual(left, right);
 
-    public static bool Equal(this Machine m, Value left, Value right)
+    public static bool AreEqual(this Machine m, Value left, Value right)
     {
         m.Budget.Spend(1);
         if (left.Tag != Tag.Object && right.Tag != Tag.Object)
         {
             m.RequireAvailable(left);
             m.RequireAvailable(right);
-            return left.IsNumber && right.IsNumber ? m.Order(left, right) == 0 : left == right;
+            return left.IsNumber && right.IsNumber ? m.CompareScalars(left, right) == 0 : left == right;
         }
 
         using var nested = m.Nest();
@@ -30,56 +30,58 @@ internal static class Comparisons
             return m.IsTrue(answer);
         }
 
-        return (m.Heap.KindOf(left), m.Heap.KindOf(right)) switch
+        return (m.Heap.GetKind(left), m.Heap.GetKind(right)) switch
         {
             _ when left == right => true,
             _ when m.IsSetLike(left) && m.IsSetLike(right) =>
-                m.Length(left) == m.Length(right) && m.IsSubset(left, right),
-            (Kind.Dict, Kind.Dict) => m.Length(left) == m.Length(right) && m.Items(left).ToArray().Chunk(2).All(
-                entry => m.Get(right, entry[0]) is { IsSet: true } value && m.Same(entry[1], value)),
-            (Kind.Method, Kind.Method) => m.Heap.FieldsOf(left).SequenceEqual(m.Heap.FieldsOf(right)),
-            (Kind.List or Kind.Deque or Kind.Tuple or Kind.Range, var kind) when kind == m.Heap.KindOf(left) =>
-                m.Length(left) == m.Length(right) && m.FirstDifference(left, right) == m.Length(left),
+                m.GetLength(left) == m.GetLength(right) && m.IsSubset(left, right),
+            (Kind.Dict, Kind.Dict) => m.GetLength(left) == m.GetLength(right)
+                && m.GetItems(left).ToArray().Chunk(2).All(
+                entry => m.Get(right, entry[0]) is { IsSet: true } value && m.AreSame(entry[1], value)),
+            (Kind.Method, Kind.Method) => m.Heap.GetFields(left).SequenceEqual(m.Heap.GetFields(right)),
+            (Kind.List or Kind.Deque or Kind.Tuple or Kind.Range, var kind) when kind == m.Heap.GetKind(left) =>
+                m.GetLength(left) == m.GetLength(right) && m.FindFirstDifference(left, right) == m.GetLength(left),
             _ => false,
         };
     }
 
     /// <summary>Compares two numbers or two strings. Returns null for other types and for NaN.</summary>
-    public static int? Order(this Machine m, Value left, Value right)
+    public static int? CompareScalars(this Machine m, Value left, Value right)
     {
         if (left.Tag == Tag.Text && right.Tag == Tag.Text)
         {
-            m.Budget.Spend(m.TextOf(left).Length / 32);
-            return string.CompareOrdinal(m.TextOf(left), m.TextOf(right));
+            m.Budget.Spend(m.ToText(left).Length / 32);
+            return string.CompareOrdinal(m.ToText(left), m.ToText(right));
         }
 
         return !left.IsNumber || !right.IsNumber ? null
-            : left.IsInt && right.IsInt ? m.WholeOf(left).CompareTo(m.WholeOf(right))
-            : double.IsNaN(m.RealOf(left)) || double.IsNaN(m.RealOf(right)) ? null
-            : m.RealOf(left).CompareTo(m.RealOf(right));
+            : left.IsInt && right.IsInt ? m.ToInteger(left).CompareTo(m.ToInteger(right))
+            : double.IsNaN(m.ToDouble(left)) || double.IsNaN(m.ToDouble(right)) ? null
+            : m.ToDouble(left).CompareTo(m.ToDouble(right));
     }
 
     /// <summary>Evaluates <c>&lt;</c>, <c>&lt;=</c>, <c>&gt;</c>, or <c>&gt;=</c>.</summary>
     public static bool Compare(this Machine m, Operator op, Value left, Value right)
     {
         m.Budget.Spend(2);
-        if (m.Order(left, right) is { } order)
+        if (m.CompareScalars(left, right) is { } order)
         {
             return Holds(op, order);
         }
 
         using var nested = m.Nest();
-        var (mirrored, kind) = (Operator.Less + ((op - Operator.Less) ^ 2), m.Heap.KindOf(left));
-        if (m.CallOverload(left, Operators.MethodOf(op), right, Operators.MethodOf(mirrored)) is { IsSet: true } answer)
+        var (mirrored, kind) = (Operator.Less + ((op - Operator.Less) ^ 2), m.Heap.GetKind(left));
+        if (m.CallOverload(
+            left, Operators.GetMethodName(op), right, Operators.GetMethodName(mirrored)) is { IsSet: true } answer)
         {
             return m.IsTrue(answer);
         }
 
-        var lengths = m.HasLength(left) && m.HasLength(right) ? m.Length(left).CompareTo(m.Length(right)) : 0;
-        if (kind is Kind.List or Kind.Deque or Kind.Tuple && kind == m.Heap.KindOf(right))
+        var lengths = m.HasLength(left) && m.HasLength(right) ? m.GetLength(left).CompareTo(m.GetLength(right)) : 0;
+        if (kind is Kind.List or Kind.Deque or Kind.Tuple && kind == m.Heap.GetKind(right))
         {
-            var at = m.FirstDifference(left, right);
-            return at < m.Length(left) && at < m.Length(right)
+            var at = m.FindFirstDifference(left, right);
+            return at < m.GetLength(left) && at < m.GetLength(right)
                 ? m.Compare(op, m.ItemAt(left, at), m.ItemAt(right, at))
                 : Holds(op, lengths);
         }
@@ -91,29 +93,29 @@ internal static class Comparisons
 
     public static bool Contains(this Machine m, Value container, Value item)
     {
-        switch (m.Heap.KindOf(container))
+        switch (m.Heap.GetKind(container))
         {
             case Kind.Dict or Kind.Set:
                 return m.Has(container, item);
             case Kind.Range when item.IsInt:
-                var offset = m.IndexOf(item) - m.IndexOf(m.Heap[container, 0]);
-                var step = m.IndexOf(m.Heap[container, 2]);
-                return offset % step == 0 && offset / step >= 0 && offset / step < m.Length(container);
+                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, 0]);
+                var step = m.ToIndex(m.Heap[container, 2]);
+                return offset % step == 0 && offset / step >= 0 && offset / step < m.GetLength(container);
             case Kind.Immediate when container.Tag == Tag.Text:
-                return m.Search(m.TextOf(container), m.TextOf(item)) >= 0;
+                return m.Search(m.ToText(container), m.ToText(item)) >= 0;
             default:
-                return Array.Exists(m.Elements(container), each => m.Same(each, item));
+                return Array.Exists(m.Materialize(container), each => m.AreSame(each, item));
         }
     }
 
     public static bool IsSetLike(this Machine m, Value value) =>
-        m.Heap.KindOf(value) == Kind.Set || (m.Heap.KindOf(value) == Kind.View && m.Heap[value, 1].Payload != 1);
+        m.Heap.GetKind(value) == Kind.Set || (m.Heap.GetKind(value) == Kind.View && m.Heap[value, 1].Payload != 1);
 
     public static bool IsSubset(this Machine m, Value part, Value whole) =>
-        Array.TrueForAll(m.Elements(part), item => m.Contains(whole, item));
+        Array.TrueForAll(m.Materialize(part), item => m.Contains(whole, item));
 
     /// <summary>A stable merge sort that, like Python's, only asks "less than".</summary>
-    public static Value[] Sorted(this Machine m, Value[] items, Value key, Value reverse)
+    public static Value[] MergeSort(this Machine m, Value[] items, Value key, Value reverse)
     {
         m.Budget.Spend(20 + (items.Length * 20));
         var isReversed = reverse.IsSet && m.IsTrue(reverse);
@@ -148,10 +150,10 @@ internal static class Comparisons
         _ => order >= 0,
     };
 
-    private static long FirstDifference(this Machine m, Value left, Value right)
+    private static long FindFirstDifference(this Machine m, Value left, Value right)
     {
         var at = 0L;
-        while (at < m.Length(left) && at < m.Length(right) && m.Same(m.ItemAt(left, at), m.ItemAt(right, at)))
+        while (at < m.GetLength(left) && at < m.GetLength(right) && m.AreSame(m.ItemAt(left, at), m.ItemAt(right, at)))
         {
             m.Budget.Spend(3);
             at++;

@@ -12,15 +12,15 @@ internal static class Constructors
     {
         var (types, builtins) = (machine.Types, new Natives(machine, machine.Modules.Builtins));
         builtins
-            .Add("int(x=, /, base=)", Int, hook: "__int__")
-            .Add("float(x=)", Float, hook: "__float__")
+            .Add("int(x=, /, base=)", ConstructInt, hook: "__int__")
+            .Add("float(x=)", ConstructFloat, hook: "__float__")
             .Add("bool(x=)", (m, a) => a[0].IsSet && m.IsTrue(a[0]), hook: "__bool__")
             .Add("str(x=)", (m, a) => m.Pool.Text(a[0].IsSet ? m.Str(a[0]) : ""), hook: "__str__")
-            .Add("tuple([items]=)", (m, a) => m.Heap.KindOf(a[0]) == Kind.Tuple ? a[0]
-                : m.NewTuple(a[0].IsSet ? m.Elements(a[0]) : []))
-            .Add("range(first, stop=, step=)", Range)
-            .Quiet("type(value)", (m, a) => m.ClassOf(a[0]).Value)
-            .Quiet("property(/, fget, fset=)", (m, a) => m.Heap.New(Kind.Property, a));
+            .Add("tuple([items]=)", (m, a) => m.Heap.GetKind(a[0]) == Kind.Tuple ? a[0]
+                : m.NewTuple(a[0].IsSet ? m.Materialize(a[0]) : []))
+            .Add("range(first, stop=, step=)", ConstructRange)
+            .AddOpaque("type(value)", (m, a) => m.GetClass(a[0]).Value)
+            .AddOpaque("property(/, fget, fset=)", (m, a) => m.Heap.New(Kind.Property, a));
         Class[] all =
         [
             types.Int, types.Float, types.Bool, types.Str, types.Tuple, types.Range, types.Type, types.Property,
@@ -28,31 +28,32 @@ internal static class Constructors
         ];
         foreach (var each in all)
         {
-            each.Constructor = machine.MemberOf(machine.Modules.Builtins, machine.Pool.Text(each.Name));
-            builtins.Constant(each.Name, each.Value);
+            each.Constructor = machine.GetMember(machine.Modules.Builtins, machine.Pool.Text(each.Name));
+            builtins.AddConstant(each.Name, each.Value);
         }
 
-        new Natives(machine, machine.Modules["collections"]).Constant("deque", types.Deque.Value);
-        new Natives(machine, types.Object).Quiet("__init__(*args, **kwargs)", (m, a) => m.IsTrue(a[1]) || m.IsTrue(a[2])
-            ? throw m.TypeError($"{m.ClassOf(a[0]).Name}() takes no arguments")
+        new Natives(machine, machine.Modules["collections"]).AddConstant("deque", types.Deque.Value);
+        new Natives(
+            machine, types.Object).AddOpaque("__init__(*args, **kwargs)", (m, a) => m.IsTrue(a[1]) || m.IsTrue(a[2])
+            ? throw m.TypeError($"{m.GetClass(a[0]).Name}() takes no arguments")
             : Value.None);
         new Natives(machine, types.Property)
-            .Quiet("setter(function)", (m, a) => m.Heap.New(Kind.Property, m.Heap[a[0], 0], a[1]));
-        new Natives(machine, types.Float).Add("is_integer()", (m, a) => double.IsInteger(m.RealOf(a[0])));
+            .AddOpaque("setter(function)", (m, a) => m.Heap.New(Kind.Property, m.Heap[a[0], 0], a[1]));
+        new Natives(machine, types.Float).Add("is_integer()", (m, a) => double.IsInteger(m.ToDouble(a[0])));
         new Natives(machine, types.Int)
-            .Add("bit_length()", (m, a) => m.Pool.Int(BigInteger.Abs(m.WholeOf(a[0])).GetBitLength()));
+            .Add("bit_length()", (m, a) => m.Pool.Int(BigInteger.Abs(m.ToInteger(a[0])).GetBitLength()));
     }
 
-    private static Value Int(Machine m, Value[] a)
+    private static Value ConstructInt(Machine m, Value[] a)
     {
         if (a[0].Tag != Tag.Text && !a[1].IsSet)
         {
             return a[0].Tag == Tag.Float
-                ? m.IntOf(Math.Truncate(m.RealOf(a[0])))
-                : m.Pool.Int(m.WholeOf(a[0].Or(false)));
+                ? m.FloatToInt(Math.Truncate(m.ToDouble(a[0])))
+                : m.Pool.Int(m.ToInteger(a[0].Or(false)));
         }
 
-        var (text, radix) = (Bare(m, a[0]), a[1].IsSet ? m.IndexOf(a[1]) : 10);
+        var (text, radix) = (Bare(m, a[0]), a[1].IsSet ? m.ToIndex(a[1]) : 10);
         if ((radix, text.TrimStart('-')) is (0, _) or (2, ['0', 'b', ..]) or (8 or 16, ['0', 'o' or 'x', ..]))
         {
             throw new UnsupportedException("The judge's `int` needs a base, and digits without a prefix.");
@@ -67,8 +68,8 @@ internal static class Constructors
             : throw m.ValueError($"invalid literal for int() with base {radix}: {m.Describe(a[0])}");
     }
 
-    private static Value Float(Machine m, Value[] a) => m.Pool.Float(a[0].Tag != Tag.Text
-        ? m.RealOf(a[0].Or(false))
+    private static Value ConstructFloat(Machine m, Value[] a) => m.Pool.Float(a[0].Tag != Tag.Text
+        ? m.ToDouble(a[0].Or(false))
         : Bare(m, a[0]) switch
         {
             "inf" or "+inf" => double.PositiveInfinity,
@@ -79,15 +80,15 @@ internal static class Constructors
 
     private static string Bare(Machine m, Value number)
     {
-        m.Budget.Spend(20 + m.TextOf(number).Length);
-        return m.TextOf(number).Trim().Replace("_", "", StringComparison.Ordinal).ToLowerInvariant();
+        m.Budget.Spend(20 + m.ToText(number).Length);
+        return m.ToText(number).Trim().Replace("_", "", StringComparison.Ordinal).ToLowerInvariant();
     }
 
-    private static Value Range(Machine m, Value[] a)
+    private static Value ConstructRange(Machine m, Value[] a)
     {
         Value[] given = a[1].IsSet ? [a[0], a[1], a[2].Or(true)] : [false, a[0], true];
-        return m.IndexOf(given[2]) != 0
-            ? m.Heap.New(Kind.Range, Array.ConvertAll(given, bound => m.Pool.Int(m.IndexOf(bound))))
+        return m.ToIndex(given[2]) != 0
+            ? m.Heap.New(Kind.Range, Array.ConvertAll(given, bound => m.Pool.Int(m.ToIndex(bound))))
             : throw m.ValueError("range() arg 3 must not be zero");
     }
 }

@@ -7,7 +7,7 @@ internal static class Errors
 {
     public static Value NewError(this Machine m, string name, Value argument)
     {
-        var error = m.New(m.AsClass(m.Modules.Intrinsic(m.Pool.Text(name))));
+        var error = m.New(m.AsClass(m.Modules.GetIntrinsic(m.Pool.Text(name))));
         m.SetOwn(error, m.Names.Args, m.NewTuple(argument));
         return error;
     }
@@ -20,38 +20,39 @@ internal static class Errors
     public static PythonException ValueError(this Machine m, string message) => m.Error("ValueError", message);
 
     /// <summary>The innermost line that is running outside the library.</summary>
-    public static Place? CurrentPlace(this Machine m) =>
-        m.Calls().Where(call => call.Code.Author != Author.Library).Select(call => (Place?)call.Place).FirstOrDefault();
+    public static Place? GetCurrentPlace(this Machine m) =>
+        m.GetCallStack().Where(call => call.Code.Author != Author.Library).Select(call => (Place?)call.Place)
+            .FirstOrDefault();
 
     /// <summary>Records the current line in an exception. Returns false if it was raised before.</summary>
-    public static bool NotePlace(this Machine m, Value error)
+    public static bool RecordPlace(this Machine m, Value error)
     {
         if (m.GetOwn(error, m.Names.Place).IsSet)
         {
             return false;
         }
 
-        var place = m.CurrentPlace() ?? default;
+        var place = m.GetCurrentPlace() ?? default;
         m.Budget.Spend(30);
         m.SetOwn(error, m.Names.Place, Value.Small(place.Source == Source.Check ? -place.Line : place.Line));
         return true;
     }
 
-    public static Failure FailureOf(this Machine m, Value error)
+    public static Failure ToFailure(this Machine m, Value error)
     {
         var line = m.GetOwn(error, m.Names.Place).Payload;
         Place? place = line == 0 ? null : new(line < 0 ? Source.Check : Source.Code, Math.Abs(line));
-        return new(m.ClassOf(error).Name, m.MessageOf(error, Printing.Describe), place);
+        return new(m.GetClass(error).Name, m.GetMessage(error, Printing.Describe), place);
     }
 
     /// <summary>Returns an exception's <c>str</c>, using a callback to format non-string values.</summary>
-    public static string MessageOf(this Machine m, Value error, Func<Machine, Value, string> write)
+    public static string GetMessage(this Machine m, Value error, Func<Machine, Value, string> write)
     {
         var args = m.GetOwn(error, m.Names.Args).Or(Value.None);
-        return (m.Heap.KindOf(args) == Kind.Tuple ? m.Elements(args) : []) switch
+        return (m.Heap.GetKind(args) == Kind.Tuple ? m.Materialize(args) : []) switch
         {
             [] => "",
-            [{ Tag: Tag.Text } text] when m.ClassOf(error).Name != "KeyError" => m.TextOf(text),
+            [{ Tag: Tag.Text } text] when m.GetClass(error).Name != "KeyError" => m.ToText(text),
             [var only] => write(m, only),
             _ => write(m, args),
         };

@@ -32,7 +32,7 @@ internal static partial class Formatting
     {
         if (m.FindHook(value, "__format__") is { IsSet: true } hook)
         {
-            return m.TextOf(m.CallQuietly(hook, value, m.Pool.Text(spec)));
+            return m.ToText(m.CallQuietly(hook, value, m.Pool.Text(spec)));
         }
 
         if (spec.Length == 0)
@@ -48,12 +48,14 @@ internal static partial class Formatting
         string Part(string name) => match.Groups[name].Value;
         int? precision = Part("precision") is [_, ..] digits ? int.Parse(digits, null) : null;
         var (sign, text) = value.IsNumber
-            ? m.Number(value, Part("type"), precision)
-            : ("", Part("type") is "" or "s" ? m.TextOf(value) : throw m.BadCode(Part("type"), value));
+            ? m.FormatNumber(value, Part("type"), precision)
+            : ("", Part("type") is "" or "s" ? m.ToText(value) : throw m.BadCode(Part("type"), value));
         sign = sign.Length == 0 && value.IsNumber ? Part("sign").Trim('-') : sign;
-        text = value.IsNumber ? Grouped(text, Part("group")) : text[..Math.Min(text.Length, precision ?? text.Length)];
+        text = value.IsNumber
+            ? GroupDigits(text, Part("group"))
+            : text[..Math.Min(text.Length, precision ?? text.Length)];
         var fill = (Part("fill") + Part("zero") + " ")[0];
-        var room = Budget.Limited(int.Parse("0" + Part("width"), null) - sign.Length - text.Length);
+        var room = Budget.CheckLimit(int.Parse("0" + Part("width"), null) - sign.Length - text.Length);
         return (Part("align") + (!value.IsNumber ? "<" : Part("zero").Length > 0 ? "=" : ">"))[0] switch
         {
             '<' => sign + text + new string(fill, room),
@@ -67,7 +69,7 @@ internal static partial class Formatting
     public static string Fill(this Machine m, string template, Value[] positional, Value named)
     {
         var next = 0;
-        return m.Replaced(Field, template, match =>
+        return m.ReplaceMatches(Field, template, match =>
         {
             var field = match.Groups["field"].Value;
             if (match.Value is "{{" or "}}" || field.AsSpan().ContainsAny('.', '['))
@@ -80,15 +82,15 @@ internal static partial class Formatting
             var value = index < 0 ? m.Required(named, field)
                 : index < positional.Length ? positional[index]
                 : throw m.Error("IndexError", $"Replacement index {index} out of range for positional args tuple");
-            return m.Format(m.Converted(value, match.Groups["conversion"].Value), match.Groups["spec"].Value);
+            return m.Format(m.ApplyConversion(value, match.Groups["conversion"].Value), match.Groups["spec"].Value);
         });
     }
 
     /// <summary>Implements the <c>%</c> string formatting operator.</summary>
     public static string Interpolate(this Machine m, string template, Value arguments)
     {
-        var left = new Queue<Value>(m.Heap.KindOf(arguments) == Kind.Tuple ? m.Elements(arguments) : [arguments]);
-        var text = m.Replaced(Percent, template, match =>
+        var left = new Queue<Value>(m.Heap.GetKind(arguments) == Kind.Tuple ? m.Materialize(arguments) : [arguments]);
+        var text = m.ReplaceMatches(Percent, template, match =>
         {
             var (key, flags) = (match.Groups["key"].Value, match.Groups["flags"].Value);
             var type = match.Groups["type"].Value;
@@ -97,24 +99,24 @@ internal static partial class Formatting
                 return type;
             }
 
-            var value = key.Length > 0 && m.Heap.KindOf(arguments) == Kind.Dict ? m.Required(arguments, key)
+            var value = key.Length > 0 && m.Heap.GetKind(arguments) == Kind.Dict ? m.Required(arguments, key)
                 : left.TryDequeue(out var next) ? next
                 : throw m.TypeError("not enough arguments for format string");
             value = type is "d" or "i" && !value.IsInt
-                ? m.IntOf(Math.Truncate(m.RealOf(value)))
-                : m.Converted(value, type);
+                ? m.FloatToInt(Math.Truncate(m.ToDouble(value)))
+                : m.ApplyConversion(value, type);
             bool Has(char flag) => flags.Contains(flag, StringComparison.Ordinal);
             var layout = (Has('-') ? "<" : Has('0') ? "" : ">") + (Has('+') ? "+" : "")
                 + (Has('0') && !Has('-') ? "0" : "");
             var code = type == "r" ? "s" : type == "i" ? "d" : type;
             return m.Format(value, layout + match.Groups["size"].Value + code);
         });
-        return left.Count == 0 || m.Heap.KindOf(arguments) is Kind.Dict or Kind.List
+        return left.Count == 0 || m.Heap.GetKind(arguments) is Kind.Dict or Kind.List
             ? text
             : throw m.TypeError("not all arguments converted during string formatting");
     }
 
-    private static string Replaced(this Machine m, Regex pattern, string template, Func<Match, string> replace)
+    private static string ReplaceMatches(this Machine m, Regex pattern, string template, Func<Match, string> replace)
     {
         var length = 0;
         m.Budget.Spend(50 + template.Length);
@@ -122,7 +124,7 @@ internal static partial class Formatting
         {
             var part = replace(match);
             m.Budget.Spend(100);
-            Budget.Limited(length += part.Length);
+            Budget.CheckLimit(length += part.Length);
             return part;
         });
     }
@@ -130,17 +132,17 @@ internal static partial class Formatting
     private static Value Required(this Machine m, Value dict, string key) =>
         m.Get(dict, m.Pool.Text(key)) is { IsSet: true } value ? value : throw m.KeyError(m.Pool.Text(key));
 
-    private static Value Converted(this Machine m, Value value, string conversion) =>
+    private static Value ApplyConversion(this Machine m, Value value, string conversion) =>
         conversion is "r" or "s" ? m.Pool.Text(conversion == "r" ? m.Repr(value) : m.Str(value)) : value;
 
     private static PythonException BadCode(this Machine m, string type, Value value) =>
-        m.ValueError($"Unknown format code '{type}' for object of type '{m.ClassOf(value).Name}'");
+        m.ValueError($"Unknown format code '{type}' for object of type '{m.GetClass(value).Name}'");
 
-    private static (string Sign, string Digits) Number(this Machine m, Value value, string type, int? precision)
+    private static (string Sign, string Digits) FormatNumber(this Machine m, Value value, string type, int? precision)
     {
         if (value.IsInt && type is "" or "d" or "b" or "o" or "x" or "X")
         {
-            var (whole, radix) = (m.WholeOf(value), type switch { "b" => 2, "o" => 8, "x" or "X" => 16, _ => 10 });
+            var (whole, radix) = (m.ToInteger(value), type switch { "b" => 2, "o" => 8, "x" or "X" => 16, _ => 10 });
             var digits = "";
             for (var rest = BigInteger.Abs(whole); rest > 0 || digits.Length == 0; rest /= radix)
             {
@@ -151,24 +153,24 @@ internal static partial class Formatting
             return (whole < 0 ? "-" : "", type == "X" ? digits.ToUpperInvariant() : digits);
         }
 
-        var real = m.RealOf(value) * (type == "%" ? 100 : 1);
+        var real = m.ToDouble(value) * (type == "%" ? 100 : 1);
         return (double.IsNegative(real) && !double.IsNaN(real) ? "-" : "", type switch
         {
             not ("" or "e" or "f" or "g" or "%") => throw m.BadCode(type, value),
-            _ when !double.IsFinite(real) || (type, precision) is ("", null) => Printing.FloatText(Math.Abs(real)),
-            "f" or "%" => Fixed(Math.Abs(real), precision ?? 6) + type.Trim('f'),
+            _ when !double.IsFinite(real) || (type, precision) is ("", null) => Printing.FormatFloat(Math.Abs(real)),
+            "f" or "%" => FormatFixed(Math.Abs(real), precision ?? 6) + type.Trim('f'),
             "e" => Math.Abs(real).ToString($"0.{new string('0', precision ?? 6)}e+00", CultureInfo.InvariantCulture),
             _ => Math.Abs(real).ToString($"g{Math.Max(precision ?? 6, 1)}", CultureInfo.InvariantCulture),
         });
     }
 
-    private static string Fixed(double number, int places)
+    private static string FormatFixed(double number, int places)
     {
-        var digits = Arithmetic.Scaled(number, places).ToString(CultureInfo.InvariantCulture).PadLeft(places + 1, '0');
+        var digits = Arithmetic.Scale(number, places).ToString(CultureInfo.InvariantCulture).PadLeft(places + 1, '0');
         return places == 0 ? digits : digits.Insert(digits.Length - places, ".");
     }
 
-    private static string Grouped(string digits, string separator)
+    private static string GroupDigits(string digits, string separator)
     {
         for (var at = digits.TakeWhile(char.IsAsciiDigit).Count() - 3; at > 0 && separator.Length > 0; at -= 3)
         {

@@ -8,10 +8,10 @@ internal static class FunctionAttributes
     private const string Table = ".function attributes";
 
     /// <summary>An attribute of a function or a bound method; unset for any other value.</summary>
-    public static Value FunctionAttribute(this Machine m, Value function, Value name)
+    public static Value GetFunctionAttribute(this Machine m, Value function, Value name)
     {
-        function = m.Heap.KindOf(function) == Kind.Method ? m.Heap[function, 0] : function;
-        return m.CodeOfFunction(function) is not null && m.FindTable() is { IsSet: true } table
+        function = m.Heap.GetKind(function) == Kind.Method ? m.Heap[function, 0] : function;
+        return m.FindFunctionCode(function) is not null && m.FindTable() is { IsSet: true } table
             ? m.Get(table, m.NewTuple(function, name))
             : Value.Unset;
     }
@@ -26,5 +26,5 @@ internal static class FunctionAttributes
         m.SetItem(m.FindTable(), m.NewTuple(function, name), value);
     }
 
-    private static Value FindTable(this Machine m) => m.MemberOf(m.Modules.Learner, m.Pool.Text(Table));
+    private static Value FindTable(this Machine m) => m.GetMember(m.Modules.Learner, m.Pool.Text(Table));
 }

@@ -12,39 +12,42 @@ internal static class Functions
     public static void Define(Machine machine)
     {
         new Natives(machine, machine.Modules.Builtins)
-            .Constant("NotImplemented", Value.NotImplemented)
-            .Quiet("print(*values, sep=, end=, file=, flush=)", Print)
-            .Add("len(value)", (m, a) => m.Pool.Int(m.Length(a[0])), hook: "__len__")
+            .AddConstant("NotImplemented", Value.NotImplemented)
+            .AddOpaque("print(*values, sep=, end=, file=, flush=)", Print)
+            .Add("len(value)", (m, a) => m.Pool.Int(m.GetLength(a[0])), hook: "__len__")
             .Add("repr(value)", (m, a) => m.Pool.Text(m.Repr(a[0])), hook: "__repr__")
-            .Add("format(value, spec=)", (m, a) => m.Pool.Text(m.Format(a[0], a[1].IsSet ? m.TextOf(a[1]) : "")))
+            .Add("format(value, spec=)", (m, a) => m.Pool.Text(m.Format(a[0], a[1].IsSet ? m.ToText(a[1]) : "")))
             .Add("abs(number)", Absolute, hook: "__abs__")
             .Add("round(/, number, ndigits=)", (m, a) => m.Round(m.Unwrap(a[0]), a[1]), hook: "__round__")
-            .Add("min([first], *rest, key=, default=)", (m, a) => Extreme(m, a, Operator.Less))
-            .Add("max([first], *rest, key=, default=)", (m, a) => Extreme(m, a, Operator.Greater))
-            .Add("sum([items], /, start=)", (m, a) => m.Elements(a[0])
+            .Add("min([first], *rest, key=, default=)", (m, a) => FindExtreme(m, a, Operator.Less))
+            .Add("max([first], *rest, key=, default=)", (m, a) => FindExtreme(m, a, Operator.Greater))
+            .Add("sum([items], /, start=)", (m, a) => m.Materialize(a[0])
                 .Aggregate(a[1].Or(Value.Small(0)), (sum, item) => m.Operate(Operator.Add, sum, item)))
-            .Add("sorted([items], *, key=, reverse=)", (m, a) => m.NewList(m.Sorted(m.Elements(a[0]), a[1], a[2])))
+            .Add(
+                "sorted([items], *, key=, reverse=)", (m, a) => m.NewList(m.MergeSort(m.Materialize(a[0]), a[1], a[2])))
             .Add("reversed([items])", Reversed, hook: "__reversed__")
-            .Add("chr(code)", (m, a) => m.IndexOf(a[0]) is >= 0 and <= 0x10FFFF and (< 0xD800 or > 0xDFFF) and var code
+            .Add("chr(code)", (m, a) => m.ToIndex(a[0]) is >= 0 and <= 0x10FFFF and (< 0xD800 or > 0xDFFF) and var code
                 ? m.Pool.Text(char.ConvertFromUtf32((int)code))
                 : throw m.ValueError("chr() arg not in range"))
-            .Add("ord(character)", (m, a) => m.TextOf(a[0]).EnumerateRunes().Take(2).ToList() is [var rune]
+            .Add("ord(character)", (m, a) => m.ToText(a[0]).EnumerateRunes().Take(2).ToList() is [var rune]
                 ? Value.Small(rune.Value)
                 : throw m.TypeError("ord() expected a character"))
             .Add("hash(value)", (m, a) => m.Pool.Int(Hash(m, a[0])), hook: "__hash__")
-            .Quiet("id(value)", (m, a) => m.Pool.Int(Identity(m, a[0])))
-            .Quiet("isinstance(value, classes)", (m, a) => m.IsSubclass(m.ClassOf(a[0]), a[1]))
-            .Quiet("issubclass(child, classes)", (m, a) => m.IsSubclass(m.AsClass(a[0]), a[1]))
-            .Quiet("callable(value)", (m, a) => m.ClassOf(a[0]) is var of
+            .AddOpaque("id(value)", (m, a) => m.Pool.Int(GetIdentity(m, a[0])))
+            .AddOpaque("isinstance(value, classes)", (m, a) => m.IsSubclass(m.GetClass(a[0]), a[1]))
+            .AddOpaque("issubclass(child, classes)", (m, a) => m.IsSubclass(m.AsClass(a[0]), a[1]))
+            .AddOpaque("callable(value)", (m, a) => m.GetClass(a[0]) is var of
                 && (of == m.Types.Function || of == m.Types.Type || m.FindHook(a[0], "__call__").IsSet))
-            .Quiet("staticmethod(function)", (m, a) => m.Heap.New(Kind.StaticMethod, a))
-            .Quiet("classmethod(function)", (m, a) => m.Heap.New(Kind.ClassMethod, a))
-            .Quiet("super(owner, instance)", (m, a) => m.Heap.New(Kind.Super, m.AsClass(a[0]).Value, a[1]));
+            .AddOpaque("staticmethod(function)", (m, a) => m.Heap.New(Kind.StaticMethod, a))
+            .AddOpaque("classmethod(function)", (m, a) => m.Heap.New(Kind.ClassMethod, a))
+            .AddOpaque("super(owner, instance)", (m, a) => m.Heap.New(Kind.Super, m.AsClass(a[0]).Value, a[1]));
         DefineMath(new(machine, machine.Modules["math"]));
     }
 
     private static void DefineMath(Natives math) => math
-        .Add("floor(x)", (m, a) => a[0].IsInt ? m.Pool.Int(m.WholeOf(a[0])) : m.IntOf(Math.Floor(m.RealOf(a[0]))))
+        .Add(
+            "floor(x)",
+            (m, a) => a[0].IsInt ? m.Pool.Int(m.ToInteger(a[0])) : m.FloatToInt(Math.Floor(m.ToDouble(a[0]))))
         .Add("sqrt(x)", RealFunction(Math.Sqrt))
         .Add("exp(x)", RealFunction(Math.Exp))
         .Add("_log(x)", RealFunction(Math.Log))
@@ -53,21 +56,21 @@ internal static class Functions
         .Add("sin(x)", RealFunction(Math.Sin))
         .Add("cos(x)", RealFunction(Math.Cos));
 
-    private static NativeBody RealFunction(Func<double, double> function) => (m, a) => function(m.RealOf(a[0])) switch
+    private static NativeBody RealFunction(Func<double, double> function) => (m, a) => function(m.ToDouble(a[0])) switch
     {
         double.NaN or double.NegativeInfinity => throw m.ValueError("math domain error"),
-        double.PositiveInfinity when double.IsFinite(m.RealOf(a[0])) =>
+        double.PositiveInfinity when double.IsFinite(m.ToDouble(a[0])) =>
             throw m.Error("OverflowError", "math range error"),
         var result => m.Pool.Float(result),
     };
 
-    private static Value Reversed(Machine m, Value[] a) => m.Heap.KindOf(a[0]) is Kind.Set or Kind.Iterator
-        ? throw m.TypeError($"'{m.ClassOf(a[0]).Name}' object is not reversible")
-        : m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Elements(a[0]))]));
+    private static Value Reversed(Machine m, Value[] a) => m.Heap.GetKind(a[0]) is Kind.Set or Kind.Iterator
+        ? throw m.TypeError($"'{m.GetClass(a[0]).Name}' object is not reversible")
+        : m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Materialize(a[0]))]));
 
     private static Value Print(Machine m, Value[] a)
     {
-        m.Observer?.Printed(m.Elements(a[0]), a[1]);
+        m.Observer?.OnPrint(m.Materialize(a[0]), a[1]);
         return Value.None;
     }
 
@@ -75,12 +78,14 @@ internal static class Functions
     {
         var number = m.Unwrap(a[0]);
         m.RequireOperator(number, "__abs__");
-        return number.IsInt ? m.Pool.Int(BigInteger.Abs(m.WholeOf(number))) : m.Pool.Float(Math.Abs(m.RealOf(number)));
+        return number.IsInt
+            ? m.Pool.Int(BigInteger.Abs(m.ToInteger(number)))
+            : m.Pool.Float(Math.Abs(m.ToDouble(number)));
     }
 
-    private static Value Extreme(Machine m, Value[] a, Operator beats)
+    private static Value FindExtreme(Machine m, Value[] a, Operator beats)
     {
-        var items = m.Length(a[1]) == 0 ? m.Elements(a[0]) : [a[0], .. m.Items(a[1])];
+        var items = m.GetLength(a[1]) == 0 ? m.Materialize(a[0]) : [a[0], .. m.GetItems(a[1])];
         var (best, bestKey) = (Value.Unset, Value.Unset);
         foreach (var item in items)
         {
@@ -94,7 +99,7 @@ internal static class Functions
     }
 
     /// <summary>Returns an object's ID. IDs are assigned in the order in which they're first requested.</summary>
-    private static long Identity(Machine m, Value value)
+    private static long GetIdentity(Machine m, Value value)
     {
         if (value.Tag != Tag.Object)
         {
@@ -108,7 +113,7 @@ internal static class Functions
 
         if (!m.GetOwn(value, m.Names.Id).IsSet)
         {
-            m.SetOwn(value, m.Names.Id, m.Count(Fields.World.LastId));
+            m.SetOwn(value, m.Names.Id, m.IncrementCounter(Fields.World.LastId));
         }
 
         return m.GetOwn(value, m.Names.Id).Payload;
@@ -118,15 +123,15 @@ internal static class Functions
     {
         using var nested = m.Nest();
         m.RequireHashable(value);
-        m.Budget.Spend(value.Tag == Tag.Text ? m.TextOf(value).Length : 0);
-        return value.IsInt ? m.IndexOf(value)
-            : value.Tag == Tag.Float ? (long)m.RealOf(value)
-            : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.TextOf(value) + GetHashSalt(m)) >> 40)
-            : m.FindHook(value, "__hash__") is { IsSet: true } hook ? m.IndexOf(m.CallQuietly(hook, value))
+        m.Budget.Spend(value.Tag == Tag.Text ? m.ToText(value).Length : 0);
+        return value.IsInt ? m.ToIndex(value)
+            : value.Tag == Tag.Float ? (long)m.ToDouble(value)
+            : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.ToText(value) + GetHashSalt(m)) >> 40)
+            : m.FindHook(value, "__hash__") is { IsSet: true } hook ? m.ToIndex(m.CallQuietly(hook, value))
             : m.HasLength(value)
-                ? (long)(m.Elements(value)
+                ? (long)(m.Materialize(value)
                     .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40)
-            : Identity(m, value);
+            : GetIdentity(m, value);
     }
 
     /// <summary>As in CPython, a string's hash differs between processes.</summary>
@@ -140,8 +145,8 @@ internal static class Functions
         }
 
         m.Disable(Reductions.Symmetry);
-        var process = m.MemberOf(m.Modules["interview"], m.Pool.Text("Process"));
-        return m.IsSubclass(m.ClassOf(m.Heap[oldest, Thread.Object]), process)
+        var process = m.GetMember(m.Modules["interview"], m.Pool.Text("Process"));
+        return m.IsSubclass(m.GetClass(m.Heap[oldest, Thread.Object]), process)
             ? m.Str(m.Heap[oldest, Thread.Number])
             : throw new UnsupportedException("A thread that outlives its process can't hash a string. Use `hashlib`.");
     }

@@ -67,7 +67,7 @@ internal sealed class Native : Definition
             }
         }
 
-        return Owner is null || machine.ClassOf(slots[0]).Is(Owner)
+        return Owner is null || machine.GetClass(slots[0]).Is(Owner)
             ? slots
             : throw machine.TypeError($"{Name}() needs a '{Owner.Name}' object");
     }

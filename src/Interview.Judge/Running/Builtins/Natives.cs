@@ -20,16 +20,17 @@ internal sealed class Natives(Machine machine, params Namespace[] homes)
     public Natives Add(string header, NativeBody body, string? hook = null) => Add(header, body, hook, isQuiet: false);
 
     /// <summary>Adds a function that never reads its arguments' contents.</summary>
-    public Natives Quiet(string header, NativeBody body, string? hook = null) => Add(header, body, hook, isQuiet: true);
+    public Natives AddOpaque(string header, NativeBody body, string? hook = null) =>
+        Add(header, body, hook, isQuiet: true);
 
     /// <summary>Adds a function that returns None.</summary>
-    public Natives Command(string header, Action<Machine, Value[]> body) => Add(header, (m, a) =>
+    public Natives AddCommand(string header, Action<Machine, Value[]> body) => Add(header, (m, a) =>
     {
         body(m, a);
         return Value.None;
     });
 
-    public Natives Constant(string name, Value value)
+    public Natives AddConstant(string name, Value value)
     {
         Array.ForEach(homes, home => home.Constants[machine.Pool.Text(name).Bits] = value);
         return this;

@@ -8,7 +8,7 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Operations on any Python value: its class, attributes, truthiness, and conversion to C#.</summary>
 internal static class Objects
 {
-    public static Class ClassOf(this Machine m, Value value) => value.Tag switch
+    public static Class GetClass(this Machine m, Value value) => value.Tag switch
     {
         Tag.SmallInt or Tag.BigInt => m.Types.Int,
         Tag.Text => m.Types.Str,
@@ -20,7 +20,7 @@ internal static class Objects
             Code or Native => m.Types.Function,
             _ => m.Types.Module,
         },
-        _ => m.Heap.KindOf(value) switch
+        _ => m.Heap.GetKind(value) switch
         {
             <= Kind.Set => (Class)m.Pool[m.Heap[value, Fields.Type]],
             Kind.Tuple => m.Types.Tuple,
@@ -35,10 +35,11 @@ internal static class Objects
     };
 
     /// <summary>Returns the class to look up members on: the value itself if it's a class, or else its class.</summary>
-    public static Class AsOwner(this Machine m, Value value) => m.Pool.DefinitionOf(value) as Class ?? m.ClassOf(value);
+    public static Class AsOwner(this Machine m, Value value) =>
+        m.Pool.FindDefinition(value) as Class ?? m.GetClass(value);
 
     public static bool HasAttributes(this Machine m, Value value) =>
-        m.Heap.KindOf(value) is >= Kind.Instance and <= Kind.Set;
+        m.Heap.GetKind(value) is >= Kind.Instance and <= Kind.Set;
 
     /// <summary>Creates an instance with no attributes or items.</summary>
     public static Value New(this Machine m, Class of) => of.Layout == Kind.Instance
@@ -46,12 +47,12 @@ internal static class Objects
         : m.Heap.New(of.Layout, of.Value, Value.Unset, Value.Unset);
 
     /// <summary>Returns an object's instance attributes as alternating names and values.</summary>
-    public static Span<Value> Attributes(this Machine m, Value of) =>
-        m.HasAttributes(of) ? m.Heap.FieldsOf(m.Heap[of, Fields.Attributes]) : [];
+    public static Span<Value> GetAttributes(this Machine m, Value of) =>
+        m.HasAttributes(of) ? m.Heap.GetFields(m.Heap[of, Fields.Attributes]) : [];
 
     /// <summary>An attribute of the object itself, or unset.</summary>
     public static Value GetOwn(this Machine m, Value of, Value name) =>
-        m.IndexOfOwn(of, name) is >= 0 and var at ? m.Attributes(of)[at + 1] : Value.Unset;
+        m.IndexOfOwn(of, name) is >= 0 and var at ? m.GetAttributes(of)[at + 1] : Value.Unset;
 
     /// <summary>Sets an attribute of the object itself; an unset value deletes it.</summary>
     public static void SetOwn(this Machine m, Value of, Value name, Value value)
@@ -59,21 +60,21 @@ internal static class Objects
         var at = m.IndexOfOwn(of, name);
         m.Heap.Splice(
             ref m.Heap[of, Fields.Attributes],
-            at < 0 ? m.Attributes(of).Length : at,
+            at < 0 ? m.GetAttributes(of).Length : at,
             at < 0 ? 0 : 2,
             value.IsSet ? [name, value] : []);
     }
 
     /// <summary>An attribute that no class stores, such as <c>__name__</c>, or unset.</summary>
-    public static Value BuiltInAttribute(this Machine m, Value of, Value name)
+    public static Value GetBuiltInAttribute(this Machine m, Value of, Value name)
     {
-        var definition = m.CodeOfFunction(m.Heap.KindOf(of) == Kind.Method ? m.Heap[of, 0] : of)
-            ?? m.Pool.DefinitionOf(of);
-        return m.TextOf(name) switch
+        var definition = m.FindFunctionCode(m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, 0] : of)
+            ?? m.Pool.FindDefinition(of);
+        return m.ToText(name) switch
         {
-            "__class__" => m.ClassOf(of).Value,
+            "__class__" => m.GetClass(of).Value,
             "__name__" or "__qualname__" when definition is not null => m.Pool.Text(definition.Name),
-            "__call__" when m.ClassOf(of) == m.Types.Function => of,
+            "__call__" when m.GetClass(of) == m.Types.Function => of,
             "__doc__" => definition is Code { Docstring: [_, ..] text } ? m.Pool.Text(text) : Value.None,
             _ => Value.Unset,
         };
@@ -84,15 +85,16 @@ internal static class Objects
     public static Value FindHook(this Machine m, Value of, string name)
     {
         m.RequireAvailable(of);
-        var hook = m.HasAttributes(of) && m.ClassOf(of) is { Body: not null } owner ? m.Find(owner, m.Pool.Text(name))
-            : m.Pool.DefinitionOf(of) is Class { Body: not null } itself ? m.Find(itself, m.Pool.Text("_class" + name))
+        var hook = m.HasAttributes(of) && m.GetClass(of) is { Body: not null } owner ? m.Find(owner, m.Pool.Text(name))
+            : m.Pool.FindDefinition(of) is Class { Body: not null } itself ? m.Find(
+                itself, m.Pool.Text("_class" + name))
             : Value.Unset;
-        return hook == Value.None || m.Pool.DefinitionOf(hook) is Native ? Value.Unset : hook;
+        return hook == Value.None || m.Pool.FindDefinition(hook) is Native ? Value.Unset : hook;
     }
 
     public static void RequireAvailable(this Machine m, Value value)
     {
-        if (m.Pool.DefinitionOf(value) is Unavailable missing)
+        if (m.Pool.FindDefinition(value) is Unavailable missing)
         {
             throw missing.Refusal;
         }
@@ -117,7 +119,7 @@ internal static class Objects
     }
 
     /// <summary>Determines whether iterating over a value requires running Python code.</summary>
-    public static bool IsLazy(this Machine m, Value value) => m.Heap.KindOf(value) switch
+    public static bool IsLazy(this Machine m, Value value) => m.Heap.GetKind(value) switch
     {
         Kind.Generator => true,
         Kind.Immediate or Kind.Instance or Kind.List or Kind.Deque => m.FindHook(value, "__iter__").IsSet,
@@ -128,19 +130,19 @@ internal static class Objects
     {
         Tag.Special => value == Value.True || value == Value.NotImplemented,
         Tag.SmallInt => value.Payload != 0,
-        Tag.Float => m.RealOf(value) != 0,
+        Tag.Float => m.ToDouble(value) != 0,
         _ => m.FindHook(value, "__bool__").Or(m.FindHook(value, "__len__")) is { IsSet: true } hook
             ? m.CallQuietly(hook, value) is var truth && truth != Value.False && truth != Value.Small(0)
-            : !m.HasLength(value) || m.Length(value) > 0,
+            : !m.HasLength(value) || m.GetLength(value) > 0,
     };
 
     /// <summary>Determines whether a class is a subclass of another class, or of any in a tuple.</summary>
     public static bool IsSubclass(this Machine m, Class child, Value parent)
     {
         using var nested = m.Nest();
-        if (m.Heap.KindOf(parent) == Kind.Tuple)
+        if (m.Heap.GetKind(parent) == Kind.Tuple)
         {
-            return m.Elements(parent).Any(each => m.IsSubclass(child, each));
+            return m.Materialize(parent).Any(each => m.IsSubclass(child, each));
         }
 
         return child.Is(m.AsClass(parent))
@@ -150,50 +152,51 @@ internal static class Objects
     }
 
     /// <summary>Converts a value to a class, and verifies that it can be subclassed.</summary>
-    public static Class BaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
+    public static Class AsBaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
         && parent.Layout != Kind.Immediate
         ? parent
         : throw new UnsupportedException(UnsupportedMessages.Subclass(parent.Name));
 
-    public static Class AsClass(this Machine m, Value value) => m.Pool.DefinitionOf(value) switch
+    public static Class AsClass(this Machine m, Value value) => m.Pool.FindDefinition(value) switch
     {
         Class found => found,
         Unavailable missing => throw missing.Refusal,
         Code { Author: Author.Library } function =>
             throw new UnsupportedException($"The judge's `{function.Name}` isn't a class."),
-        _ => throw m.TypeError($"a class is needed, not a '{m.ClassOf(value).Name}' object"),
+        _ => throw m.TypeError($"a class is needed, not a '{m.GetClass(value).Name}' object"),
     };
 
     /// <summary>Increments a global counter and returns its new value.</summary>
-    public static Value Count(this Machine m, int counter) => m[counter] = Value.Small(m[counter].Payload + 1);
+    public static Value IncrementCounter(this Machine m, int counter) =>
+        m[counter] = Value.Small(m[counter].Payload + 1);
 
-    public static string TextOf(this Machine m, Value value) =>
+    public static string ToText(this Machine m, Value value) =>
         (value.Tag == Tag.Text ? value : m.Unwrap(value)) is { Tag: Tag.Text } text
             ? (string)m.Pool[text]
-            : throw m.TypeError($"must be str, not {m.ClassOf(value).Name}");
+            : throw m.TypeError($"must be str, not {m.GetClass(value).Name}");
 
-    public static BigInteger WholeOf(this Machine m, Value value) => value.Tag switch
+    public static BigInteger ToInteger(this Machine m, Value value) => value.Tag switch
     {
         Tag.SmallInt => value.Payload,
         Tag.BigInt => (BigInteger)m.Pool[value],
         _ when value.IsBool => value == Value.True ? 1 : 0,
-        _ when m.Convert(m.Unwrap(value), "__index__") is { IsInt: true } index => m.WholeOf(index),
-        _ => throw m.TypeError($"'{m.ClassOf(value).Name}' object cannot be interpreted as an integer"),
+        _ when m.Convert(m.Unwrap(value), "__index__") is { IsInt: true } index => m.ToInteger(index),
+        _ => throw m.TypeError($"'{m.GetClass(value).Name}' object cannot be interpreted as an integer"),
     };
 
     /// <summary>Converts an int to an index or count, clamping values too large for any container.</summary>
-    public static long IndexOf(this Machine m, Value value) =>
-        value.Tag == Tag.SmallInt ? value.Payload : (long)BigInteger.Clamp(m.WholeOf(value), -1L << 60, 1L << 60);
+    public static long ToIndex(this Machine m, Value value) =>
+        value.Tag == Tag.SmallInt ? value.Payload : (long)BigInteger.Clamp(m.ToInteger(value), -1L << 60, 1L << 60);
 
-    public static double RealOf(this Machine m, Value value) => value.Tag switch
+    public static double ToDouble(this Machine m, Value value) => value.Tag switch
     {
         Tag.Float => (double)m.Pool[value],
-        Tag.BigInt => double.Parse(m.WholeOf(value).ToString(null, null), null) is var real && double.IsFinite(real)
+        Tag.BigInt => double.Parse(m.ToInteger(value).ToString(null, null), null) is var real && double.IsFinite(real)
             ? real
             : throw m.Error("OverflowError", "int too large to convert to float"),
-        _ when value.IsInt => m.IndexOf(value),
-        _ when m.Convert(m.Unwrap(value), "__float__") is { IsNumber: true } number => m.RealOf(number),
-        _ => throw m.TypeError($"must be a number, not {m.ClassOf(value).Name}"),
+        _ when value.IsInt => m.ToIndex(value),
+        _ when m.Convert(m.Unwrap(value), "__float__") is { IsNumber: true } number => m.ToDouble(number),
+        _ => throw m.TypeError($"must be a number, not {m.GetClass(value).Name}"),
     };
 
     private static Value Convert(this Machine m, Value value, string method) =>
@@ -201,7 +204,7 @@ internal static class Objects
 
     private static int IndexOfOwn(this Machine m, Value of, Value name)
     {
-        var attributes = m.Attributes(of);
+        var attributes = m.GetAttributes(of);
         m.Budget.Spend(attributes.Length / 16);
         for (var at = 0; at < attributes.Length; at += 2)
         {

@@ -13,14 +13,14 @@ internal static class Operators
         [.. "add sub mul truediv floordiv mod pow lshift rshift and or xor lt le gt ge".Split(' ')
             .Select(n => $"__{n}__")];
 
-    public static string MethodOf(Operator op) => Methods[(int)op];
+    public static string GetMethodName(Operator op) => Methods[(int)op];
 
     public static Value Operate(this Machine m, Operator op, Value left, Value right, bool inPlace = false) => op switch
     {
-        Operator.Equal => m.Equal(left, right),
+        Operator.Equal => m.AreEqual(left, right),
         Operator.NotEqual => m.CallOverload(left, "__ne__", right, "__ne__") is { IsSet: true } answer
             ? answer
-            : !m.Equal(left, right),
+            : !m.AreEqual(left, right),
         Operator.In or Operator.NotIn => m.Contains(right, left) == (op == Operator.In),
         >= Operator.Less => m.Compare(op, left, right),
         _ when left.IsNumber && right.IsNumber => m.Calculate(op, left, right),
@@ -35,9 +35,9 @@ internal static class Operators
 
     public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right)
     {
-        m.RequireOperator(right, "__r" + MethodOf(op)[2..]);
-        var operands = $"'{m.ClassOf(left).Name}' and '{m.ClassOf(right).Name}'";
-        return m.NoOperator(left, MethodOf(op), $"'{Symbols[(int)op]}' isn't supported between {operands}");
+        m.RequireOperator(right, "__r" + GetMethodName(op)[2..]);
+        var operands = $"'{m.GetClass(left).Name}' and '{m.GetClass(right).Name}'";
+        return m.NoOperator(left, GetMethodName(op), $"'{Symbols[(int)op]}' isn't supported between {operands}");
     }
 
     /// <summary>Applies an operator to the values behind named tuples or enum members.</summary>
@@ -52,15 +52,17 @@ internal static class Operators
     /// <summary>The items of a union, an intersection, or a difference of a set and any iterable.</summary>
     public static Value[] ApplySetOperator(this Machine m, Operator op, Value left, Value right)
     {
-        var other = m.NewSet(m.Types.Set, m.Elements(right));
-        var kept = m.Elements(left).Where(item => op == Operator.Or || m.Has(other, item) == (op == Operator.And));
-        var added = op is Operator.Or or Operator.Xor ? m.Elements(other).Where(item => !m.Contains(left, item)) : [];
+        var other = m.NewSet(m.Types.Set, m.Materialize(right));
+        var kept = m.Materialize(left).Where(item => op == Operator.Or || m.Has(other, item) == (op == Operator.And));
+        var added = op is Operator.Or or Operator.Xor
+            ? m.Materialize(other).Where(item => !m.Contains(left, item))
+            : [];
         return [.. kept, .. added];
     }
 
     public static Value Refill(this Machine m, Value set, Value[] items)
     {
-        m.Splice(set, 0, m.Items(set).Length);
+        m.Splice(set, 0, m.GetItems(set).Length);
         m.Include(set, items);
         return set;
     }
@@ -71,7 +73,7 @@ internal static class Operators
 
     private static Value Combine(this Machine m, Operator op, Value left, Value right, bool inPlace)
     {
-        var (kind, method) = (m.Heap.KindOf(left), MethodOf(op));
+        var (kind, method) = (m.Heap.GetKind(left), GetMethodName(op));
         if (m.HasAttributes(left) || m.HasAttributes(right))
         {
             var answer = inPlace ? m.Ask(left, "__i" + method[2..], right) : Value.Unset;
@@ -83,25 +85,25 @@ internal static class Operators
             }
         }
 
-        var changes = inPlace && kind is >= Kind.List and <= Kind.Set && !m.ClassOf(left).Is(m.Types.FrozenSet);
+        var changes = inPlace && kind is >= Kind.List and <= Kind.Set && !m.GetClass(left).Is(m.Types.FrozenSet);
         return op switch
         {
-            Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.TextOf(left), m.Unwrap(right))),
+            Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.ToText(left), m.Unwrap(right))),
             Operator.Add when left.Tag == Tag.Text && right.Tag == Tag.Text =>
-                m.Pool.Text(m.TextOf(left) + m.TextOf(right)),
-            Operator.Add when changes && kind <= Kind.Deque => m.Extend(left, m.Elements(right)),
-            Operator.Add when m.IsSequence(left) && kind == m.Heap.KindOf(right) && right.Tag == Tag.Object =>
-                m.NewSequence(m.ClassOf(left), [.. m.Items(left), .. m.Items(right)]),
+                m.Pool.Text(m.ToText(left) + m.ToText(right)),
+            Operator.Add when changes && kind <= Kind.Deque => m.Extend(left, m.Materialize(right)),
+            Operator.Add when m.IsSequence(left) && kind == m.Heap.GetKind(right) && right.Tag == Tag.Object =>
+                m.NewSequence(m.GetClass(left), [.. m.GetItems(left), .. m.GetItems(right)]),
             Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, changes),
             Operator.Multiply when left.IsInt && m.IsSequence(right) => m.Repeat(right, left, inPlace: false),
             Operator.Subtract or (>= Operator.And and <= Operator.Xor)
                 when m.IsSetLike(left) && (kind == Kind.View || m.IsSetLike(right)) =>
-                m.Refill(changes ? left : m.NewSet(m.ClassOf(left), []), m.ApplySetOperator(op, left, right)),
-            Operator.Or when kind == Kind.Dict && (changes || m.Heap.KindOf(right) == Kind.Dict) =>
-                m.Merge(changes ? left : m.NewDict(m.Items(left).ToArray()), right),
+                m.Refill(changes ? left : m.NewSet(m.GetClass(left), []), m.ApplySetOperator(op, left, right)),
+            Operator.Or when kind == Kind.Dict && (changes || m.Heap.GetKind(right) == Kind.Dict) =>
+                m.Merge(changes ? left : m.NewDict(m.GetItems(left).ToArray()), right),
 
             // A union of types, as in isinstance(x, int | None).
-            Operator.Or when m.Pool.DefinitionOf(left) is Class || m.Pool.DefinitionOf(right) is Class
+            Operator.Or when m.Pool.FindDefinition(left) is Class || m.Pool.FindDefinition(right) is Class
                 || (kind == Kind.Tuple && right == Value.None) =>
                 m.NewTuple([.. new[] { left, right }.Select(each => each == Value.None ? m.Types.None.Value : each)]),
             _ => m.OperateUnwrapped(op, left, right),
@@ -109,7 +111,7 @@ internal static class Operators
     }
 
     private static bool IsSequence(this Machine m, Value value) =>
-        value.Tag == Tag.Text || m.Heap.KindOf(value) is Kind.List or Kind.Deque or Kind.Tuple;
+        value.Tag == Tag.Text || m.Heap.GetKind(value) is Kind.List or Kind.Deque or Kind.Tuple;
 
     private static Value Merge(this Machine m, Value dict, Value other)
     {
@@ -119,20 +121,20 @@ internal static class Operators
 
     private static Value Repeat(this Machine m, Value sequence, Value count, bool inPlace)
     {
-        var times = m.Length(sequence) == 0 ? 0 : Budget.Limited(m.IndexOf(count));
-        m.Budget.Spend(Budget.Limited(times * m.Length(sequence)));
+        var times = m.GetLength(sequence) == 0 ? 0 : Budget.CheckLimit(m.ToIndex(count));
+        m.Budget.Spend(Budget.CheckLimit(times * m.GetLength(sequence)));
         if (sequence.Tag == Tag.Text)
         {
-            return m.Pool.Text(string.Concat(Enumerable.Repeat(m.TextOf(sequence), times)));
+            return m.Pool.Text(string.Concat(Enumerable.Repeat(m.ToText(sequence), times)));
         }
 
-        Value[] items = [.. Enumerable.Repeat(m.Elements(sequence), times).SelectMany(each => each)];
+        Value[] items = [.. Enumerable.Repeat(m.Materialize(sequence), times).SelectMany(each => each)];
         if (!inPlace)
         {
-            return m.NewSequence(m.ClassOf(sequence), items);
+            return m.NewSequence(m.GetClass(sequence), items);
         }
 
-        m.Splice(sequence, 0, m.Items(sequence).Length);
+        m.Splice(sequence, 0, m.GetItems(sequence).Length);
         return m.Extend(sequence, items);
     }
 }

@@ -9,9 +9,9 @@ internal static class Printing
 {
     private static readonly string[] Views = ["keys", "values", "items"];
 
-    public static string Str(this Machine m, Value value) => value.Tag == Tag.Text ? m.TextOf(value)
-        : m.FindHook(value, "__str__") is { IsSet: true } hook ? m.TextOf(m.CallQuietly(hook, value))
-        : m.ClassOf(value).IsError ? m.MessageOf(value, Repr)
+    public static string Str(this Machine m, Value value) => value.Tag == Tag.Text ? m.ToText(value)
+        : m.FindHook(value, "__str__") is { IsSet: true } hook ? m.ToText(m.CallQuietly(hook, value))
+        : m.GetClass(value).IsError ? m.GetMessage(value, Repr)
         : m.Repr(value);
 
     public static string Repr(this Machine m, Value value) => m.Repr(value, []);
@@ -22,7 +22,7 @@ internal static class Printing
     /// <summary>Returns a short description of a value, with a callback that can override it.</summary>
     public static string Describe(this Machine m, Value value, Func<Value, string?> own) => m.Describe(value, own, 0);
 
-    public static string FloatText(double number)
+    public static string FormatFloat(double number)
     {
         if (!double.IsFinite(number))
         {
@@ -49,17 +49,17 @@ internal static class Printing
         using var nested = m.Nest();
         if (m.FindHook(value, "__repr__") is { IsSet: true } hook)
         {
-            return m.TextOf(m.CallQuietly(hook, value));
+            return m.ToText(m.CallQuietly(hook, value));
         }
 
         if (!open.Add(value))
         {
-            return m.Heap.KindOf(value) == Kind.Dict ? "{...}" : "[...]";
+            return m.Heap.GetKind(value) == Kind.Dict ? "{...}" : "[...]";
         }
 
-        var text = m.Written(value, item => m.Repr(item, open), Budget.MaxItems);
+        var text = m.FormatValue(value, item => m.Repr(item, open), Budget.MaxItems);
         open.Remove(value);
-        m.Budget.Spend(20 + (Budget.Limited(text.Length) / 4));
+        m.Budget.Spend(20 + (Budget.CheckLimit(text.Length) / 4));
         return text;
     }
 
@@ -67,8 +67,8 @@ internal static class Printing
     {
         var text = depth > 3 ? "…"
             : own(value) is { } better ? better
-            : m.Heap.KindOf(value) == Kind.Instance && !m.ClassOf(value).IsError ? m.DescribeInstance(value)
-            : m.Written(value, item => m.Describe(item, own, depth + 1), most: 10);
+            : m.Heap.GetKind(value) == Kind.Instance && !m.GetClass(value).IsError ? m.DescribeInstance(value)
+            : m.FormatValue(value, item => m.Describe(item, own, depth + 1), maxItems: 10);
         return text.Length > 200 ? text[..199] + "…" : text;
     }
 
@@ -77,40 +77,41 @@ internal static class Printing
     /// </summary>
     private static string DescribeInstance(this Machine m, Value value)
     {
-        var attributes = m.Attributes(value).ToArray().Chunk(2)
-            .Where(each => m.TextOf(each[0]) is not ['_' or '.', ..] && each[1].Tag != Tag.Definition)
-            .Select(each => (Name: m.TextOf(each[0]), Value: each[1])).ToList();
-        var owner = m.ClassOf(value);
+        var attributes = m.GetAttributes(value).ToArray().Chunk(2)
+            .Where(each => m.ToText(each[0]) is not ['_' or '.', ..] && each[1].Tag != Tag.Definition)
+            .Select(each => (Name: m.ToText(each[0]), Value: each[1])).ToList();
+        var owner = m.GetClass(value);
         var isLibrary = Array.Exists(owner.Order, each => each is { Author: Author.Library, Body: not null });
         return isLibrary && attributes.Find(each => each.Name is "name" or "hex").Value is { Tag: Tag.Text } name
-            ? m.TextOf(name)
+            ? m.ToText(name)
             : $"{owner.Name}({string.Join(", ", attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
                 .Select(each => $"{each.Name}={m.Describe(each.Value)}"))})";
     }
 
-    private static string Written(this Machine m, Value value, Func<Value, string> write, int most)
+    private static string FormatValue(this Machine m, Value value, Func<Value, string> write, int maxItems)
     {
         string Listed(IEnumerable<string> parts)
         {
             var text = new StringBuilder();
-            foreach (var (index, part) in parts.Take(most + 1).Index())
+            foreach (var (index, part) in parts.Take(maxItems + 1).Index())
             {
-                Budget.Limited(text.Append(index > 0 ? ", " : "").Append(index < most ? part : "…").Length);
+                Budget.CheckLimit(text.Append(index > 0 ? ", " : "").Append(index < maxItems ? part : "…").Length);
             }
 
             return text.ToString();
         }
 
-        string Items(Value of) => Listed(Enumerable.Range(0, (int)m.Length(of)).Select(at => write(m.ItemAt(of, at))));
-        var owner = m.ClassOf(value);
-        return m.Heap.KindOf(value) switch
+        string Items(Value of) =>
+            Listed(Enumerable.Range(0, (int)m.GetLength(of)).Select(at => write(m.ItemAt(of, at))));
+        var owner = m.GetClass(value);
+        return m.Heap.GetKind(value) switch
         {
-            Kind.Immediate => m.Immediate(value),
+            Kind.Immediate => m.FormatImmediate(value),
             Kind.List => $"[{Items(value)}]",
-            Kind.Tuple => $"({Items(value)}{(m.Length(value) == 1 ? "," : "")})",
+            Kind.Tuple => $"({Items(value)}{(m.GetLength(value) == 1 ? "," : "")})",
             Kind.Dict =>
-                $"{{{Listed(m.Items(value).ToArray().Chunk(2).Select(e => $"{write(e[0])}: {write(e[1])}"))}}}",
-            Kind.Set when m.Length(value) == 0 => $"{owner.Name}()",
+                $"{{{Listed(m.GetItems(value).ToArray().Chunk(2).Select(e => $"{write(e[0])}: {write(e[1])}"))}}}",
+            Kind.Set when m.GetLength(value) == 0 => $"{owner.Name}()",
             Kind.Set => owner == m.Types.Set ? $"{{{Items(value)}}}" : $"{owner.Name}({{{Items(value)}}})",
             Kind.Deque when m.GetOwn(value, m.Names.MaxLen) is { IsGiven: true } limit =>
                 $"deque([{Items(value)}], maxlen={write(limit)})",
@@ -118,24 +119,24 @@ internal static class Printing
             Kind.View => $"dict_{Views[m.Heap[value, 1].Payload]}([{Items(value)}])",
             Kind.Range => $"range({write(m.Heap[value, 0])}, {write(m.Heap[value, 1])}"
                 + (m.Heap[value, 2] == Value.Small(1) ? ")" : $", {write(m.Heap[value, 2])})"),
-            _ when owner.IsError && m.GetOwn(value, m.Names.Args) is var args && m.Heap.KindOf(args) == Kind.Tuple =>
+            _ when owner.IsError && m.GetOwn(value, m.Names.Args) is var args && m.Heap.GetKind(args) == Kind.Tuple =>
                 $"{owner.Name}({Items(args)})",
-            _ => m.CodeOfFunction(value) is { } code ? $"<function {code.Name}>" : $"<{owner.Name} object>",
+            _ => m.FindFunctionCode(value) is { } code ? $"<function {code.Name}>" : $"<{owner.Name} object>",
         };
     }
 
-    private static string Immediate(this Machine m, Value value) => value.Tag switch
+    private static string FormatImmediate(this Machine m, Value value) => value.Tag switch
     {
-        Tag.SmallInt or Tag.BigInt => m.WholeOf(value).ToString(CultureInfo.InvariantCulture),
-        Tag.Float => FloatText(m.RealOf(value)),
-        Tag.Text => Quoted(m.TextOf(value)),
+        Tag.SmallInt or Tag.BigInt => m.ToInteger(value).ToString(CultureInfo.InvariantCulture),
+        Tag.Float => FormatFloat(m.ToDouble(value)),
+        Tag.Text => Quote(m.ToText(value)),
         Tag.Definition when m.Pool[value] is Class made => $"<class '{made.Name}'>",
-        Tag.Definition => $"<{m.ClassOf(value).Name} {m.Pool.DefinitionOf(value)!.Name}>",
+        Tag.Definition => $"<{m.GetClass(value).Name} {m.Pool.FindDefinition(value)!.Name}>",
         _ when value.IsBool => value == Value.True ? "True" : "False",
         _ => value == Value.None ? "None" : "NotImplemented",
     };
 
-    private static string Quoted(string text)
+    private static string Quote(string text)
     {
         var quote = text.AsSpan().Contains('\'') && !text.AsSpan().Contains('"') ? '"' : '\'';
         return quote + string.Concat(text.Select(each => each switch

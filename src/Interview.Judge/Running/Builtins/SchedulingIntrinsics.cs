@@ -9,28 +9,28 @@ internal static class SchedulingIntrinsics
     private const Reductions Anonymity = Reductions.Symmetry | Reductions.Completions | Reductions.Submissions;
 
     public static void Define(Natives words) => words
-        .Quiet("vm_wait(reason, timeout=)", (m, a) => Wait(m, a[0], a[1]))
-        .Command("vm_sleep(seconds)", (m, a) =>
-            m.RecordDelay(Delay.Sleep, m.RealOf(a[0]), m.Pool.Text("a long sleep to end")))
-        .Quiet("vm_me()", (m, _) => m.Heap[IdentifyRunning(m), Thread.Number])
-        .Quiet("vm_thread(new=)", (m, a) =>
+        .AddOpaque("vm_wait(reason, timeout=)", (m, a) => Wait(m, a[0], a[1]))
+        .AddCommand("vm_sleep(seconds)", (m, a) =>
+            m.RecordDelay(Delay.Sleep, m.ToDouble(a[0]), m.Pool.Text("a long sleep to end")))
+        .AddOpaque("vm_me()", (m, _) => m.Heap[IdentifyRunning(m), Thread.Number])
+        .AddOpaque("vm_thread(new=)", (m, a) =>
             m.Heap[IdentifyRunning(m), Thread.Object] = a[0].Or(m.Heap[m.Running, Thread.Object]))
 
         // Unlike vm_me, this preserves symmetry. Store it only in _holder, _creator, or _sleepers.
-        .Quiet("vm_owner()", (m, _) => m.Heap[m.Running, Thread.Number])
-        .Quiet("vm_threads()", (m, _) => ListThreads(m))
-        .Quiet("vm_alive(thread)", (m, a) => m.Items(ListThreads(m)).Contains(a[0]))
-        .Quiet("vm_join(thread)", (m, a) => Join(m, a[0]))
-        .Quiet("vm_unused_name(prefix)", (m, a) => FindUnusedName(m, m.Str(a[0])))
-        .Command("vm_disable(reductions)", (m, a) => m.Disable(Enum.Parse<Reductions>(m.TextOf(a[0]))))
-        .Command("vm_independent(reduction, *functions)", DeclareIndependent);
+        .AddOpaque("vm_owner()", (m, _) => m.Heap[m.Running, Thread.Number])
+        .AddOpaque("vm_threads()", (m, _) => ListThreads(m))
+        .AddOpaque("vm_alive(thread)", (m, a) => m.GetItems(ListThreads(m)).Contains(a[0]))
+        .AddOpaque("vm_join(thread)", (m, a) => Join(m, a[0]))
+        .AddOpaque("vm_unused_name(prefix)", (m, a) => FindUnusedName(m, m.Str(a[0])))
+        .AddCommand("vm_disable(reductions)", (m, a) => m.Disable(Enum.Parse<Reductions>(m.ToText(a[0]))))
+        .AddCommand("vm_independent(reduction, *functions)", DeclareIndependent);
 
     /// <summary>Blocks, or times out and returns false. It always comes before the step's first write.</summary>
     private static Value Wait(Machine machine, Value reason, Value timeout)
     {
         if (timeout.IsGiven)
         {
-            machine.RecordDelay(Delay.Timeout, machine.RealOf(timeout), reason);
+            machine.RecordDelay(Delay.Timeout, machine.ToDouble(timeout), reason);
         }
         else
         {
@@ -83,9 +83,9 @@ internal static class SchedulingIntrinsics
 
     private static void DeclareIndependent(Machine machine, Value[] arguments)
     {
-        foreach (var function in machine.Elements(arguments[1]))
+        foreach (var function in machine.Materialize(arguments[1]))
         {
-            machine.CodeOfFunction(function)!.Reduction = Enum.Parse<Reductions>(machine.TextOf(arguments[0]));
+            machine.FindFunctionCode(function)!.Reduction = Enum.Parse<Reductions>(machine.ToText(arguments[0]));
         }
     }
 }

@@ -7,20 +7,20 @@ namespace Interview.Judge.Running.Builtins;
 internal static class Sequences
 {
     /// <summary>Returns a container's items without copying. A dict's keys and values alternate.</summary>
-    public static ReadOnlySpan<Value> Items(this Machine m, Value of) =>
-        m.Heap.FieldsOf(m.Heap.KindOf(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
+    public static ReadOnlySpan<Value> GetItems(this Machine m, Value of) =>
+        m.Heap.GetFields(m.Heap.GetKind(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
 
     public static void Splice(this Machine m, Value of, int at, int count, params ReadOnlySpan<Value> items)
     {
-        Budget.Limited(m.Items(of).Length - count + items.Length);
+        Budget.CheckLimit(m.GetItems(of).Length - count + items.Length);
         m.Heap.Splice(ref m.Heap[of, Fields.Items], at, count, items);
     }
 
     public static void Append(this Machine m, Value of, params ReadOnlySpan<Value> items) =>
-        m.Splice(of, m.Items(of).Length, 0, items);
+        m.Splice(of, m.GetItems(of).Length, 0, items);
 
     public static Value NewTuple(this Machine m, params ReadOnlySpan<Value> items) =>
-        m.Heap.New(Kind.Tuple, items[..Budget.Limited(items.Length)]);
+        m.Heap.New(Kind.Tuple, items[..Budget.CheckLimit(items.Length)]);
 
     public static Value NewList(this Machine m, params ReadOnlySpan<Value> items) => m.NewSequence(m.Types.List, items);
 
@@ -47,42 +47,42 @@ internal static class Sequences
     };
 
     public static bool HasLength(this Machine m, Value of) =>
-        of.Tag == Tag.Text || m.Heap.KindOf(of) is (>= Kind.List and <= Kind.Tuple) or Kind.Range or Kind.View;
+        of.Tag == Tag.Text || m.Heap.GetKind(of) is (>= Kind.List and <= Kind.Tuple) or Kind.Range or Kind.View;
 
-    public static long Length(this Machine m, Value of) => m.Heap.KindOf(of) switch
+    public static long GetLength(this Machine m, Value of) => m.Heap.GetKind(of) switch
     {
-        Kind.Dict => m.Items(of).Length / 2,
-        >= Kind.List and <= Kind.Tuple => m.Items(of).Length,
-        Kind.View => m.Length(m.Heap[of, 0]),
-        Kind.Range => Slices.Count(m.IndexOf(m.Heap[of, 0]), m.IndexOf(m.Heap[of, 1]), m.IndexOf(m.Heap[of, 2])),
-        _ when of.Tag == Tag.Text => m.WideCharacters(of)?.Length ?? m.TextOf(of).Length,
-        _ => throw m.NoOperator(of, "__len__", $"object of type '{m.ClassOf(of).Name}' has no len()"),
+        Kind.Dict => m.GetItems(of).Length / 2,
+        >= Kind.List and <= Kind.Tuple => m.GetItems(of).Length,
+        Kind.View => m.GetLength(m.Heap[of, 0]),
+        Kind.Range => Slices.Count(m.ToIndex(m.Heap[of, 0]), m.ToIndex(m.Heap[of, 1]), m.ToIndex(m.Heap[of, 2])),
+        _ when of.Tag == Tag.Text => m.SplitWideCharacters(of)?.Length ?? m.ToText(of).Length,
+        _ => throw m.NoOperator(of, "__len__", $"object of type '{m.GetClass(of).Name}' has no len()"),
     };
 
     /// <summary>Returns the item at a valid index in iteration order.</summary>
-    public static Value ItemAt(this Machine m, Value of, long index) => m.Heap.KindOf(of) switch
+    public static Value ItemAt(this Machine m, Value of, long index) => m.Heap.GetKind(of) switch
     {
-        Kind.Dict => m.Items(of)[2 * (int)index],
-        Kind.View when m.Heap[of, 1].Payload == 2 => m.NewTuple(m.Items(m.Heap[of, 0]).Slice(2 * (int)index, 2)),
-        Kind.View => m.Items(m.Heap[of, 0])[(2 * (int)index) + m.Heap[of, 1].Payload],
-        Kind.Range => m.Pool.Int(m.IndexOf(m.Heap[of, 0]) + (index * m.IndexOf(m.Heap[of, 2]))),
-        Kind.Immediate => m.Pool.Text(m.WideCharacters(of)?[index] ?? m.TextOf(of)[(int)index].ToString()),
-        _ => m.Items(of)[(int)index],
+        Kind.Dict => m.GetItems(of)[2 * (int)index],
+        Kind.View when m.Heap[of, 1].Payload == 2 => m.NewTuple(m.GetItems(m.Heap[of, 0]).Slice(2 * (int)index, 2)),
+        Kind.View => m.GetItems(m.Heap[of, 0])[(2 * (int)index) + m.Heap[of, 1].Payload],
+        Kind.Range => m.Pool.Int(m.ToIndex(m.Heap[of, 0]) + (index * m.ToIndex(m.Heap[of, 2]))),
+        Kind.Immediate => m.Pool.Text(m.SplitWideCharacters(of)?[index] ?? m.ToText(of)[(int)index].ToString()),
+        _ => m.GetItems(of)[(int)index],
     };
 
     /// <summary>Returns all of an iterable's items, consuming it if it's an iterator.</summary>
-    public static Value[] Elements(this Machine m, Value of)
+    public static Value[] Materialize(this Machine m, Value of)
     {
-        var kind = m.Heap.KindOf(of);
+        var kind = m.Heap.GetKind(of);
         if (kind is Kind.List or Kind.Deque or Kind.Set or Kind.Tuple)
         {
-            m.Budget.Spend(5 + (m.Items(of).Length / 4));
-            return [.. m.Items(of)];
+            m.Budget.Spend(5 + (m.GetItems(of).Length / 4));
+            return [.. m.GetItems(of)];
         }
 
         if (m.IsLazy(of))
         {
-            return m.Elements(m.CallQuietly(m.Modules.Intrinsic(m.Pool.Text("_collect")), of));
+            return m.Materialize(m.CallQuietly(m.Modules.GetIntrinsic(m.Pool.Text("_collect")), of));
         }
 
         var (iterator, items) = (kind == Kind.Iterator ? of : m.NewIterator(of), new List<Value>());
@@ -90,7 +90,7 @@ internal static class Sequences
         {
             m.Budget.Spend(3);
             items.Add(item);
-            Budget.Limited(items.Count);
+            Budget.CheckLimit(items.Count);
         }
 
         return [.. items];
@@ -98,26 +98,26 @@ internal static class Sequences
 
     public static Value NewIterator(this Machine m, Value of) => m.Heap.New(
         Kind.Iterator,
-        m.HasLength(of) ? of : throw m.NoOperator(of, "__iter__", $"'{m.ClassOf(of).Name}' object is not iterable"),
+        m.HasLength(of) ? of : throw m.NoOperator(of, "__iter__", $"'{m.GetClass(of).Name}' object is not iterable"),
         Value.Small(0),
-        m.Heap.KindOf(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View ? m.Shape(of) : Value.Unset,
+        m.Heap.GetKind(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View ? m.GetShape(of) : Value.Unset,
         Value.Unset);
 
     public static bool Advance(this Machine m, Value iterator, out Value item)
     {
-        var fields = m.Heap.FieldsOf(iterator);
-        var (of, at, length) = (fields[0], fields[1].Payload, m.Length(fields[0]));
+        var fields = m.Heap.GetFields(iterator);
+        var (of, at, length) = (fields[0], fields[1].Payload, m.GetLength(fields[0]));
         if (fields[2].Tag == Tag.Object)
         {
-            length = m.Length(fields[2]);
-            if (at < length && !m.Items(fields[2]).SequenceEqual(m.Items(m.Shape(of))))
+            length = m.GetLength(fields[2]);
+            if (at < length && !m.GetItems(fields[2]).SequenceEqual(m.GetItems(m.GetShape(of))))
             {
                 throw m.Error("RuntimeError", "OrderedDict mutated during iteration");
             }
         }
         else if (fields[2].IsSet && fields[2].Payload != length)
         {
-            throw m.Error("RuntimeError", m.Heap.KindOf(of) switch
+            throw m.Error("RuntimeError", m.Heap.GetKind(of) switch
             {
                 Kind.Deque => "deque mutated during iteration",
                 Kind.Set => "Set changed size during iteration",
@@ -131,9 +131,9 @@ internal static class Sequences
     }
 
     /// <summary>Unpacks an iterable into one value per assignment target. A starred target gets a list.</summary>
-    public static Value[] Unpacked(this Machine m, Value source, int targets, int starred)
+    public static Value[] UnpackItems(this Machine m, Value source, int targets, int starred)
     {
-        var items = m.Elements(source);
+        var items = m.Materialize(source);
         var surplus = items.Length - targets;
         return starred < 0 && surplus > 0 ? throw m.ValueError($"too many values to unpack (expected {targets})")
             : surplus < (starred < 0 ? 0 : -1)
@@ -143,18 +143,18 @@ internal static class Sequences
     }
 
     /// <summary>What must not change during a loop: the keys of an OrderedDict, or else the length.</summary>
-    private static Value Shape(this Machine m, Value container)
+    private static Value GetShape(this Machine m, Value container)
     {
-        container = m.Heap.KindOf(container) == Kind.View ? m.Heap[container, 0] : container;
+        container = m.Heap.GetKind(container) == Kind.View ? m.Heap[container, 0] : container;
         return m.IsOrderedDict(container)
-            ? m.NewTuple([.. m.Items(container).ToArray().Where((_, index) => index % 2 == 0)])
-            : m.Pool.Int(m.Length(container));
+            ? m.NewTuple([.. m.GetItems(container).ToArray().Where((_, index) => index % 2 == 0)])
+            : m.Pool.Int(m.GetLength(container));
     }
 
     /// <summary>The characters of a string if some take two chars, as emoji do; otherwise null.</summary>
-    private static string[]? WideCharacters(this Machine m, Value of)
+    private static string[]? SplitWideCharacters(this Machine m, Value of)
     {
-        var text = m.TextOf(of);
+        var text = m.ToText(of);
         var isWide = text.AsSpan().ContainsAnyInRange('\uD800', '\uDFFF');
         m.Budget.Spend(isWide ? 4 * text.Length : text.Length / 64);
         return isWide ? [.. text.EnumerateRunes().Select(rune => rune.ToString())] : null;

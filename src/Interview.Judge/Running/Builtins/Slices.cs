@@ -13,13 +13,13 @@ internal static class Slices
     /// <summary>An item or a slice; unset for a key that a dict doesn't have.</summary>
     public static Value GetItem(this Machine m, Value of, Value key)
     {
-        var kind = m.Heap.KindOf(of);
+        var kind = m.Heap.GetKind(of);
         if (kind == Kind.Dict)
         {
             return m.Get(of, key);
         }
 
-        if (m.Pool.DefinitionOf(of) is Class generic)
+        if (m.Pool.FindDefinition(of) is Class generic)
         {
             // deque[int] is a deque.
             return m.Find(generic, m.Pool.Text("__class_getitem__")).IsSet
@@ -29,60 +29,60 @@ internal static class Slices
 
         if (!m.HasLength(of) || kind is Kind.Set or Kind.View)
         {
-            throw m.NoOperator(of, "__getitem__", $"'{m.ClassOf(of).Name}' object is not subscriptable");
+            throw m.NoOperator(of, "__getitem__", $"'{m.GetClass(of).Name}' object is not subscriptable");
         }
 
-        if (m.Heap.KindOf(key) != Kind.Slice || kind == Kind.Deque)
+        if (m.Heap.GetKind(key) != Kind.Slice || kind == Kind.Deque)
         {
-            return m.ItemAt(of, m.Position(of, key));
+            return m.ItemAt(of, m.ResolveIndex(of, key));
         }
 
-        var (start, count, step) = m.Bounds(of, key);
+        var (start, count, step) = m.GetBounds(of, key);
         if (kind == Kind.Range && count > 0)
         {
-            var (first, stride) = (m.IndexOf(m.ItemAt(of, start)), step * m.IndexOf(m.Heap[of, 2]));
+            var (first, stride) = (m.ToIndex(m.ItemAt(of, start)), step * m.ToIndex(m.Heap[of, 2]));
             return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
         }
 
         m.Budget.Spend(3 * count);
         Value[] items = [.. Enumerable.Range(0, (int)count).Select(i => m.ItemAt(of, start + (i * step)))];
         return of.Tag == Tag.Text
-            ? m.Pool.Text(string.Concat(items.Select(m.TextOf)))
-            : m.NewSequence(m.ClassOf(of), items);
+            ? m.Pool.Text(string.Concat(items.Select(m.ToText)))
+            : m.NewSequence(m.GetClass(of), items);
     }
 
     /// <summary>Sets an item or a slice; an unset value deletes it.</summary>
     public static void SetItem(this Machine m, Value of, Value key, Value value)
     {
-        switch (m.Heap.KindOf(of))
+        switch (m.Heap.GetKind(of))
         {
             case Kind.Dict when value.IsSet: m.Put(of, key, value); break;
             case Kind.Dict: _ = m.Remove(of, key).IsSet ? 0 : throw m.KeyError(key); break;
-            case Kind.List when m.Heap.KindOf(key) == Kind.Slice: m.SetSlice(of, key, value); break;
+            case Kind.List when m.Heap.GetKind(key) == Kind.Slice: m.SetSlice(of, key, value); break;
             case Kind.List or Kind.Deque when value.IsSet:
-                m.Heap.Replace(m.Heap[of, Fields.Items], (int)m.Position(of, key), value);
+                m.Heap.Replace(m.Heap[of, Fields.Items], (int)m.ResolveIndex(of, key), value);
                 break;
-            case Kind.List or Kind.Deque: m.Splice(of, (int)m.Position(of, key), 1); break;
-            default: throw m.TypeError($"'{m.ClassOf(of).Name}' object does not support item assignment");
+            case Kind.List or Kind.Deque: m.Splice(of, (int)m.ResolveIndex(of, key), 1); break;
+            default: throw m.TypeError($"'{m.GetClass(of).Name}' object does not support item assignment");
         }
     }
 
     /// <summary>Resolves a possibly negative index, and checks that it's within a sequence's bounds.</summary>
-    public static long Position(this Machine m, Value of, Value key)
+    public static long ResolveIndex(this Machine m, Value of, Value key)
     {
-        var index = key.IsInt || m.Heap.KindOf(key) == Kind.Instance
-            ? m.IndexOf(key)
-            : throw m.TypeError($"{m.ClassOf(of).Name} indices must be integers, not {m.ClassOf(key).Name}");
-        var length = m.Length(of);
+        var index = key.IsInt || m.Heap.GetKind(key) == Kind.Instance
+            ? m.ToIndex(key)
+            : throw m.TypeError($"{m.GetClass(of).Name} indices must be integers, not {m.GetClass(key).Name}");
+        var length = m.GetLength(of);
         return index >= -length && index < length
             ? index + (index < 0 ? length : 0)
-            : throw m.Error("IndexError", $"{m.ClassOf(of).Name} index out of range");
+            : throw m.Error("IndexError", $"{m.GetClass(of).Name} index out of range");
     }
 
     private static void SetSlice(this Machine m, Value of, Value slice, Value value)
     {
-        var items = value.IsSet ? m.Elements(value) : [];
-        var (start, count, step) = m.Bounds(of, slice);
+        var items = value.IsSet ? m.Materialize(value) : [];
+        var (start, count, step) = m.GetBounds(of, slice);
         if (step == 1)
         {
             m.Splice(of, (int)start, (int)count, items);
@@ -94,7 +94,7 @@ internal static class Slices
             throw m.ValueError($"attempt to assign sequence of size {items.Length} to extended slice of size {count}");
         }
 
-        var all = m.Elements(of);
+        var all = m.Materialize(of);
         for (var i = 0; i < count; i++)
         {
             all[start + (i * step)] = value.IsSet ? items[i] : Value.Unset;
@@ -103,13 +103,13 @@ internal static class Slices
         m.Splice(of, 0, all.Length, Array.FindAll(all, item => item.IsSet));
     }
 
-    private static (long Start, long Count, long Step) Bounds(this Machine m, Value of, Value slice)
+    private static (long Start, long Count, long Step) GetBounds(this Machine m, Value of, Value slice)
     {
-        var (length, step) = (m.Length(of), m.Heap[slice, 2].IsGiven ? m.IndexOf(m.Heap[slice, 2]) : 1);
+        var (length, step) = (m.GetLength(of), m.Heap[slice, 2].IsGiven ? m.ToIndex(m.Heap[slice, 2]) : 1);
         var (lowest, highest) = step > 0 ? (0, length)
             : step < 0 ? (-1L, length - 1)
             : throw m.ValueError("slice step cannot be zero");
-        long Bound(Value bound, long otherwise) => bound.IsGiven && m.IndexOf(bound) is var index
+        long Bound(Value bound, long otherwise) => bound.IsGiven && m.ToIndex(bound) is var index
             ? Math.Clamp(index < 0 ? index + length : index, lowest, highest)
             : otherwise;
         var start = Bound(m.Heap[slice, 0], step > 0 ? lowest : highest);

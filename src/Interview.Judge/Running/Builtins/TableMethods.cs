@@ -10,49 +10,49 @@ internal static class TableMethods
     {
         var types = machine.Types;
         new Natives(machine, types.List, types.Deque, types.Dict, types.Set)
-            .Command("clear()", Clear)
+            .AddCommand("clear()", Clear)
             .Add("copy()", Copy);
 
         // A subclass reaches these through super().
         new Natives(machine, types.List, types.Deque, types.Dict)
             .Add("__getitem__(key)", (m, a) =>
                 m.GetItem(a[0], a[1]) is { IsSet: true } item ? item : throw m.KeyError(a[1]))
-            .Command("__setitem__(key, value)", (m, a) => m.SetItem(a[0], a[1], a[2]))
-            .Command("__delitem__(key)", (m, a) => m.SetItem(a[0], a[1], Value.Unset))
+            .AddCommand("__setitem__(key, value)", (m, a) => m.SetItem(a[0], a[1], a[2]))
+            .AddCommand("__delitem__(key)", (m, a) => m.SetItem(a[0], a[1], Value.Unset))
             .Add("__contains__(item)", (m, a) => m.Contains(a[0], a[1]))
-            .Add("__len__()", (m, a) => m.Pool.Int(m.Length(a[0])));
+            .Add("__len__()", (m, a) => m.Pool.Int(m.GetLength(a[0])));
         DefineDict(new(machine, types.Dict));
         DefineSets(machine);
 
         // Without an owner, it's a static method.
         var fromKeys = machine.Pool.Define(new Native("fromkeys([keys], value=)", FromKeys, owner: null));
-        new Natives(machine, types.Dict).Constant("fromkeys", fromKeys.Value);
+        new Natives(machine, types.Dict).AddConstant("fromkeys", fromKeys.Value);
     }
 
     private static void DefineDict(Natives dict) => dict
-        .Command("__init__([source]=, **named)", Update)
-        .Command("update([source]=, **named)", Update)
+        .AddCommand("__init__([source]=, **named)", Update)
+        .AddCommand("update([source]=, **named)", Update)
         .Add("get(key, default=)", (m, a) => m.Get(a[0], a[1]).Or(a[2]).Or(Value.None))
         .Add("setdefault(key, default=)", (m, a) => m.Put(a[0], a[1], m.Get(a[0], a[1]).Or(a[2]).Or(Value.None)))
         .Add("pop(key, default=)", (m, a) =>
             m.Remove(a[0], a[1]).Or(a[2]) is { IsSet: true } value ? value : throw m.KeyError(a[1]))
         .Add("popitem(/, last=)", PopItem)
-        .Quiet("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(0)))
-        .Quiet("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(1)))
-        .Quiet("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(2)));
+        .AddOpaque("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(0)))
+        .AddOpaque("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(1)))
+        .AddOpaque("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(2)));
 
     private static void DefineSets(Machine machine)
     {
         var set = new Natives(machine, machine.Types.Set);
         var both = new Natives(machine, machine.Types.Set, machine.Types.FrozenSet);
-        both.Command("__init__([items]=)", (m, a) => m.Refill(a[0], a[1].IsSet ? m.Elements(a[1]) : []))
+        both.AddCommand("__init__([items]=)", (m, a) => m.Refill(a[0], a[1].IsSet ? m.Materialize(a[1]) : []))
             .Add("issubset([other])", (m, a) => m.ApplySetOperator(Operator.Subtract, a[0], a[1]).Length == 0)
             .Add("issuperset([other])", (m, a) => m.IsSubset(a[1], a[0]))
             .Add("isdisjoint([other])", (m, a) => m.ApplySetOperator(Operator.And, a[0], a[1]).Length == 0);
-        set.Command("add(item)", (m, a) => m.Include(a[0], a[1]))
-            .Command("discard(item)", (m, a) => m.Remove(a[0], a[1]))
-            .Command("remove(item)", (m, a) => _ = m.Remove(a[0], a[1]).IsSet ? 0 : throw m.KeyError(a[1]))
-            .Add("pop()", (m, a) => m.Length(a[0]) > 0
+        set.AddCommand("add(item)", (m, a) => m.Include(a[0], a[1]))
+            .AddCommand("discard(item)", (m, a) => m.Remove(a[0], a[1]))
+            .AddCommand("remove(item)", (m, a) => _ = m.Remove(a[0], a[1]).IsSet ? 0 : throw m.KeyError(a[1]))
+            .Add("pop()", (m, a) => m.GetLength(a[0]) > 0
                 ? m.Remove(a[0], m.ItemAt(a[0], 0))
                 : throw m.Error("KeyError", "pop from an empty set"));
         (string Name, Operator Op)[] mixes =
@@ -63,26 +63,26 @@ internal static class TableMethods
         foreach (var (name, op) in mixes)
         {
             var parameters = op == Operator.Xor ? "([other])" : "([other]=, *more)";
-            both.Add(name + parameters, (m, a) => Mix(m, op, m.NewSet(m.ClassOf(a[0]), m.Elements(a[0])), a));
+            both.Add(name + parameters, (m, a) => Mix(m, op, m.NewSet(m.GetClass(a[0]), m.Materialize(a[0])), a));
             var update = op == Operator.Or ? "update" : name + "_update";
-            set.Command(update + parameters, (m, a) => Mix(m, op, a[0], a));
+            set.AddCommand(update + parameters, (m, a) => Mix(m, op, a[0], a));
         }
     }
 
     private static Value FromKeys(Machine m, Value[] a) =>
-        m.NewDict([.. m.Elements(a[0]).SelectMany(key => new[] { key, a[1].Or(Value.None) })]);
+        m.NewDict([.. m.Materialize(a[0]).SelectMany(key => new[] { key, a[1].Or(Value.None) })]);
 
     private static Value Mix(Machine m, Operator op, Value set, Value[] a) =>
-        a[2..].SelectMany(m.Elements).Prepend(a[1]).Where(other => other.IsSet)
+        a[2..].SelectMany(m.Materialize).Prepend(a[1]).Where(other => other.IsSet)
             .Aggregate(set, (result, other) => m.Refill(result, m.ApplySetOperator(op, result, other)));
 
-    private static void Clear(Machine m, Value[] a) => m.Splice(a[0], 0, m.Items(a[0]).Length);
+    private static void Clear(Machine m, Value[] a) => m.Splice(a[0], 0, m.GetItems(a[0]).Length);
 
     private static Value Copy(Machine m, Value[] a)
     {
-        var copy = m.New(m.ClassOf(a[0]));
-        m.Append(copy, m.Items(a[0]));
-        m.Heap.Append(ref m.Heap[copy, Fields.Attributes], m.Attributes(a[0]));
+        var copy = m.New(m.GetClass(a[0]));
+        m.Append(copy, m.GetItems(a[0]));
+        m.Heap.Append(ref m.Heap[copy, Fields.Attributes], m.GetAttributes(a[0]));
         m.SetOwn(copy, m.Names.Id, Value.Unset);
         return copy;
     }
@@ -100,10 +100,10 @@ internal static class TableMethods
             throw m.TypeError("dict.popitem() takes no arguments");
         }
 
-        var at = m.Length(a[0]) == 0 ? throw m.Error("KeyError", "dictionary is empty")
-            : m.IsTrue(a[1].Or(true)) ? m.Items(a[0]).Length - 2
+        var at = m.GetLength(a[0]) == 0 ? throw m.Error("KeyError", "dictionary is empty")
+            : m.IsTrue(a[1].Or(true)) ? m.GetItems(a[0]).Length - 2
             : 0;
-        var entry = m.NewTuple(m.Items(a[0]).Slice(at, 2));
+        var entry = m.NewTuple(m.GetItems(a[0]).Slice(at, 2));
         m.Splice(a[0], at, 2);
         return entry;
     }

@@ -26,13 +26,13 @@ internal static class Tables
     public static PythonException KeyError(this Machine m, Value key) => new(m.NewError("KeyError", key));
 
     public static bool IsOrderedDict(this Machine m, Value value) =>
-        Array.Exists(m.ClassOf(value).Order, ancestor => ancestor is { Name: "OrderedDict", Author: Author.Library });
+        Array.Exists(m.GetClass(value).Order, ancestor => ancestor is { Name: "OrderedDict", Author: Author.Library });
 
     public static bool Has(this Machine m, Value table, Value key) => m.IndexOfKey(table, key) >= 0;
 
     /// <summary>The value of a key, or unset.</summary>
     public static Value Get(this Machine m, Value dict, Value key) =>
-        m.IndexOfKey(dict, key) is >= 0 and var at ? m.Items(dict)[at + 1] : Value.Unset;
+        m.IndexOfKey(dict, key) is >= 0 and var at ? m.GetItems(dict)[at + 1] : Value.Unset;
 
     public static Value Put(this Machine m, Value dict, Value key, Value value)
     {
@@ -49,8 +49,8 @@ internal static class Tables
     /// <summary>Removes a key, and returns its value, or for a set, the key; unset if it wasn't there.</summary>
     public static Value Remove(this Machine m, Value table, Value key)
     {
-        var (at, width) = (m.IndexOfKey(table, key), m.Heap.KindOf(table) == Kind.Dict ? 2 : 1);
-        var removed = at < 0 ? Value.Unset : m.Items(table)[at + width - 1];
+        var (at, width) = (m.IndexOfKey(table, key), m.Heap.GetKind(table) == Kind.Dict ? 2 : 1);
+        var removed = at < 0 ? Value.Unset : m.GetItems(table)[at + width - 1];
         m.Splice(table, Math.Max(at, 0), at < 0 ? 0 : width);
         return removed;
     }
@@ -62,8 +62,8 @@ internal static class Tables
     {
         foreach (var item in items.Where(item => !m.Has(set, item)))
         {
-            var at = m.Items(set).Length;
-            while (at > 0 && m.Rank(item, m.Items(set)[at - 1]) < 0)
+            var at = m.GetItems(set).Length;
+            while (at > 0 && m.Rank(item, m.GetItems(set)[at - 1]) < 0)
             {
                 at--;
             }
@@ -76,8 +76,8 @@ internal static class Tables
     public static void Update(this Machine m, Value dict, Value source)
     {
         var entries = !source.IsSet ? []
-            : m.Heap.KindOf(source) == Kind.Dict ? m.Items(source).ToArray()
-            : [.. m.Elements(source).SelectMany(pair => m.Unpacked(pair, 2, starred: -1))];
+            : m.Heap.GetKind(source) == Kind.Dict ? m.GetItems(source).ToArray()
+            : [.. m.Materialize(source).SelectMany(pair => m.UnpackItems(pair, 2, starred: -1))];
         for (var i = 0; i < entries.Length; i += 2)
         {
             m.Put(dict, entries[i], entries[i + 1]);
@@ -92,12 +92,12 @@ internal static class Tables
         }
 
         using var nested = m.Nest();
-        var (kind, owner) = (m.Heap.KindOf(key), m.ClassOf(key));
+        var (kind, owner) = (m.Heap.GetKind(key), m.GetClass(key));
         var isMutable = kind is (>= Kind.List and <= Kind.Set) or Kind.View or Kind.Slice
             && !owner.Is(m.Types.FrozenSet);
         if (kind == Kind.Tuple)
         {
-            Array.ForEach(m.Elements(key), m.RequireHashable);
+            Array.ForEach(m.Materialize(key), m.RequireHashable);
         }
         else if ((isMutable || m.FindHook(key, "__eq__").IsSet) && !m.FindHook(key, "__hash__").IsSet)
         {
@@ -108,12 +108,12 @@ internal static class Tables
     private static int IndexOfKey(this Machine m, Value table, Value key)
     {
         m.RequireHashable(key);
-        var items = m.Items(table);
-        var width = m.Heap.KindOf(table) == Kind.Dict ? 2 : 1;
+        var items = m.GetItems(table);
+        var width = m.Heap.GetKind(table) == Kind.Dict ? 2 : 1;
         m.Budget.Spend(2 + (items.Length / width / 4));
         for (var at = 0; at < items.Length; at += width)
         {
-            if (items[at] == key || (!Comparisons.DifferPlainly(items[at], key) && m.Equal(items[at], key)))
+            if (items[at] == key || (!Comparisons.DifferByTag(items[at], key) && m.AreEqual(items[at], key)))
             {
                 return at;
             }
@@ -125,12 +125,12 @@ internal static class Tables
     private static int Rank(this Machine m, Value left, Value right)
     {
         using var nested = m.Nest();
-        if (m.Heap.KindOf(left) == Kind.Tuple && m.Heap.KindOf(right) == Kind.Tuple)
+        if (m.Heap.GetKind(left) == Kind.Tuple && m.Heap.GetKind(right) == Kind.Tuple)
         {
-            var ranks = m.Elements(left).Zip(m.Elements(right), m.Rank);
-            return ranks.FirstOrDefault(rank => rank != 0, m.Length(left).CompareTo(m.Length(right)));
+            var ranks = m.Materialize(left).Zip(m.Materialize(right), m.Rank);
+            return ranks.FirstOrDefault(rank => rank != 0, m.GetLength(left).CompareTo(m.GetLength(right)));
         }
 
-        return m.Order(left, right) ?? 0;
+        return m.CompareScalars(left, right) ?? 0;
     }
 }

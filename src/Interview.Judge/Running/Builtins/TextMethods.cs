@@ -6,11 +6,11 @@ namespace Interview.Judge.Running.Builtins;
 internal static class TextMethods
 {
     public static void Define(Machine machine) => new Natives(machine, machine.Types.Str)
-        .Add("format(*args, **kwargs)", (m, a) => m.Pool.Text(m.Fill(m.TextOf(a[0]), m.Elements(a[1]), a[2])))
-        .Add("join([items])", (m, a) => m.Join(m.TextOf(a[0]), m.Elements(a[1])))
+        .Add("format(*args, **kwargs)", (m, a) => m.Pool.Text(m.Fill(m.ToText(a[0]), m.Materialize(a[1]), a[2])))
+        .Add("join([items])", (m, a) => m.Join(m.ToText(a[0]), m.Materialize(a[1])))
         .Add("split(/, sep=, maxsplit=)", Split)
-        .Add("lower()", (m, a) => m.Pool.Text(m.TextOf(a[0]).ToLowerInvariant()))
-        .Add("upper()", (m, a) => m.Pool.Text(m.TextOf(a[0]).ToUpperInvariant()))
+        .Add("lower()", (m, a) => m.Pool.Text(m.ToText(a[0]).ToLowerInvariant()))
+        .Add("upper()", (m, a) => m.Pool.Text(m.ToText(a[0]).ToUpperInvariant()))
         .Add("lstrip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.TrimStart(chars)))
         .Add("rstrip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.TrimEnd(chars)))
         .Add("strip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.Trim(chars)))
@@ -27,8 +27,8 @@ internal static class TextMethods
     public static Value Join(this Machine m, string separator, Value[] items)
     {
         m.Budget.Spend(5 * items.Length);
-        Budget.Limited(items.Sum(item => (long)m.TextOf(item).Length + separator.Length) - separator.Length);
-        return m.Pool.Text(string.Join(separator, items.Select(m.TextOf)));
+        Budget.CheckLimit(items.Sum(item => (long)m.ToText(item).Length + separator.Length) - separator.Length);
+        return m.Pool.Text(string.Join(separator, items.Select(m.ToText)));
     }
 
     public static int Search(this Machine m, string text, string part, int start = 0)
@@ -39,49 +39,49 @@ internal static class TextMethods
 
     private static Value Find(Machine m, Value[] a)
     {
-        var (text, start) = (m.TextOf(a[0]), a[2].IsGiven ? m.IndexOf(a[2]) : 0);
+        var (text, start) = (m.ToText(a[0]), a[2].IsGiven ? m.ToIndex(a[2]) : 0);
         start = start < 0 ? Math.Max(0, start + text.Length) : start;
         text = a[3].IsSet ? Slice(m, a[0], Value.None, a[3]) : text;
-        return Value.Small(start > text.Length ? -1 : m.Search(text, m.TextOf(a[1]), (int)start));
+        return Value.Small(start > text.Length ? -1 : m.Search(text, m.ToText(a[1]), (int)start));
     }
 
     private static string Slice(Machine m, Value text, Value start, Value end) =>
-        m.TextOf(m.GetItem(text, m.Heap.New(Kind.Slice, start, end, Value.None)));
+        m.ToText(m.GetItem(text, m.Heap.New(Kind.Slice, start, end, Value.None)));
 
     private static Value Split(Machine m, Value[] a)
     {
-        var (text, separator) = (m.TextOf(a[0]), a[1].IsGiven ? m.TextOf(a[1]) : null);
-        var most = a[2].IsSet && m.IndexOf(a[2]) is >= 0 and < Budget.MaxItems and var splits
+        var (text, separator) = (m.ToText(a[0]), a[1].IsGiven ? m.ToText(a[1]) : null);
+        var maxSplits = a[2].IsSet && m.ToIndex(a[2]) is >= 0 and < Budget.MaxItems and var splits
             ? (int)splits + 1
             : int.MaxValue;
         m.Budget.Spend(20 + ((long)text.Length * (1 + ((separator?.Length ?? 0) / 512))));
         var parts = separator switch
         {
             "" => throw m.ValueError("empty separator"),
-            null => text.TrimStart().Split((char[]?)null, most, StringSplitOptions.RemoveEmptyEntries),
-            _ => text.Split(separator, most),
+            null => text.TrimStart().Split((char[]?)null, maxSplits, StringSplitOptions.RemoveEmptyEntries),
+            _ => text.Split(separator, maxSplits),
         };
         return m.NewList(Array.ConvertAll(parts, m.Pool.Text));
     }
 
     private static Value Strip(Machine m, Value[] a, Func<string, char[]?, string> trim)
     {
-        var (text, chars) = (m.TextOf(a[0]), a[1].IsGiven ? m.TextOf(a[1]).ToCharArray() : null);
+        var (text, chars) = (m.ToText(a[0]), a[1].IsGiven ? m.ToText(a[1]).ToCharArray() : null);
         m.Budget.Spend(text.Length * (1L + (chars?.Length ?? 0)) / 8);
         return chars is [] ? a[0] : m.Pool.Text(trim(text, chars));
     }
 
     private static bool Any(Machine m, Value[] a, Func<string, string, bool> fits)
     {
-        var parts = m.Heap.KindOf(a[1]) == Kind.Tuple ? m.Elements(a[1]) : [a[1]];
-        m.Budget.Spend(parts.Length * (2L + (m.TextOf(a[0]).Length / 64)));
-        var text = a[2].IsSet ? Slice(m, a[0], a[2], a[3]) : m.TextOf(a[0]);
-        return Array.Exists(parts, part => fits(text, m.TextOf(part)));
+        var parts = m.Heap.GetKind(a[1]) == Kind.Tuple ? m.Materialize(a[1]) : [a[1]];
+        m.Budget.Spend(parts.Length * (2L + (m.ToText(a[0]).Length / 64)));
+        var text = a[2].IsSet ? Slice(m, a[0], a[2], a[3]) : m.ToText(a[0]);
+        return Array.Exists(parts, part => fits(text, m.ToText(part)));
     }
 
     private static bool All(Machine m, Value[] a, Func<char, bool> fits)
     {
-        m.Budget.Spend(m.TextOf(a[0]).Length);
-        return m.TextOf(a[0]) is [_, ..] text && text.All(fits);
+        m.Budget.Spend(m.ToText(a[0]).Length);
+        return m.ToText(a[0]) is [_, ..] text && text.All(fits);
     }
 }

@@ -12,16 +12,16 @@ internal sealed partial class Compiler
     {
         switch (statement)
         {
-            case Break or Continue: LeaveTurn(statement is Break); break;
-            case Return(var value): Return(value); break;
-            case Raise(var error): Raise(error); break;
-            case With with: With(with); break;
+            case Break or Continue: LeaveIteration(statement is Break); break;
+            case Return(var value): CompileReturn(value); break;
+            case Raise(var error): CompileRaise(error); break;
+            case With with: CompileWith(with); break;
             case TryExcept attempt: TryExcept(attempt); break;
             case TryFinally(var body, var cleanup): TryFinally(body, cleanup); break;
         }
     }
 
-    private void Within(Block block, int handler, List<Node> body)
+    private void CompileWithin(Block block, int handler, List<Node> body)
     {
         (_block, _handler) = (block, handler);
         Compile(body);
@@ -36,7 +36,7 @@ internal sealed partial class Compiler
         var (block, handler) = (_block, _handler);
         while (!isTarget(_block))
         {
-            var left = _block ?? throw Refusal("`break` and `continue` only work inside a loop.");
+            var left = _block ?? throw Refuse("`break` and `continue` only work inside a loop.");
             (_block, _handler) = (left.Outer, left.Handler);
             left.Cleanup?.Invoke();
         }
@@ -45,15 +45,15 @@ internal sealed partial class Compiler
         (_block, _handler) = (block, handler);
     }
 
-    private void LeaveTurn(bool endsLoop) => Leave(
+    private void LeaveIteration(bool endsLoop) => Leave(
         block => block?.Loop is not null,
         block => Emit(Op.Jump, endsLoop ? block!.Loop!.Value.End : block!.Loop!.Value.Turn));
 
-    private void Return(Expression value)
+    private void CompileReturn(Expression value)
     {
         Compile(routine.Kind is RoutineKind.Function or RoutineKind.Comprehension
             ? value
-            : throw Refusal("`return` only works inside a function. Check the indentation."));
+            : throw Refuse("`return` only works inside a function. Check the indentation."));
         if (_block is null)
         {
             Emit(Op.Return);
@@ -64,7 +64,7 @@ internal sealed partial class Compiler
         Leave(block => block is null, _ => Apply(Op.Return, 0, [new Name(result)]));
     }
 
-    private void Raise(Expression? error)
+    private void CompileRaise(Expression? error)
     {
         error ??= _block?.Error is { } handled ? new Name(handled) : null;
         compilation.ReadsHandledError |= error is null;
@@ -74,10 +74,10 @@ internal sealed partial class Compiler
     private void TryExcept(TryExcept attempt)
     {
         var (failed, end) = (NewLabel(), NewLabel());
-        Within(new(_block, _handler), failed, attempt.Body);
+        CompileWithin(new(_block, _handler), failed, attempt.Body);
         Compile(attempt.Otherwise);
         Emit(Op.Jump, end);
-        Mark(failed);
+        MarkLabel(failed);
         var error = new Name(StoreTemporary());
         foreach (var handler in attempt.Handlers)
         {
@@ -89,17 +89,17 @@ internal sealed partial class Compiler
                 Emit(Op.JumpIfFalse, next);
             }
 
-            Within(new(_block, _handler) { Error = error.Id }, _handler, HandlerBody(handler, error));
+            CompileWithin(new(_block, _handler) { Error = error.Id }, _handler, BuildHandlerBody(handler, error));
             Emit(Op.Jump, end);
-            Mark(next);
+            MarkLabel(next);
         }
 
         Apply(Op.Raise, 0, [error]);
-        Mark(end);
+        MarkLabel(end);
     }
 
     /// <summary>Python unbinds the name afterward. That can be a step, so only the judged code pays for it.</summary>
-    private List<Node> HandlerBody(Handler handler, Name error) => handler.Target switch
+    private List<Node> BuildHandlerBody(Handler handler, Name error) => handler.Target switch
     {
         null => handler.Body,
         var target when _code.Author == Author.Learner =>
@@ -109,11 +109,11 @@ internal sealed partial class Compiler
 
     private void TryFinally(List<Node> body, List<Node> cleanup) => Guard(body, () => Compile(cleanup), error =>
     {
-        Within(new(_block, _handler) { Error = error.Id }, _handler, cleanup);
+        CompileWithin(new(_block, _handler) { Error = error.Id }, _handler, cleanup);
         Apply(Op.Raise, 0, [error]);
     });
 
-    private void With(With with)
+    private void CompileWith(With with)
     {
         Compile(with.Manager);
         var manager = new Name(StoreTemporary());
@@ -125,9 +125,9 @@ internal sealed partial class Compiler
             var swallowed = NewLabel();
             var type = new Call(new Intrinsic("type"), [error], []);
             var exit = Method("__exit__", type, error, new Intrinsic("_Traceback"));
-            Branch(exit, outcome: true, swallowed, TestNarration.Silently);
+            EmitBranch(exit, outcome: true, swallowed, TestNarration.Silently);
             Apply(Op.Raise, 0, [error]);
-            Mark(swallowed);
+            MarkLabel(swallowed);
         });
     }
 
@@ -142,12 +142,12 @@ internal sealed partial class Compiler
             _site = before;
         }
 
-        Within(new(_block, _handler) { Cleanup = CleanUpHere }, failed, body);
+        CompileWithin(new(_block, _handler) { Cleanup = CleanUpHere }, failed, body);
         cleanup();
         Emit(Op.Jump, end);
-        Mark(failed);
+        MarkLabel(failed);
         recover(new Name(StoreTemporary()));
-        Mark(end);
+        MarkLabel(end);
     }
 
     /// <summary>A block that is being compiled, and the handler of exceptions outside it.</summary>

@@ -13,13 +13,13 @@ internal sealed partial class Compiler
         switch (expression)
         {
             case Literal(var value): Emit(Op.Constant, Constant(value)); break;
-            case Name(var id): Load(routine.Kind == RoutineKind.Class ? Mangled(id) : id); break;
+            case Name(var id): Load(routine.Kind == RoutineKind.Class ? Mangle(id) : id); break;
             case Intrinsic(var id): Emit(Op.LoadIntrinsic, _pool.Text(id)); break;
             case Display display: Build(display); break;
-            case Member(var of, var name): Apply(Op.LoadAttribute, _pool.Text(Mangled(name)).Bits, [of]); break;
+            case Member(var of, var name): Apply(Op.LoadAttribute, _pool.Text(Mangle(name)).Bits, [of]); break;
             case Subscript(var of, var key): Apply(Op.LoadItem, 0, [of, key]); break;
             case Binary(var op, var left, var right): Apply(Op.Binary, (int)op, [left, right]); break;
-            case Call call: Call(call); break;
+            case Call call: CompileCall(call); break;
             default: CompileWithFlow(expression); break;
         }
 
@@ -31,16 +31,16 @@ internal sealed partial class Compiler
     {
         switch (expression)
         {
-            case Not(var operand): Choose(
+            case Not(var operand): CompileConditional(
                 operand, new Literal(false), new Literal(true), TestNarration.Silently); break;
-            case Conditional(var test, var then, var otherwise): Choose(
+            case Conditional(var test, var then, var otherwise): CompileConditional(
                 test, then, otherwise, TestNarration.AsItIs); break;
             case Logical logical: ShortCircuit(logical); break;
             case Chain chain: Compare(chain); break;
-            case Walrus walrus: Name(walrus); break;
-            case Yield(var value): Yield(value); break;
+            case Walrus walrus: CompileWalrus(walrus); break;
+            case Yield(var value): CompileYield(value); break;
             case Routine inner: MakeFunction(inner); break;
-            default: throw Refusal("A `*` can only unpack items into a list, a tuple, a set, or a call.");
+            default: throw Refuse("A `*` can only unpack items into a list, a tuple, a set, or a call.");
         }
     }
 
@@ -79,7 +79,7 @@ internal sealed partial class Compiler
         Emit(Op.Call, 1);
     }
 
-    private void Call(Call call)
+    private void CompileCall(Call call)
     {
         if (call is (Name("possible") or Member(_, "possible"), [Literal(string text), ..], _))
         {
@@ -131,37 +131,37 @@ internal sealed partial class Compiler
     }
 
     /// <summary>Emits a jump that's taken if a test has the given outcome. No value is tested twice.</summary>
-    private void Branch(Expression test, bool outcome, int label, TestNarration telling)
+    private void EmitBranch(Expression test, bool outcome, int label, TestNarration narration)
     {
-        var before = telling == TestNarration.Negated ? _site : Visit(test);
+        var before = narration == TestNarration.Negated ? _site : Visit(test);
         if (test is Not(var operand))
         {
-            var isSimple = telling == TestNarration.AsItIs && operand is not (Not or Logical);
-            Branch(operand, !outcome, label, isSimple ? TestNarration.Negated : telling);
+            var isSimple = narration == TestNarration.AsItIs && operand is not (Not or Logical);
+            EmitBranch(operand, !outcome, label, isSimple ? TestNarration.Negated : narration);
         }
         else if (test is Logical(var isOr, var left, var right))
         {
             var after = NewLabel();
-            Branch(left, isOr, isOr == outcome ? label : after, telling);
-            Branch(right, outcome, label, telling);
-            Mark(after);
+            EmitBranch(left, isOr, isOr == outcome ? label : after, narration);
+            EmitBranch(right, outcome, label, narration);
+            MarkLabel(after);
         }
         else
         {
-            Apply(outcome ? Op.JumpIfTrue : Op.JumpIfFalse, label, [test], test is Literal ? 0 : (int)telling);
+            Apply(outcome ? Op.JumpIfTrue : Op.JumpIfFalse, label, [test], test is Literal ? 0 : (int)narration);
         }
 
         _site = before;
     }
 
-    private void Choose(Expression test, Expression then, Expression otherwise, TestNarration telling)
+    private void CompileConditional(Expression test, Expression then, Expression otherwise, TestNarration narration)
     {
         var (second, end) = (NewLabel(), NewLabel());
-        Branch(test, outcome: false, second, telling);
+        EmitBranch(test, outcome: false, second, narration);
         Apply(Op.Jump, end, [then]);
-        Mark(second);
+        MarkLabel(second);
         Compile(otherwise);
-        Mark(end);
+        MarkLabel(end);
     }
 
     private void ShortCircuit(Logical logical)
@@ -171,7 +171,7 @@ internal sealed partial class Compiler
         Emit(logical.IsOr ? Op.JumpIfTrue : Op.JumpIfFalse, end);
         Emit(Op.Pop);
         Compile(logical.Right);
-        Mark(end);
+        MarkLabel(end);
     }
 
     private void Compare(Chain chain)
@@ -188,24 +188,24 @@ internal sealed partial class Compiler
 
         Apply(Op.Binary, (int)chain.Links[^1].Operator, [chain.Links[^1].Operand]);
         Emit(Op.Jump, end);
-        Mark(failed);
+        MarkLabel(failed);
         Emit(Op.Pop);
         Emit(Op.Constant, Value.False);
-        Mark(end);
+        MarkLabel(end);
     }
 
-    private void Name(Walrus walrus)
+    private void CompileWalrus(Walrus walrus)
     {
         _scope.BindOutside(walrus.Target.Id);
         Apply(Op.Copy, 1, [walrus.Value]);
         Store(walrus.Target.Id);
     }
 
-    private void Yield(Expression value)
+    private void CompileYield(Expression value)
     {
         _code.IsGenerator = routine.Kind is RoutineKind.Function or RoutineKind.Comprehension
             ? true
-            : throw Refusal("`yield` only works inside a function.");
+            : throw Refuse("`yield` only works inside a function.");
         Apply(Op.Yield, 0, [value]);
     }
 

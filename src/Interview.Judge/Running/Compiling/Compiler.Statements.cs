@@ -26,10 +26,10 @@ internal sealed partial class Compiler
             case AugmentedAssign(var target, var op, var value): Augment(target, op, value); break;
             case Delete(var target): Delete(target); break;
             case Declare(var name, var isGlobal): Declare(name, isGlobal); break;
-            case If(var test, var then, var otherwise): If(test, then, otherwise); break;
-            case While loop: While(loop); break;
-            case For loop: For(loop); break;
-            case Assert(var test, var message): Assert(test, message); break;
+            case If(var test, var then, var otherwise): CompileIf(test, then, otherwise); break;
+            case While loop: CompileWhile(loop); break;
+            case For loop: CompileFor(loop); break;
+            case Assert(var test, var message): CompileAssert(test, message); break;
             default: CompileExit(statement); break;
         }
     }
@@ -51,7 +51,7 @@ internal sealed partial class Compiler
         var before = Visit(target);
         switch (target)
         {
-            case Name(var id): Store(routine.Kind == RoutineKind.Class ? Mangled(id) : id); break;
+            case Name(var id): Store(routine.Kind == RoutineKind.Class ? Mangle(id) : id); break;
             case Member(var of, var name): Compile(of); StoreAttribute(name); break;
             case Subscript(var of, var key): Apply(Op.StoreItem, 0, [of, key]); break;
             case Display(DisplayKind.Tuple or DisplayKind.List, var items)
@@ -59,7 +59,7 @@ internal sealed partial class Compiler
                 Emit(Op.Unpack, items.Count, items.FindIndex(item => item is Starred));
                 items.ForEach(item => Store(item is Starred(var rest) ? rest : item));
                 break;
-            default: throw Refusal("Only a name, an attribute, or an item can be assigned to.");
+            default: throw Refuse("Only a name, an attribute, or an item can be assigned to.");
         }
 
         _site = before;
@@ -67,7 +67,7 @@ internal sealed partial class Compiler
 
     private void StoreAttribute(string name)
     {
-        var mangled = _pool.Text(Mangled(name));
+        var mangled = _pool.Text(Mangle(name));
         if (routine.Name is not ("__init__" or "__post_init__"))
         {
             compilation.Reassigned.Add(mangled);
@@ -83,7 +83,7 @@ internal sealed partial class Compiler
         {
             case Member(var of, var name):
                 Apply(Op.Copy, 1, [of]);
-                Emit(Op.LoadAttribute, _pool.Text(Mangled(name)));
+                Emit(Op.LoadAttribute, _pool.Text(Mangle(name)));
                 Apply(Op.Binary, (int)op, [value], extra: 1);
                 Emit(Op.Sink, 2);
                 StoreAttribute(name);
@@ -117,58 +117,58 @@ internal sealed partial class Compiler
 
     private void Declare(string name, bool isGlobal) => _ = _scope.Declare(name, isGlobal)
         ? 0
-        : throw Refusal($"`{name}` is assigned before this line. Declare it at the top of the function.");
+        : throw Refuse($"`{name}` is assigned before this line. Declare it at the top of the function.");
 
-    private void If(Expression test, List<Node> then, List<Node> otherwise)
+    private void CompileIf(Expression test, List<Node> then, List<Node> otherwise)
     {
         var (second, end) = (NewLabel(), NewLabel());
-        Branch(test, outcome: false, second, TestNarration.AsItIs);
+        EmitBranch(test, outcome: false, second, TestNarration.AsItIs);
         Compile(then);
         if (otherwise.Count > 0)
         {
             Emit(Op.Jump, end);
         }
 
-        Mark(second);
+        MarkLabel(second);
         Compile(otherwise);
-        Mark(end);
+        MarkLabel(end);
     }
 
-    private void While(While loop)
+    private void CompileWhile(While loop)
     {
         var (turn, done) = (NewLabel(), NewLabel());
-        Mark(turn);
-        Branch(loop.Test, outcome: false, done, TestNarration.AsItIs);
-        Turns(turn, loop.Body, done, loop.Otherwise);
+        MarkLabel(turn);
+        EmitBranch(loop.Test, outcome: false, done, TestNarration.AsItIs);
+        CompileLoop(turn, loop.Body, done, loop.Otherwise);
     }
 
-    private void For(For loop)
+    private void CompileFor(For loop)
     {
         var (turn, done) = (NewLabel(), NewLabel());
         Apply(Op.Iterate, 0, [loop.Items]);
         var iterator = StoreTemporary();
-        Mark(turn);
+        MarkLabel(turn);
         Load(iterator);
         Emit(Op.Next, done);
         Store(loop.Target);
-        Turns(turn, loop.Body, done, loop.Otherwise);
+        CompileLoop(turn, loop.Body, done, loop.Otherwise);
     }
 
-    private void Turns(int turn, List<Node> body, int done, List<Node> otherwise)
+    private void CompileLoop(int turn, List<Node> body, int done, List<Node> otherwise)
     {
         var end = NewLabel();
-        Within(new(_block, _handler) { Loop = (turn, end) }, _handler, body);
+        CompileWithin(new(_block, _handler) { Loop = (turn, end) }, _handler, body);
         Emit(Op.Jump, turn);
-        Mark(done);
+        MarkLabel(done);
         Compile(otherwise);
-        Mark(end);
+        MarkLabel(end);
     }
 
-    private void Assert(Expression test, Expression message)
+    private void CompileAssert(Expression test, Expression message)
     {
         var holds = NewLabel();
-        Branch(test, outcome: true, holds, TestNarration.Silently);
+        EmitBranch(test, outcome: true, holds, TestNarration.Silently);
         Apply(Op.Fail, 0, [message]);
-        Mark(holds);
+        MarkLabel(holds);
     }
 }

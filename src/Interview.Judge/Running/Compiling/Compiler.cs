@@ -27,7 +27,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         Compile(routine.Body);
         if (routine.Kind == RoutineKind.Class)
         {
-            var fields = routine.Body.OfType<Annotated>().Select(field => new Literal(Mangled(field.Name)));
+            var fields = routine.Body.OfType<Annotated>().Select(field => new Literal(Mangle(field.Name)));
             Compile(new Display(DisplayKind.Tuple, [.. fields]));
             Store("__annotations__");
             Emit(Op.MakeClass);
@@ -58,18 +58,19 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     /// <summary>Completes the code; inner routines come first.</summary>
     public void Finish()
     {
-        _code.Instructions = [.. _instructions.Select(Resolved)];
+        _code.Instructions = [.. _instructions.Select(Resolve)];
         _code.Sites = [.. _sites];
         _code.Variables = [.. _scope.Variables.Select(_pool.Text)];
         (_code.Cells, _code.Captures) = ([.. _scope.Cells], [.. _scope.Captures]);
-        _code.Live = Flow.Live(_code.Instructions, _pool);
+        _code.Live = FlowAnalysis.ComputeLiveness(_code.Instructions, _pool);
         _code.Jitter = compilation.Jitter;
         if (compilation.ReadsHandledError)
         {
             KeepHandledErrors();
         }
 
-        _code.FrameLength = Fields.Frame.Count + _code.Variables.Length + Flow.MaxStackDepth(_code.Instructions);
+        _code.FrameLength = Fields.Frame.Count + _code.Variables.Length
+            + FlowAnalysis.MaxStackDepth(_code.Instructions);
     }
 
     private void KeepHandledErrors()
@@ -81,7 +82,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         }
     }
 
-    private Instruction Resolved(Instruction instruction)
+    private Instruction Resolve(Instruction instruction)
     {
         instruction = instruction with
         {
@@ -125,7 +126,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         return _labels.Count - 1;
     }
 
-    private void Mark(int label) => _labels[label] = _instructions.Count;
+    private void MarkLabel(int label) => _labels[label] = _instructions.Count;
 
     /// <summary>
     /// Attributes the following instructions to a node, if it's in the source. Returns the previous node.
@@ -160,8 +161,8 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
     }
 
     /// <summary>An attribute's name: inside <c>class A</c>, <c>__x</c> stands for <c>_A__x</c>.</summary>
-    private string Mangled(string name) =>
+    private string Mangle(string name) =>
         name is ['_', '_', .., not '_'] && Class is { } owner ? $"_{owner.Name.TrimStart('_')}{name}" : name;
 
-    private RefusedException Refusal(string message) => new(message, _site.At.Line);
+    private RefusedException Refuse(string message) => new(message, _site.At.Line);
 }

@@ -25,15 +25,15 @@ internal sealed partial class Jitter
     {
         switch (node)
         {
-            case Assign([var target, ..], var value): _flows.Add((NameOf(target), value)); break;
-            case AugmentedAssign(var target, _, var value): _flows.Add((NameOf(target), value)); break;
+            case Assign([var target, ..], var value): _flows.Add((GetName(target), value)); break;
+            case AugmentedAssign(var target, _, var value): _flows.Add((GetName(target), value)); break;
             case Return(var value): _flows.Add((function, value)); break;
 
             // A coin flip, such as random() < 0.5, is no token either.
             case Binary(>= Operator.Less and <= Operator.GreaterOrEqual, Call draw, _): _calls.Add(draw); break;
             case Call(var callee, [var first, ..] arguments, var keywords):
                 _flows.AddRange(keywords.Zip(arguments[^keywords.Count..]));
-                _flows.Add(($"argument of {NameOf(callee)}", first));
+                _flows.Add(($"argument of {GetName(callee)}", first));
                 break;
         }
     }
@@ -48,19 +48,19 @@ internal sealed partial class Jitter
         return _calls.Contains(call);
     }
 
-    private static string NameOf(Expression expression) => expression switch
+    private static string GetName(Expression expression) => expression switch
     {
         Name(var id) => id,
         Member(_, var name) => name,
-        Call(var callee, _, _) => NameOf(callee),
+        Call(var callee, _, _) => GetName(callee),
         _ => "",
     };
 
-    private static List<Expression> Operands(Expression expression) => expression switch
+    private static List<Expression> GetOperands(Expression expression) => expression switch
     {
         Binary(_, var left, var right) => [left, right],
         Conditional(_, var then, var otherwise) => [then, otherwise],
-        Call call when NameOf(call) is "min" or "max" or "int" or "float" or "round" or "abs" => call.Arguments,
+        Call call when GetName(call) is "min" or "max" or "int" or "float" or "round" or "abs" => call.Arguments,
         _ => [],
     };
 
@@ -72,10 +72,10 @@ internal sealed partial class Jitter
         while (pending.TryPop(out var expression))
         {
             _calls.Add(expression);
-            Operands(expression).ForEach(pending.Push);
-            if (_followed.Add(NameOf(expression)))
+            GetOperands(expression).ForEach(pending.Push);
+            if (_followed.Add(GetName(expression)))
             {
-                values[NameOf(expression)].ToList().ForEach(pending.Push);
+                values[GetName(expression)].ToList().ForEach(pending.Push);
             }
         }
     }

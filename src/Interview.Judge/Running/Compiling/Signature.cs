@@ -32,7 +32,7 @@ internal sealed class Signature(List<Parameter> parameters)
         }
         else if (given > _positional)
         {
-            RefuseMissing(function, machine.MissingParameters(function, arguments[0]).FirstOrDefault());
+            RefuseMissing(function, machine.ListMissingParameters(function, arguments[0]).FirstOrDefault());
             throw machine.TypeError($"{function.Name}() takes {_positional} positional "
                 + $"argument{(_positional == 1 ? "" : "s")} but {given} {(given == 1 ? "was" : "were")} given");
         }
@@ -63,7 +63,7 @@ internal sealed class Signature(List<Parameter> parameters)
     private void BindKeyword(Machine machine, Definition function, in Arguments arguments, int index, Span<Value> slots)
     {
         var argument = arguments[arguments.Count + index];
-        var name = machine.TextOf(arguments.Keywords[index]);
+        var name = machine.ToText(arguments.Keywords[index]);
         machine.Budget.Spend(10 + Count);
         var at = parameters.FindIndex(each => each.Name == name
             && each is { IsPositionalOnly: false, Kind: ParameterKind.Positional or ParameterKind.KeywordOnly });
@@ -79,7 +79,7 @@ internal sealed class Signature(List<Parameter> parameters)
         }
         else
         {
-            var missing = machine.MissingParameters(function, arguments[0]);
+            var missing = machine.ListMissingParameters(function, arguments[0]);
             RefuseMissing(function, missing.FirstOrDefault(parameter => parameter == name));
             throw machine.TypeError($"{function.Name}() got an unexpected keyword argument '{name}'");
         }

@@ -8,7 +8,7 @@ internal sealed class Budget(long work, CancellationToken cancel)
     /// <summary>The maximum number of items in a container or characters in a string.</summary>
     public const int MaxItems = 100_000;
 
-    private const int Portion = 100_000;
+    private const int ChunkSize = 100_000;
     private const int NarrationUnits = 25_000_000;
 
     private long _taken;
@@ -17,14 +17,14 @@ internal sealed class Budget(long work, CancellationToken cancel)
     /// <summary>The fraction of the budget that's spent, from 0 to 1.</summary>
     public double Used => (double)_taken / work;
 
-    public static int Limited(long items) =>
+    public static int CheckLimit(long items) =>
         items <= MaxItems ? (int)Math.Max(items, 0) : throw OverBudgetException.Memory;
 
     public void Spend(long units)
     {
         if ((_left -= units) < 0)
         {
-            TakePortion();
+            TakeChunk();
         }
     }
 
@@ -35,10 +35,10 @@ internal sealed class Budget(long work, CancellationToken cancel)
         _left = 0;
     }
 
-    private void TakePortion()
+    private void TakeChunk()
     {
         cancel.ThrowIfCancellationRequested();
-        (_taken, _left) = (_taken - _left + Portion, Portion);
+        (_taken, _left) = (_taken - _left + ChunkSize, ChunkSize);
         if (_taken > work)
         {
             throw new OverBudgetException("takes more work than the judge can do");

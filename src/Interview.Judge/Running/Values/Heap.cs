@@ -38,20 +38,20 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     public ref Value this[Value owner, int field] => ref Cells[owner.Payload + 1 + field];
 
-    public Kind KindOf(Value value) =>
+    public Kind GetKind(Value value) =>
         value.Tag == Tag.Object ? (Kind)(Cells[value.Payload].Payload & (HasRoom - 1)) : Kind.Immediate;
 
     /// <summary>An object's kind, its length, and whether it's constant, in one number.</summary>
     public int GetShape(Value value) => Cells[value.Payload].Payload & ~HasRoom;
 
     /// <summary>The fields of an object; none for a block that was never made.</summary>
-    public Span<Value> FieldsOf(Value owner) =>
+    public Span<Value> GetFields(Value owner) =>
         owner.IsSet ? Cells.AsSpan(owner.Payload + 1, Cells[owner.Payload].Payload >> LengthShift) : [];
 
     public Value New(Kind kind, params ReadOnlySpan<Value> fields)
     {
         var made = Allocate(kind, fields.Length);
-        fields.CopyTo(FieldsOf(made));
+        fields.CopyTo(GetFields(made));
         return made;
     }
 
@@ -68,13 +68,13 @@ internal sealed class Heap(Budget budget) : IDisposable
     public void Splice(ref Value block, int at, int count, params ReadOnlySpan<Value> items)
     {
         HasChangedConstant |= IsConstant(block);
-        var old = FieldsOf(block);
+        var old = GetFields(block);
         var length = old.Length - count + items.Length;
         var hasRoom = block.IsSet && (Cells[block.Payload].Payload & HasRoom) != 0;
-        if (length > (hasRoom ? RoomFor(old.Length) : old.Length))
+        if (length > (hasRoom ? GetCapacity(old.Length) : old.Length))
         {
-            (block, hasRoom) = (Allocate(Kind.Block, RoomFor(length)), true);
-            old[..at].CopyTo(FieldsOf(block));
+            (block, hasRoom) = (Allocate(Kind.Block, GetCapacity(length)), true);
+            old[..at].CopyTo(GetFields(block));
         }
 
         if (length == 0)
@@ -93,7 +93,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     public void Replace(Value block, int at, Value item)
     {
         HasChangedConstant |= IsConstant(block);
-        FieldsOf(block)[at] = item;
+        GetFields(block)[at] = item;
     }
 
     /// <summary>Records the assumption that a block never changes again.</summary>
@@ -103,7 +103,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     public bool IsConstant(Value block) => block.IsSet && (Cells[block.Payload].Payload & Constant) != 0;
 
     public void Append(ref Value block, params ReadOnlySpan<Value> items) =>
-        Splice(ref block, FieldsOf(block).Length, 0, items);
+        Splice(ref block, GetFields(block).Length, 0, items);
 
     /// <summary>Copies everything reachable from a root. The heap must be reloaded afterward.</summary>
     public Value[] Snapshot(Value root) => Compact(root).ToArray();
@@ -145,7 +145,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     }
 
     /// <summary>Appends a snapshot's objects to the current heap.</summary>
-    public Value Graft(Value[] snapshot)
+    public Value AppendSnapshot(Value[] snapshot)
     {
         var address = Reserve(snapshot.Length);
         for (var i = 0; i < snapshot.Length; i++)
@@ -180,7 +180,7 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     private static Value Header(Kind kind, int length) => Value.Of(Tag.Header, (length << LengthShift) | (int)kind);
 
-    private static int RoomFor(int length) => (int)BitOperations.RoundUpToPowerOf2((uint)Math.Max(length, 4));
+    private static int GetCapacity(int length) => (int)BitOperations.RoundUpToPowerOf2((uint)Math.Max(length, 4));
 
     private int Reserve(int cells)
     {

@@ -18,11 +18,11 @@ internal sealed class Pool(Budget budget)
     public object this[Value value] => _entries[value.Payload];
 
     /// <summary>Returns the definition that a value refers to, or null for any other value.</summary>
-    public Definition? DefinitionOf(Value value) => value.Tag == Tag.Definition ? (Definition)this[value] : null;
+    public Definition? FindDefinition(Value value) => value.Tag == Tag.Definition ? (Definition)this[value] : null;
 
     public Value Text(string text)
     {
-        budget.Spend(2 + (Budget.Limited(text.Length) / 8));
+        budget.Spend(2 + (Budget.CheckLimit(text.Length) / 8));
         return _texts.TryGetValue(text, out var value) ? value : _texts[text] = Add(Tag.Text, text, 2 * text.Length);
     }
 

@@ -11,7 +11,7 @@ namespace Interview.Playback.Narrators.Clocks;
 
 internal sealed class LogicalClocksNarrator : Narrator
 {
-    protected override ImmutableArray<StageRow> Rows => StageActionReader.Stage("P1 | P2 | P3");
+    protected override ImmutableArray<StageRow> Rows => StageActionReader.ReadStage("P1 | P2 | P3");
 
     private LogicalClocksModel Model => field ??= new LogicalClocksModel(Settings);
 

@@ -74,8 +74,8 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
             ];
         }
 
-        var held = _holders.Where(pair => pair.Value == who).Select(pair => pair.Key).ToList();
-        held.ForEach(account => _holders.Remove(account));
+        var lockedRows = _holders.Where(pair => pair.Value == who).Select(pair => pair.Key).ToList();
+        lockedRows.ForEach(account => _holders.Remove(account));
         var isUndone = runEvent.Mentions("rolled back");
         return
         [
@@ -88,7 +88,7 @@ internal sealed class LockOrderNarrator : ClientProgramNarrator
                     ? "The deadlock detector tracks who's waiting for whom. The victim retries later."
                     : "It holds its locks until the very end.",
                 [
-                    .. held.Select(account => $"{account} => {who}:"), $"{JoinNames(held)}: free",
+                    .. lockedRows.Select(account => $"{account} => {who}:"), $"{JoinNames(lockedRows)}: free",
                     $"{who} => {Row.Label} A:", $"{who} => {Row.Label} B:",
                     $"{who}: {(isUndone ? "rolled back" : "done")}",
                 ]),

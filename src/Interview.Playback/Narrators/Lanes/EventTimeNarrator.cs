@@ -122,15 +122,15 @@ internal sealed class EventTimeNarrator : LanesNarrator
 
     private string DescribeCause(EventTimeModel model)
     {
-        var late = model.Exit - EventTimeModel.Minute;
-        if (late < 0)
+        var lateness = model.Exit - EventTimeModel.Minute;
+        if (lateness < 0)
         {
             return "The plays from 12:00 all arrive within that minute";
         }
 
         return model.CountsByArrival
             ? $"Some plays from 12:00 [count-by|arrive] at [tunnel|{FormatTick(model.Exit)}]"
-            : $"[tunnel|{late} s late] {(model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
+            : $"[tunnel|{lateness} s late] {(model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
                 + $"[lateness|{GetInt("lateness")} s lateness]";
     }
 }

@@ -13,13 +13,14 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     private const double EventDuration = 0.05;
 
     protected override ImmutableArray<StageRow> Rows =>
-        StageActionReader.Stage("Worker A | Worker B / Lock service | Storage");
+        StageActionReader.ReadStage("Worker A | Worker B / Lock service | Storage");
 
     private LeaseStory Story => field ??= LeaseStory.Of(Settings);
 
     /// <summary>The run, continued to the end of the axis. With a long TTL, it would stop before B's turn.</summary>
     private IReadOnlyList<RunEvent> Timeline => field ??=
-        RunEvent.CreateAll(LeaseAndFenceTrace.Of(LeaseStory.Create(Settings, LeaseSceneBuilder.GetDurationMs(Story))));
+        RunEvent.CreateAll(
+            LeaseAndFenceTrace.Build(LeaseStory.Create(Settings, LeaseSceneBuilder.GetDurationMs(Story))));
 
     private RunEvent[] Writes => field ??= [.. Timeline.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult)];
 

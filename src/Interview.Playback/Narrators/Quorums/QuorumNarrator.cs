@@ -12,14 +12,14 @@ internal sealed class QuorumNarrator : Narrator
     private const int MaxListedNames = 3;
 
     /// <summary>The run's events, with the replicas that the picture shows.</summary>
-    public override Trace Trace => QuorumTrace.Of(Placement);
+    public override Trace Trace => QuorumTrace.Build(Placement);
 
     /// <summary>The model always takes the last replicas down, so those get the names of the selected ones.</summary>
     public override IEnumerable<KeyValuePair<string, string>> SteeredNames => Placement.Replicas.Zip(
         Placement.Replicas.OrderBy(replica => replica.IsDown),
         (modeled, shown) => KeyValuePair.Create(modeled.Name, shown.Name));
 
-    protected override ImmutableArray<StageRow> Rows => StageActionReader.Stage(
+    protected override ImmutableArray<StageRow> Rows => StageActionReader.ReadStage(
         $"Writer | Reader / {string.Join(" | ", Scene.Replicas.Concat(Scene.StandIns).Select(node => node.Name))}");
 
     private int N => GetInt("n");

@@ -19,7 +19,7 @@ internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows
     public int AxisY => Rows.Length * RowHeight;
 
     /// <summary>Lays out the operations of a core, and those that explain a value in it.</summary>
-    public static ContradictionLayout Of(HistoryFile file, IllegalCore core)
+    public static ContradictionLayout Compute(HistoryFile file, IllegalCore core)
     {
         var history = file.Operations;
         int[] shown =

@@ -29,7 +29,7 @@ internal sealed record HistoryLayout(
     private const double CharWidth = 7.3;
 
     /// <summary>Lays out a history; every bar has room for a mark before its words.</summary>
-    public static HistoryLayout Of(ImmutableArray<Operation<Request, string>> history)
+    public static HistoryLayout Compute(ImmutableArray<Operation<Request, string>> history)
     {
         var clients = history.Select(operation => operation.Client).Distinct(StringComparer.Ordinal).ToArray();
         var left = Margin + (clients.Max(name => Truncate(name, MaxLabelLength / 2).Length) * CharWidth) + Margin;

@@ -11,12 +11,12 @@ namespace Interview.Playback.Playground.Histories;
 internal sealed class HistoryNarrator
 {
     private readonly HistoryReport _report;
-    private readonly HistoryExcerpt _part;
+    private readonly HistoryExcerpt _excerpt;
     private readonly ImmutableArray<(int Operation, bool IsReturn)> _steps;
 
     private HistoryNarrator(HistoryReport report, HistoryExcerpt part)
     {
-        (_report, _part) = (report, part);
+        (_report, _excerpt) = (report, part);
         var operations = part.Operations.Index();
         _steps =
         [
@@ -51,9 +51,9 @@ internal sealed class HistoryNarrator
     private StagedRun Narrate()
     {
         var opening = new Moment(
-            _part.Excerpt.IsWhole
+            _excerpt.Excerpt.IsWhole
                 ? "Your history, as the clients saw it."
-                : $"Your history, from operation {TryPageText.FormatNumber(_part.Excerpt.First + 1)}.",
+                : $"Your history, from operation {TryPageText.FormatNumber(_excerpt.Excerpt.First + 1)}.",
             "Each operation has to take effect at one moment between its call and its response.",
             [],
             IsKept: null,
@@ -66,18 +66,18 @@ internal sealed class HistoryNarrator
 
     private LanesScene Draw()
     {
-        var clients = new NodeAliases(_part.Operations.Select(item => item.Client), NodeAliases.MaxLanes, "Others");
+        var clients = new NodeAliases(_excerpt.Operations.Select(item => item.Client), NodeAliases.MaxLanes, "Others");
         var picture = new LanesScene(clients.Nodes) { End = _steps.Length + 1 };
-        int GetLane(int operation) => clients.GetIndex(_part.Operations[operation].Client);
+        int GetLane(int operation) => clients.GetIndex(_excerpt.Operations[operation].Client);
 
-        foreach (var (index, item) in _part.Operations.Index())
+        foreach (var (index, item) in _excerpt.Operations.Index())
         {
             // An operation without a response ends where the next one in its lane begins.
             var call = _steps.IndexOf((index, false));
             var end = item.Return is not null
                 ? _steps.IndexOf((index, true)) + 1
                 : call + 1 + _steps.Skip(call + 1).TakeWhile(step => GetLane(step.Operation) != GetLane(index)).Count();
-            SceneStyle? look = _part.Marks.Find(index)?.Kind == "core" ? SceneStyle.Wrong
+            SceneStyle? look = _excerpt.Marks.Find(index)?.Kind == "core" ? SceneStyle.Wrong
                 : item.End == OperationEnd.Unknown ? SceneStyle.Believed
                 : null;
             var hue = item.Input.Verb is Verb.Read or Verb.Dequeue ? 0 : 1;
@@ -92,7 +92,7 @@ internal sealed class HistoryNarrator
 
     private Moment NarrateCall(int index)
     {
-        var operation = _part.Operations[index];
+        var operation = _excerpt.Operations[index];
         return new Moment(
             $"{FormatClient(operation)} sends {FormatRequest(operation)}.",
             $"At {_report.File.TimeOf(operation.Call)}."
@@ -106,7 +106,7 @@ internal sealed class HistoryNarrator
 
     private Moment NarrateResponse(int index)
     {
-        var (operation, mark) = (_part.Operations[index], _part.Marks.Find(index));
+        var (operation, mark) = (_excerpt.Operations[index], _excerpt.Marks.Find(index));
         var answer = TryPageText.Truncate(HistoryVerdictText.FormatResponse(operation), 30);
         var meaning = mark?.Kind switch
         {
@@ -129,7 +129,7 @@ internal sealed class HistoryNarrator
 
     private Moment NarrateVerdict()
     {
-        var core = _report.Cores.FirstOrDefault(illegalCore => _part.Indexes.Contains(illegalCore.Operations[^1]));
+        var core = _report.Cores.FirstOrDefault(illegalCore => _excerpt.Indexes.Contains(illegalCore.Operations[^1]));
         var (happens, why, isKept) = _report.Linearizable.Outcome switch
         {
             Outcome.Legal => ("One order explains every result.", "The whole history is linearizable.", true),

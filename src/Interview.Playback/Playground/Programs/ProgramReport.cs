@@ -27,7 +27,7 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
     /// <param name="counting">Whether to count schedules or executions.</param>
     /// <param name="cancel">Ends the count early, with the numbers unknown.</param>
     /// <exception cref="FormatException">The text isn't a valid program; the message says where.</exception>
-    internal static ProgramReport Of(string text, Counting counting, CancellationToken cancel)
+    internal static ProgramReport Analyze(string text, Counting counting, CancellationToken cancel)
     {
         var system = new ProgramSystem(ProgramText.Parse(text), counting);
         var promise = system.Program.Promise.IsEmpty

@@ -85,7 +85,7 @@ internal sealed partial class SandboxRun
         return sides;
     }
 
-    private IEnumerable<PendingEvent> ListInFlight() => _agenda.UnorderedItems.Select(item => item.Element)
+    private IEnumerable<PendingEvent> ListInFlight() => _queue.UnorderedItems.Select(item => item.Element)
         .Where(pendingEvent => pendingEvent is { Message: not null, End: null })
         .Distinct()
         .OrderBy(pendingEvent => pendingEvent.Id);

@@ -12,7 +12,7 @@ internal sealed partial class SandboxRun
 
     private readonly SandboxPlan _plan;
     private readonly SandboxSystem _system;
-    private readonly PriorityQueue<PendingEvent, long> _agenda = new();
+    private readonly PriorityQueue<PendingEvent, long> _queue = new();
     private readonly List<PendingEvent>[] _timers;
     private readonly SandboxRandom[] _random;
     private readonly bool[] _down;
@@ -107,9 +107,9 @@ internal sealed partial class SandboxRun
         Array.Copy(_cut, fork._cut, _cut.Length);
 
         // A delayed message is on the agenda twice, and a timer is also in its node's list. Each needs just one copy.
-        var events = _agenda.UnorderedItems.Select(item => item.Element).Distinct()
+        var events = _queue.UnorderedItems.Select(item => item.Element).Distinct()
             .ToDictionary(pending => pending, pending => pending.Clone());
-        fork._agenda.EnqueueRange(_agenda.UnorderedItems.Select(item => (events[item.Element], item.Priority)));
+        fork._queue.EnqueueRange(_queue.UnorderedItems.Select(item => (events[item.Element], item.Priority)));
         for (var node = 0; node < _down.Length; node++)
         {
             fork._timers[node] = _timers[node].ConvertAll(timer => events[timer]);
@@ -131,7 +131,7 @@ internal sealed partial class SandboxRun
     private void Schedule(PendingEvent pending, int due)
     {
         pending.Due = due;
-        _agenda.Enqueue(pending, ((long)due << 32) + _queued++);
+        _queue.Enqueue(pending, ((long)due << 32) + _queued++);
     }
 
     private void Advance(int untilMs)
@@ -139,7 +139,7 @@ internal sealed partial class SandboxRun
         while (Broken is null)
         {
             var actAt = _done < _plan.Acts.Length ? _plan.Acts[_done].AtMs : int.MaxValue;
-            var nextAt = _agenda.TryPeek(out var next, out var order) ? (int)(order >> 32) : int.MaxValue;
+            var nextAt = _queue.TryPeek(out var next, out var order) ? (int)(order >> 32) : int.MaxValue;
             if (Math.Min(actAt, nextAt) > untilMs)
             {
                 Now = Math.Max(Now, untilMs);
@@ -153,7 +153,7 @@ internal sealed partial class SandboxRun
                 continue;
             }
 
-            _agenda.Dequeue();
+            _queue.Dequeue();
             if (next!.End is null && next.Due == Now)
             {
                 Dispatch(next);

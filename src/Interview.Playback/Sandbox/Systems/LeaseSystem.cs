@@ -86,15 +86,15 @@ internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
     private void Step(int self, Input<LeaseMessage> input)
     {
-        var held = _states[self] is LeaseHolder { IsHolding: true };
+        var wasHolding = _states[self] is LeaseHolder { IsHolding: true };
         _states[self] = _node.On(self, _states[self], input, Effects);
         ApplyEffects(self);
-        if (held == _states[self] is LeaseHolder { IsHolding: true })
+        if (wasHolding == _states[self] is LeaseHolder { IsHolding: true })
         {
             return;
         }
 
-        if (held)
+        if (wasHolding)
         {
             Run.ClearLeader(self);
             Run.Narrate($"{Names[self]}'s lease expires.", "It counts from its request, so the grants last longer.");

@@ -193,9 +193,9 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             var why = Plan.HasRule("lazy")
                 ? "An earlier read saw a write that only a minority had, and didn't copy it to a majority."
                 : $"The servers that answered missed the write: R + W isn't more than {Format(Servers)}.";
-            var late = value > client.Floor ? $"Write {Format(client.Floor)} was slow, and landed last. " : "";
+            var lateNote = value > client.Floor ? $"Write {Format(client.Floor)} was slow, and landed last. " : "";
             var happens = $"The reader gets {Format(value)}, but {Format(client.Floor)} had replaced it.";
-            Run.ReportViolation("Reads are fresh", happens, late + why);
+            Run.ReportViolation("Reads are fresh", happens, lateNote + why);
         }
     }
 }

@@ -23,7 +23,7 @@ internal sealed class ClaimKind : IQuestionKind
             ? null
             : new ClaimQuestion(head, file.Fields.LineOf(Claims), new ClaimDrill(drill))
             {
-                SettingWords = file.Registers.WordsOf(drill.Scenario),
+                SettingWords = file.Registers.GetWords(drill.Scenario),
                 Phrases = file.Registers.GetPhrases(drill.Scenario),
             };
     }

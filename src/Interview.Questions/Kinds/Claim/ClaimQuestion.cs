@@ -33,7 +33,7 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override RichText RightAnswer => Refutation.Search switch
     {
-        { CanBreak: true, Run: { } run } => RunWords.Of(Refutation, run, this) is var words
+        { CanBreak: true, Run: { } run } => RunDescriber.Describe(Refutation, run, this) is var words
             ? new RichText($"<p>The claim is false. This refutes it:</p>{words.Html}", $"It is false: {words.Plain}")
             : words,
         { CanBreak: false } => RichText.Of($"The claim holds. {None}"),
@@ -42,12 +42,12 @@ public sealed record ClaimQuestion : DrillQuestion
 
     private BreakDrill Refutation => Drill.Refutation;
 
-    private string None => $"The simulator checked all {RunMarking.FormatSearchSize(Refutation)}, and none refutes it.";
+    private string None => $"The simulator checked all {RunGrader.FormatSearchSize(Refutation)}, and none refutes it.";
 
-    private string Unknown => $"The simulator cannot tell after {RunMarking.FormatSearchSize(Refutation)}.";
+    private string Unknown => $"The simulator cannot tell after {RunGrader.FormatSearchSize(Refutation)}.";
 
     /// <inheritdoc/>
-    public override void Prepare() => RunMarking.Prepare(Refutation);
+    public override void Prepare() => RunGrader.Prepare(Refutation);
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted) =>
@@ -61,15 +61,15 @@ public sealed record ClaimQuestion : DrillQuestion
         (Holds, true) => Grade.Of(1, "It holds.", None),
         (Holds, false) => Grade.Of(0, "The claim is false: the simulator finds a counterexample."),
         (Holds, null) => Grade.Of(0, Unknown),
-        (_, true) when RunMarking.Mark(Refutation, RunResponse.Run(response), Phrases) is { Score: < 1 } grade =>
+        (_, true) when RunGrader.GradeRun(Refutation, RunResponse.Run(response), Phrases) is { Score: < 1 } grade =>
             grade with { Findings = grade.Findings.Add(RichText.Of($"The claim holds. {None}")) },
-        _ => RunMarking.Mark(Refutation, RunResponse.Run(response), Phrases),
+        _ => RunGrader.GradeRun(Refutation, RunResponse.Run(response), Phrases),
     };
 
     /// <inheritdoc/>
     public override RichText Describe(string response) => response == Holds
         ? RichText.Of("The claim holds")
-        : RunWords.Of(Refutation, RunResponse.Run(response), this);
+        : RunDescriber.Describe(Refutation, RunResponse.Run(response), this);
 
     /// <inheritdoc/>
     public bool Equals(ClaimQuestion? other) => base.Equals(other);
@@ -82,9 +82,9 @@ public sealed record ClaimQuestion : DrillQuestion
         "true or false",
         Drill.IsTrue switch
         {
-            true => $"true: {RunMarking.FormatSearchSize(Refutation)} checked",
+            true => $"true: {RunGrader.FormatSearchSize(Refutation)} checked",
             false => "false: a run refutes it",
-            null => $"unknown after {RunMarking.FormatSearchSize(Refutation)}",
+            null => $"unknown after {RunGrader.FormatSearchSize(Refutation)}",
         },
         Drill.IsTrue is not null,
         "Use smaller values or fewer adjustable settings, so that the simulator can check every case.");

@@ -42,7 +42,7 @@ public sealed record ClozeQuestion : Question
     public ImmutableArray<string> Words { get; }
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => Filled(Gaps.Select(gap => gap.Answers[0]));
+    public override RichText RightAnswer => FillGaps(Gaps.Select(gap => gap.Answers[0]));
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
@@ -73,7 +73,7 @@ public sealed record ClozeQuestion : Question
     public override RichText Describe(string response)
     {
         RequireCanonical(response);
-        return Filled(response.Split(Separator));
+        return FillGaps(response.Split(Separator));
     }
 
     /// <inheritdoc/>
@@ -91,7 +91,7 @@ public sealed record ClozeQuestion : Question
             : Words.FirstOrDefault(word => Gap.IsSame(word, clean));
     }
 
-    private RichText Filled(IEnumerable<string> texts)
+    private RichText FillGaps(IEnumerable<string> texts)
     {
         var words = texts.Select(text => text.Length > 0 ? text : Blank).ToList();
         return new RichText(

@@ -24,7 +24,7 @@ public sealed record Gap(ImmutableArray<string> Answers)
     internal static Gap Of(string written, int line, FaultList faults)
     {
         var answers = written.Split('|', StringSplitOptions.TrimEntries);
-        if (answers.Any(answer => Bare(answer).Length == 0))
+        if (answers.Any(answer => Normalize(answer).Length == 0))
         {
             faults.Add(line, $"The gap {{{{{written}}}}} has an empty answer.",
                 "Write it, or remove the vertical bar.");
@@ -39,7 +39,8 @@ public sealed record Gap(ImmutableArray<string> Answers)
     }
 
     /// <summary>Determines whether two texts are equal, ignoring case, spaces, and hyphens.</summary>
-    internal static bool IsSame(string a, string b) => Bare(a).Equals(Bare(b), StringComparison.OrdinalIgnoreCase);
+    internal static bool IsSame(string a, string b) =>
+        Normalize(a).Equals(Normalize(b), StringComparison.OrdinalIgnoreCase);
 
     private bool IsSameNumber(string answer, string text)
     {
@@ -52,9 +53,9 @@ public sealed record Gap(ImmutableArray<string> Answers)
         var unit = right.Rest.Length > 0 ? new AskedUnit(right.Rest, "") : AskedUnit.Before(NextWord);
         return right.Values is [var value, ..]
             && (right.Rest.Length == 0 || typed.Rest.Length > 0 || AskedUnit.IsKnown(right.Rest))
-            && unit.Meanings(typed).Contains(value);
+            && unit.Interpret(typed).Contains(value);
     }
 
-    private static string Bare(string text) =>
+    private static string Normalize(string text) =>
         string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && letter is not ('-' or '\u2010' or '\u2011')));
 }

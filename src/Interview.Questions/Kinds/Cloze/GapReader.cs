@@ -22,7 +22,7 @@ internal static partial class GapReader
                 Replace(run, gaps, file);
             }
 
-            if (PlainText.Of([block]) is var left
+            if (PlainText.Extract([block]) is var left
                 && (left.Contains("{{", StringComparison.Ordinal) || left.Contains("}}", StringComparison.Ordinal)))
             {
                 file.Faults.Add(
@@ -66,9 +66,10 @@ internal static partial class GapReader
 
     private static void Replace(List<Inline> run, ImmutableArray<Gap>.Builder gaps, QuestionFile file)
     {
-        var text = run.Aggregate(new StringBuilder(), (words, inline) => words.Append(PlainText.Of(inline))).ToString();
+        var text =
+            run.Aggregate(new StringBuilder(), (words, inline) => words.Append(PlainText.Extract(inline))).ToString();
         var end = 0;
-        foreach (System.Text.RegularExpressions.Match match in Written().Matches(text))
+        foreach (System.Text.RegularExpressions.Match match in WrittenRegex().Matches(text))
         {
             Insert(new LiteralInline(text[end..match.Index]));
             Insert(new HtmlInline(ClozeQuestion.GapStart));
@@ -90,5 +91,5 @@ internal static partial class GapReader
 
     [GeneratedRegex(
         @"\{\{(?<answers>[^{}]*)\}\}(?=\s*(?<next>%|\p{L}*))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex Written();
+    private static partial Regex WrittenRegex();
 }

@@ -40,8 +40,8 @@ internal sealed class CodeKind : IQuestionKind
             file.Faults.Add(fields.LineOf(FamilyReader.Vary), "A coding exercise can't vary.", "Remove the vary: key.");
         }
 
-        var (start, check) = (sections.OnlyCode(CodeSections.Start), sections.OnlyCode(CodeSections.Check));
-        var (head, solutions) = (file.Head(file), sections.Solutions());
+        var (start, check) = (sections.ReadOnlyCode(CodeSections.Start), sections.ReadOnlyCode(CodeSections.Check));
+        var (head, solutions) = (file.Head(file), sections.ReadSolutions());
         var (say, followUp) = sections.ReadTalkingPoints();
         var exercise = new Exercise(check.Code) { Without = [.. fields.Texts("without").Select(name => name.Value)] };
         var why = head.Explanation.Plain.Length == 0 && solutions is [var model, ..] ? model.Text : head.Explanation;
@@ -49,7 +49,7 @@ internal sealed class CodeKind : IQuestionKind
         {
             Minutes = fields.Has("minutes") ? fields.Integer("minutes", 1, MaxMinutes) : DefaultMinutes,
             Solutions = solutions,
-            Mistakes = sections.NamedMistakes(),
+            Mistakes = sections.ReadNamedMistakes(),
             EquivalentMutants = sections.ReadEquivalentMutants(),
             Say = say,
             FollowUp = followUp,

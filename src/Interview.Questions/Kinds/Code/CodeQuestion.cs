@@ -86,7 +86,7 @@ public sealed record CodeQuestion : Question
     /// </summary>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public ImmutableArray<Fault> Prove(CancellationToken cancel = default) =>
-        Fault.InOrder(ExerciseProof.Faults(this, cancel));
+        Fault.InOrder(ExerciseProof.FindFaults(this, cancel));
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)

@@ -22,29 +22,29 @@ internal sealed class CodeSections(QuestionFile file)
     private const string Fenced = "between a line ```python and a line ```";
 
     /// <summary>The code of a section that holds nothing else.</summary>
-    public (string Code, int Line) OnlyCode(string section)
+    public (string Code, int Line) ReadOnlyCode(string section)
     {
         var blocks = file.Sections[section];
         if (blocks is [FencedCodeBlock code])
         {
-            return (TextOf(code), file.Body.LineOf(code));
+            return (GetText(code), file.Body.LineOf(code));
         }
 
         file.Faults.Add(
-            LineOf(blocks.Find(block => block is not FencedCodeBlock) ?? blocks.LastOrDefault()),
+            GetLine(blocks.Find(block => block is not FencedCodeBlock) ?? blocks.LastOrDefault()),
             $"\"## {section}\" needs one block of code, and nothing else.",
             $"Write the code below that heading, {Fenced}.");
         return ("", file.BodyLine);
     }
 
     /// <summary>Each block of code, with the text that follows it.</summary>
-    public ImmutableArray<CodeSolution> Solutions()
+    public ImmutableArray<CodeSolution> ReadSolutions()
     {
         var blocks = file.Sections[Solution];
         if (blocks is not [FencedCodeBlock, ..])
         {
             file.Faults.Add(
-                LineOf(blocks.FirstOrDefault()),
+                GetLine(blocks.FirstOrDefault()),
                 $"\"## {Solution}\" has to begin with code that holds.",
                 $"Write it below that heading, {Fenced}, and then why it holds.");
             return [];
@@ -53,20 +53,20 @@ internal sealed class CodeSections(QuestionFile file)
         return
         [
             .. Cut<FencedCodeBlock>(blocks).Select(part =>
-                new CodeSolution(TextOf(part.First), file.Body.Render(part.After)) { Line = LineOf(part.First) }),
+                new CodeSolution(GetText(part.First), file.Body.Render(part.After)) { Line = GetLine(part.First) }),
         ];
     }
 
     /// <summary>Reads one named mistake per subheading.</summary>
-    public ImmutableArray<CodeMistake> NamedMistakes()
+    public ImmutableArray<CodeMistake> ReadNamedMistakes()
     {
         var blocks = file.Sections[Mistakes];
         if (blocks is [not HeadingBlock and var first, ..])
         {
-            file.Faults.Add(LineOf(first), "A mistake has no name.", "Begin each mistake with ### and its name.");
+            file.Faults.Add(GetLine(first), "A mistake has no name.", "Begin each mistake with ### and its name.");
         }
 
-        return [.. Cut<HeadingBlock>(blocks).Select(part => Mistake(part.First, part.After)).OfType<CodeMistake>()];
+        return [.. Cut<HeadingBlock>(blocks).Select(part => ReadMistake(part.First, part.After)).OfType<CodeMistake>()];
     }
 
     /// <summary>The text of each list item.</summary>
@@ -74,14 +74,14 @@ internal sealed class CodeSections(QuestionFile file)
     [
         .. from list in file.Sections[EquivalentMutants].OfType<ListBlock>()
            from item in list.OfType<ListItemBlock>()
-           select PlainText.Of([.. item]),
+           select PlainText.Extract([.. item]),
     ];
 
     /// <summary>Reads the talking points and the follow-up, which starts with its question in bold.</summary>
     public (RichText? Say, CodeFollowUp? FollowUp) ReadTalkingPoints()
     {
         var blocks = file.Sections[Say];
-        var at = blocks.FindIndex(block => FollowUpIn(block) is not null);
+        var at = blocks.FindIndex(block => FindFollowUp(block) is not null);
         var sayBlocks = at < 0 ? blocks : blocks[..at];
         var say = sayBlocks.Count > 0 ? file.Body.Render(sayBlocks) : null;
         if (at < 0)
@@ -89,7 +89,7 @@ internal sealed class CodeSections(QuestionFile file)
             if (say is not null)
             {
                 file.Faults.AddGap(
-                    LineOf(blocks[^1]),
+                    GetLine(blocks[^1]),
                     "There is no follow-up question.",
                     $"Add a paragraph: **{FollowUpKey} the question?** and a good reply.");
             }
@@ -97,14 +97,14 @@ internal sealed class CodeSections(QuestionFile file)
             return (say, null);
         }
 
-        var bold = FollowUpIn(blocks[at])!;
-        var question = PlainText.Of(bold).ReplaceLineEndings(" ")[FollowUpKey.Length..].Trim();
+        var bold = FindFollowUp(blocks[at])!;
+        var question = PlainText.Extract(bold).ReplaceLineEndings(" ")[FollowUpKey.Length..].Trim();
         bold.Remove();
         var reply = file.Body.Render(blocks[at..]);
         if (question.Length == 0 || reply.Plain.Trim().Length == 0)
         {
             file.Faults.Add(
-                LineOf(blocks[at]),
+                GetLine(blocks[at]),
                 "The follow-up needs a question and a reply.",
                 $"Write **{FollowUpKey} the question?** and a good reply.");
             return (say, null);
@@ -113,13 +113,13 @@ internal sealed class CodeSections(QuestionFile file)
         return (say, new CodeFollowUp(char.ToUpperInvariant(question[0]) + question[1..], reply));
     }
 
-    private static EmphasisInline? FollowUpIn(Block block) =>
+    private static EmphasisInline? FindFollowUp(Block block) =>
         block is ParagraphBlock { Inline.FirstChild: EmphasisInline bold }
-        && PlainText.Of(bold).StartsWith(FollowUpKey, StringComparison.OrdinalIgnoreCase)
+        && PlainText.Extract(bold).StartsWith(FollowUpKey, StringComparison.OrdinalIgnoreCase)
             ? bold
             : null;
 
-    private static string TextOf(FencedCodeBlock code) => code.Lines.ToString().TrimEnd() + "\n";
+    private static string GetText(FencedCodeBlock code) => code.Lines.ToString().TrimEnd() + "\n";
 
     private static IEnumerable<(T First, List<Block> After)> Cut<T>(List<Block> blocks)
         where T : Block =>
@@ -127,14 +127,15 @@ internal sealed class CodeSections(QuestionFile file)
         where each.Item is T
         select ((T)each.Item, blocks.Skip(each.Index + 1).TakeWhile(block => block is not T).ToList());
 
-    private CodeMistake? Mistake(HeadingBlock heading, List<Block> blocks)
+    private CodeMistake? ReadMistake(HeadingBlock heading, List<Block> blocks)
     {
-        var title = PlainText.Of([heading]);
+        var title = PlainText.Extract([heading]);
         if (blocks is not [ParagraphBlock first, FencedCodeBlock code, .. var text]
-            || PlainText.Of([first]) is var line && !line.StartsWith(VerdictKey, StringComparison.OrdinalIgnoreCase))
+            || PlainText.Extract([first]) is var line
+                && !line.StartsWith(VerdictKey, StringComparison.OrdinalIgnoreCase))
         {
             file.Faults.Add(
-                LineOf(heading),
+                GetLine(heading),
                 $"The mistake \"{title}\" needs its verdict and its code.",
                 $"Write a line such as \"verdict: broken\", then the code {Fenced}, then why it fails.");
             return null;
@@ -144,12 +145,12 @@ internal sealed class CodeSections(QuestionFile file)
         if (VerdictWords.Find(word) is not ({ } verdict and (Verdict.Broken or Verdict.Stuck or Verdict.TooStrict)))
         {
             file.Faults.Add(
-                LineOf(first), $"\"{word}\" isn't the verdict of a mistake.", "Write broken, stuck, or too-strict.");
+                GetLine(first), $"\"{word}\" isn't the verdict of a mistake.", "Write broken, stuck, or too-strict.");
             return null;
         }
 
-        return new CodeMistake(title, verdict, TextOf(code), file.Body.Render(text)) { Line = LineOf(code) };
+        return new CodeMistake(title, verdict, GetText(code), file.Body.Render(text)) { Line = GetLine(code) };
     }
 
-    private int LineOf(Block? block) => block is null ? file.BodyLine : file.Body.LineOf(block);
+    private int GetLine(Block? block) => block is null ? file.BodyLine : file.Body.LineOf(block);
 }

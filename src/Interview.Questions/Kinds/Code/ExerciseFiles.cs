@@ -13,9 +13,9 @@ public static class ExerciseFiles
     /// <exception cref="UnreadableQuestionException">The text isn't a valid question.</exception>
     public static CodeQuestion? Read(string path, string text)
     {
-        var declared = MarkdownFile.Read(BankFile.OfText(path, text), MarkdownBody.WithinPage)
+        var declared = MarkdownFile.Read(BankFile.FromText(path, text), MarkdownBody.WithinPage)
             ?.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "id")?.Value as YamlText;
-        var file = BankFile.OfText(path, text);
+        var file = BankFile.FromText(path, text);
         var question = QuestionReader.Read(declared?.Value ?? "code/exercise", file, Registers.None).Question
             ?? throw new UnreadableQuestionException(file.Faults.ToImmutableArray()[0]);
         return question as CodeQuestion;

@@ -7,79 +7,85 @@ namespace Interview.Questions.Kinds.Code;
 internal static partial class ExerciseProof
 {
     /// <summary>Returns an error, with its line in the file, for each unexpected verdict.</summary>
-    public static IEnumerable<Fault> Faults(CodeQuestion exercise, CancellationToken cancel)
+    public static IEnumerable<Fault> FindFaults(CodeQuestion exercise, CancellationToken cancel)
     {
         var model = exercise.Judge(exercise.Solutions[0].Code, cancel);
         if (model is { Verdict: Verdict.Refused, Place: { Source: Judge.Source.Check } place })
         {
             // With a broken check, all other code would get the same verdict.
-            return [Of(exercise, exercise.Lines.Check + place.Line, $"The check can't be run. {Why(model)}", "")];
+            return [CreateFault(
+                exercise, exercise.Lines.Check + place.Line, $"The check can't be run. {Explain(model)}", "")];
         }
 
         return
         [
             .. exercise.Solutions.SelectMany((solution, index) =>
-                OfSolution(exercise, solution, index == 0 ? model : exercise.Judge(solution.Code, cancel))),
+                CheckSolution(exercise, solution, index == 0 ? model : exercise.Judge(solution.Code, cancel))),
             .. exercise.Mistakes.SelectMany(
-                mistake => OfMistake(exercise, mistake, exercise.Judge(mistake.Code, cancel))),
-            .. OfStart(exercise, exercise.Judge(exercise.Start, cancel)),
+                mistake => CheckMistake(exercise, mistake, exercise.Judge(mistake.Code, cancel))),
+            .. CheckStarter(exercise, exercise.Judge(exercise.Start, cancel)),
         ];
     }
 
-    private static IEnumerable<Fault> OfSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment) =>
+    private static IEnumerable<Fault> CheckSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment) =>
         judgment.Verdict == Verdict.Holds ? [] :
         [
-            Of(
+            CreateFault(
                 exercise,
-                LineOf(judgment, solution.Line),
-                $"The solution has to hold, but its verdict is {judgment.Verdict.Word()}. {Why(judgment)}",
+                GetLine(judgment, solution.Line),
+                $"The solution has to hold, but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}",
                 judgment.Verdict == Verdict.Unknown
                     ? "Give the check fewer threads or rounds."
                     : "Correct the solution or the check."),
         ];
 
-    private static IEnumerable<Fault> OfMistake(CodeQuestion exercise, CodeMistake mistake, Judgment judgment) =>
+    private static IEnumerable<Fault> CheckMistake(CodeQuestion exercise, CodeMistake mistake, Judgment judgment) =>
         judgment.Verdict == mistake.Verdict ? [] :
         [
-            Of(
+            CreateFault(
                 exercise,
-                LineOf(judgment, mistake.Line),
+                GetLine(judgment, mistake.Line),
                 $"The mistake \"{mistake.Title}\" has to be {mistake.Verdict.Word()}, "
-                + $"but its verdict is {judgment.Verdict.Word()}. {Why(judgment)}",
+                + $"but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}",
                 judgment.Verdict == Verdict.Holds
                     ? "Make the check catch it, or remove it."
                     : "Correct its verdict or its code."),
         ];
 
-    private static IEnumerable<Fault> OfStart(CodeQuestion exercise, Judgment judgment) => judgment.Verdict switch
+    private static IEnumerable<Fault> CheckStarter(CodeQuestion exercise, Judgment judgment) => judgment.Verdict switch
     {
         Verdict.Holds =>
         [
-            Of(exercise, exercise.Lines.Start, "The starter code already passes.", "Remove some code, or check more."),
+            CreateFault(
+                exercise, exercise.Lines.Start, "The starter code already passes.", "Remove some code, or check more."),
         ],
         Verdict.Refused =>
         [
-            Of(exercise, LineOf(judgment, exercise.Lines.Start), $"The starter code can't be run. {Why(judgment)}", ""),
+            CreateFault(
+                exercise,
+                GetLine(judgment, exercise.Lines.Start),
+                $"The starter code can't be run. {Explain(judgment)}",
+                ""),
         ],
         _ => [],
     };
 
     /// <summary>Rewords the judge's message, whose line numbers refer to the code rather than the file.</summary>
-    private static string Why(Judgment judgment)
+    private static string Explain(Judgment judgment)
     {
         var why = judgment is { Verdict: Verdict.Refused, Place: not null }
             ? judgment.Message.Split(": ", 2)[^1]
-            : OwnLine().Replace(judgment.Message, "$0 of that code");
+            : OwnLineRegex().Replace(judgment.Message, "$0 of that code");
         return why is [.., not ('.' or '?' or '!')] ? $"{why}." : why;
     }
 
     [GeneratedRegex(@"\b[Ll]ine \d+\b(?! of the check)", RegexOptions.None, 1000)]
-    private static partial Regex OwnLine();
+    private static partial Regex OwnLineRegex();
 
-    private static int LineOf(Judgment judgment, int fence) =>
+    private static int GetLine(Judgment judgment, int fence) =>
         fence + (judgment.Place is { Source: Judge.Source.Code } place ? place.Line : 0);
 
-    private static Fault Of(CodeQuestion exercise, int line, string problem, string advice) => new(
+    private static Fault CreateFault(CodeQuestion exercise, int line, string problem, string advice) => new(
         QuestionIds.GetFilePath(exercise.Id),
         line,
         problem.TrimEnd(),

@@ -19,8 +19,8 @@ internal static class BreakReader
     /// <param name="key">The key that names the invariant.</param>
     public static BreakDrill? Read(QuestionFile file, string key)
     {
-        var (name, limits) = (file.Fields.Text(key), Limits(file));
-        var maySet = file.Fields.Names(MaySet);
+        var (name, limits) = (file.Fields.Text(key), ReadLimits(file));
+        var maySet = file.Fields.ReadNames(MaySet);
         if (ScenarioReader.Read(file) is not var (scenario, settings) || name.Length == 0)
         {
             return null;
@@ -29,7 +29,7 @@ internal static class BreakReader
         if (Promise.Find(scenario, settings, name) is not { } promise)
         {
             var known = Promise.All(scenario, settings).Select(promise => promise.Name);
-            ScenarioReader.Unknown(file, key, name, $"invariant of {scenario.Id}", known);
+            ScenarioReader.ReportUnknown(file, key, name, $"invariant of {scenario.Id}", known);
             return null;
         }
 
@@ -66,7 +66,7 @@ internal static class BreakReader
         var isGood = true;
         foreach (var unknown in maySet.Except(parameters, StringComparer.Ordinal))
         {
-            ScenarioReader.Unknown(file, MaySet, unknown, $"setting of {scenario.Id}", parameters);
+            ScenarioReader.ReportUnknown(file, MaySet, unknown, $"setting of {scenario.Id}", parameters);
             isGood = false;
         }
 
@@ -91,7 +91,7 @@ internal static class BreakReader
         }
     }
 
-    private static DrillLimits Limits(QuestionFile file)
+    private static DrillLimits ReadLimits(QuestionFile file)
     {
         int? steps = file.Fields.Has(Steps) ? file.Fields.Integer(Steps, 1, RunDrill.MostSteps) : null;
         if (file.Fields.Map(Budget) is not { } map)

@@ -17,7 +17,7 @@ internal static class ScenarioReader
             return null;
         }
 
-        var problems = ScenarioLink.Problems(link);
+        var problems = ScenarioLink.FindProblems(link);
         foreach (var problem in problems)
         {
             file.Faults.Add(line, $"The scenario cannot be set up: {problem}", "Correct the line scenario:.");
@@ -27,11 +27,12 @@ internal static class ScenarioReader
     }
 
     /// <summary>Reports a name that the scenario doesn't have, and lists the valid names.</summary>
-    public static void Unknown(QuestionFile file, string key, string name, string what, IEnumerable<string> known) =>
+    public static void ReportUnknown(
+        QuestionFile file, string key, string name, string what, IEnumerable<string> known) =>
         file.Faults.Add(
             file.Fields.LineOf(key), $"There is no {what} \"{name}\".", $"There are {string.Join("; ", known)}.");
 
     /// <summary>The values of a list that are not empty.</summary>
-    public static ImmutableArray<string> Names(this Fields fields, string key) =>
+    public static ImmutableArray<string> ReadNames(this Fields fields, string key) =>
         [.. fields.Texts(key).Select(text => text.Value)];
 }

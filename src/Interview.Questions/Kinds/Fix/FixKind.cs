@@ -22,7 +22,7 @@ internal sealed class FixKind : IQuestionKind
     public Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
-        var offered = file.Fields.Maps(Fixes).Select(map => Offered(map, file)).ToImmutableArray();
+        var offered = file.Fields.Maps(Fixes).Select(map => ReadOffered(map, file)).ToImmutableArray();
         if (offered.IsEmpty)
         {
             file.Faults.Add(
@@ -41,8 +41,8 @@ internal sealed class FixKind : IQuestionKind
                 scenario,
                 settings,
                 [.. offered.Select(item => item.Mitigation)],
-                file.Fields.Names(Keeps),
-                Conditions(file, scenario));
+                file.Fields.ReadNames(Keeps),
+                ReadConditions(file, scenario));
             return new FixQuestion(head, file.Fields.LineOf(Fixes), drill, [.. offered.Select(item => item.Label)])
             {
                 Phrases = file.Registers.GetPhrases(scenario),
@@ -62,13 +62,13 @@ internal sealed class FixKind : IQuestionKind
         }
     }
 
-    private static (Mitigation Mitigation, RichText Label) Offered(YamlMap map, QuestionFile file)
+    private static (Mitigation Mitigation, RichText Label) ReadOffered(YamlMap map, QuestionFile file)
     {
         var fields = new Fields(map, file.Faults, ["set", "label"]);
         return (new Mitigation(fields.Text("set")), file.Text(fields.Text("label"), fields.LineOf("label")));
     }
 
-    private static ImmutableArray<FactCondition> Conditions(QuestionFile file, IScenario scenario)
+    private static ImmutableArray<FactCondition> ReadConditions(QuestionFile file, IScenario scenario)
     {
         var conditions = ImmutableArray.CreateBuilder<FactCondition>();
         foreach (var entry in file.Fields.Map(Still)?.Entries ?? [])
@@ -77,7 +77,7 @@ internal sealed class FixKind : IQuestionKind
             if (fact is null)
             {
                 var known = scenario.Facts.Select(fact => fact.Name);
-                ScenarioReader.Unknown(file, Still, entry.Key, $"fact of {scenario.Id}", known);
+                ScenarioReader.ReportUnknown(file, Still, entry.Key, $"fact of {scenario.Id}", known);
                 continue;
             }
 

@@ -37,7 +37,7 @@ public sealed record FixQuestion : DrillQuestion
     public ImmutableArray<RichText> Labels { get; }
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => Either(Drill.Fewest);
+    public override RichText RightAnswer => JoinAlternatives(Drill.Fewest);
 
     /// <inheritdoc/>
     public override void Prepare() => _ = Drill.Fewest;
@@ -91,7 +91,7 @@ public sealed record FixQuestion : DrillQuestion
         $"{Drill.Scenario.Id}?{Drill.Judge(Set(response)).Settings.Query}";
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => Either([Set(response)]);
+    public override RichText Describe(string response) => JoinAlternatives([Set(response)]);
 
     /// <inheritdoc/>
     public bool Equals(FixQuestion? other) => base.Equals(other);
@@ -120,12 +120,12 @@ public sealed record FixQuestion : DrillQuestion
     private string SetOff(ImmutableArray<int> set) =>
         string.Join(" + ", set.Select(place => Drill.Offered[place].Change));
 
-    private RichText Either(ImmutableArray<ImmutableArray<int>> sets) => sets.IsEmpty
+    private RichText JoinAlternatives(ImmutableArray<ImmutableArray<int>> sets) => sets.IsEmpty
         ? RichText.Of("None of these")
         : new RichText(
-            string.Join(" <em>or</em> ", sets.Select(set => Together(set, label => label.Html))),
-            string.Join(" or ", sets.Select(set => Together(set, label => label.Plain))));
+            string.Join(" <em>or</em> ", sets.Select(set => JoinFixes(set, label => label.Html))),
+            string.Join(" or ", sets.Select(set => JoinFixes(set, label => label.Plain))));
 
-    private string Together(ImmutableArray<int> set, Func<RichText, string> text) =>
+    private string JoinFixes(ImmutableArray<int> set, Func<RichText, string> text) =>
         string.Join(" + ", set.Select(place => text(Labels[place])));
 }

@@ -27,7 +27,7 @@ internal sealed class MatchKind : IQuestionKind
         }
 
         var line = file.Body.LineOf(table);
-        var rows = table.OfType<TableRow>().Select(row => Cells(row, file)).ToList();
+        var rows = table.OfType<TableRow>().Select(row => ReadCells(row, file)).ToList();
         if (rows[0].Texts.Length is not (2 or 3))
         {
             file.Faults.Add(
@@ -70,7 +70,7 @@ internal sealed class MatchKind : IQuestionKind
         }
     }
 
-    private static Entry Cells(TableRow row, QuestionFile file) =>
+    private static Entry ReadCells(TableRow row, QuestionFile file) =>
         new([.. row.OfType<TableCell>().Select(cell => file.Body.RenderInline([.. cell]))], file.Body.LineOf(row));
 
     private sealed record Entry(ImmutableArray<RichText> Texts, int Line)

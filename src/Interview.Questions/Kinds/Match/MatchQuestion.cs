@@ -42,7 +42,7 @@ public sealed record MatchQuestion : Question
     public override int OptionCount => Partners.Length;
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => Paired(Rows.Select(row => (int?)row.Partner));
+    public override RichText RightAnswer => FormatPairs(Rows.Select(row => (int?)row.Partner));
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
@@ -59,7 +59,7 @@ public sealed record MatchQuestion : Question
     /// <inheritdoc/>
     public override Grade Mark(string response)
     {
-        var wrong = Rows.Zip(Chosen(response))
+        var wrong = Rows.Zip(ParseChosen(response))
             .Where(placed => placed.First.Partner != placed.Second)
             .Select(placed => placed.First)
             .ToList();
@@ -71,7 +71,7 @@ public sealed record MatchQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => Paired(Chosen(response));
+    public override RichText Describe(string response) => FormatPairs(ParseChosen(response));
 
     /// <inheritdoc/>
     public bool Equals(MatchQuestion? other) => base.Equals(other);
@@ -82,7 +82,7 @@ public sealed record MatchQuestion : Question
     private static int? Partner(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var partner) ? partner : null;
 
-    private RichText Paired(IEnumerable<int?> partners)
+    private RichText FormatPairs(IEnumerable<int?> partners)
     {
         var pairs = Rows.Zip(partners, (row, partner) => (row.Text, To: partner is { } known ? Partners[known] : null));
         var (html, plain) = (new List<string>(), new List<string>());
@@ -95,7 +95,7 @@ public sealed record MatchQuestion : Question
         return new RichText($"<table><tbody>{string.Concat(html)}</tbody></table>", string.Join('\n', plain));
     }
 
-    private ImmutableArray<int?> Chosen(string response)
+    private ImmutableArray<int?> ParseChosen(string response)
     {
         RequireCanonical(response);
         return [.. response.Split(',').Select(Partner)];

@@ -19,8 +19,9 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     /// <summary>The unit of an answer, or else the one that the prompt asks for: "How many minutes …?"</summary>
     public static AskedUnit Of(string unit, RichText prompt)
     {
-        var asking = string.Join(' ', Questions().Matches(prompt.Plain).Select(question => question.Value));
-        var named = NamedUnit().Matches(asking).Select(match => match.Groups["unit"].Value).FirstOrDefault(IsKnown);
+        var asking = string.Join(' ', QuestionsRegex().Matches(prompt.Plain).Select(question => question.Value));
+        var named =
+            NamedUnitRegex().Matches(asking).Select(match => match.Groups["unit"].Value).FirstOrDefault(IsKnown);
         return new AskedUnit(unit.Length > 0 ? unit : named ?? "", asking);
     }
 
@@ -31,11 +32,11 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     public static bool IsKnown(string word) => (Units.Seconds(word) ?? Units.Factor(word)) is not null;
 
     /// <summary>Returns a number's possible values in this unit, likeliest first, or none on a mismatch.</summary>
-    public ImmutableArray<decimal> Meanings(WrittenNumber number)
+    public ImmutableArray<decimal> Interpret(WrittenNumber number)
     {
         try
         {
-            return [.. number.Values.SelectMany(value => MeaningsOfValue(value, number)).Distinct()];
+            return [.. number.Values.SelectMany(value => InterpretValue(value, number)).Distinct()];
         }
         catch (OverflowException)
         {
@@ -43,7 +44,7 @@ internal sealed partial record AskedUnit(string Name, string Asking)
         }
     }
 
-    private decimal[] MeaningsOfValue(decimal value, WrittenNumber number)
+    private decimal[] InterpretValue(decimal value, WrittenNumber number)
     {
         var rest = number.Rest;
         if (rest.Length > 0 && Units.AreSame(rest, Name))
@@ -56,17 +57,17 @@ internal sealed partial record AskedUnit(string Name, string Asking)
             return [value * typed / asked];
         }
 
-        var first = FirstWord().Match(rest).Value;
+        var first = FirstWordRegex().Match(rest).Value;
         if (Units.Factor(first) is { } factor)
         {
-            return Repeats(rest[first.Length..].Trim()) ? Multiplied(value, first, factor) : [];
+            return Repeats(rest[first.Length..].Trim()) ? Multiply(value, first, factor) : [];
         }
 
         return Repeats(rest) ? Bare(value, number.IsFraction) : [];
     }
 
     /// <summary>Applies a multiplier. A percentage can't be seconds, and <c>2M</c> may mean <c>2 MB</c>.</summary>
-    private decimal[] Multiplied(decimal value, string word, decimal factor) =>
+    private decimal[] Multiply(decimal value, string word, decimal factor) =>
         Scale is { } scale ? [value * factor / scale]
         : factor == Units.Percent && Name.Length > 0 ? []
         : Name.StartsWith(word, StringComparison.OrdinalIgnoreCase) ? [value * factor, value]
@@ -87,21 +88,21 @@ internal sealed partial record AskedUnit(string Name, string Asking)
 
     private bool IsAsked(string text)
     {
-        var asked = Words().Matches(Asking).Select(word => Units.Singular(word.Value)).ToList();
+        var asked = WordsRegex().Matches(Asking).Select(word => Units.Singular(word.Value)).ToList();
         var known = asked.Contains("second", StringComparer.OrdinalIgnoreCase) ? asked.Concat(RateWords) : asked;
         return text.Split([' ', '/'], StringSplitOptions.RemoveEmptyEntries).All(word =>
             !WrittenNumber.IsNumber(word) && known.Contains(Units.Singular(word), StringComparer.OrdinalIgnoreCase));
     }
 
     [GeneratedRegex(@"([^.?!]|\.[0-9])*\?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Questions();
+    private static partial Regex QuestionsRegex();
 
     [GeneratedRegex(@"\b(how\s+many|in|what)\s+(?<unit>[a-z]{2,})", Options, Timeout.Infinite)]
-    private static partial Regex NamedUnit();
+    private static partial Regex NamedUnitRegex();
 
     [GeneratedRegex(@"^(%|\p{L}+)", Options, Timeout.Infinite)]
-    private static partial Regex FirstWord();
+    private static partial Regex FirstWordRegex();
 
     [GeneratedRegex(@"\p{L}+", Options, Timeout.Infinite)]
-    private static partial Regex Words();
+    private static partial Regex WordsRegex();
 }

@@ -21,7 +21,7 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
             return null;
         }
 
-        var match = Parts().Match(text.Replace('\u2212', '-').Trim());
+        var match = PartsRegex().Match(text.Replace('\u2212', '-').Trim());
         return match.Success
             ? new NumberText(
                 match.Groups["sign"].Value == "-" ? "-" : "",
@@ -59,18 +59,18 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
         var (whole, decimals) = (Digits[..last], Digits[(last + 1)..]);
         if (whole.Contains(mark, StringComparison.Ordinal))
         {
-            return [Ungrouped(Digits, mark)];
+            return [StripGrouping(Digits, mark)];
         }
 
         if (whole.Contains(other, StringComparison.Ordinal))
         {
-            return [Ungrouped(whole, other) is { } ungrouped ? $"{ungrouped}.{decimals}" : null];
+            return [StripGrouping(whole, other) is { } ungrouped ? $"{ungrouped}.{decimals}" : null];
         }
 
-        return mark == ',' ? [Ungrouped(Digits, ','), $"{whole}.{decimals}"] : [Digits];
+        return mark == ',' ? [StripGrouping(Digits, ','), $"{whole}.{decimals}"] : [Digits];
     }
 
-    private static string? Ungrouped(string digits, char mark)
+    private static string? StripGrouping(string digits, char mark)
     {
         var groups = digits.Split(mark);
         var isGrouped = groups[0].Length is >= 1 and <= 3
@@ -84,5 +84,5 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
         @"^(?<sign>[+-]?)(?<digits>[0-9][0-9.,]*|[.,][0-9]+)(?<exponent>([eE][+-]?[0-9]{1,3})?)\s*(?<unit>.*)$",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
-    private static partial Regex Parts();
+    private static partial Regex PartsRegex();
 }

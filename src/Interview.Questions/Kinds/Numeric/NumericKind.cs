@@ -15,9 +15,9 @@ internal sealed class NumericKind : IQuestionKind
     public Question Read(QuestionFile file)
     {
         var (fields, faults) = (file.Fields, file.Faults);
-        var answer = Quantity(fields.Text("answer"), fields.LineOf("answer"), unit: null, faults);
+        var answer = ReadQuantity(fields.Text("answer"), fields.LineOf("answer"), unit: null, faults);
         var tolerance = fields.OptionalText("tolerance") is { } text
-            ? Quantity(text, fields.LineOf("tolerance"), answer.Unit, faults)
+            ? ReadQuantity(text, fields.LineOf("tolerance"), answer.Unit, faults)
             : new Quantity(0, answer.Unit);
         if (tolerance.Value < 0)
         {
@@ -25,19 +25,19 @@ internal sealed class NumericKind : IQuestionKind
                 "Specify how far off a correct answer can be.");
         }
 
-        var mistakes = fields.Maps("mistakes").Select(map => Mistake(map, answer, tolerance, file));
+        var mistakes = fields.Maps("mistakes").Select(map => ReadMistake(map, answer, tolerance, file));
         return new NumericQuestion(file.Head(file), answer, tolerance, [.. mistakes])
         {
             AnswerSetting = fields.OptionalText(AnswerSettings.Key),
         };
     }
 
-    private static NumericMistake Mistake(YamlMap map, Quantity answer, Quantity tolerance, QuestionFile file)
+    private static NumericMistake ReadMistake(YamlMap map, Quantity answer, Quantity tolerance, QuestionFile file)
     {
         var fields = new Fields(map, file.Faults, ["value", "misconception", "feedback"]);
         var line = fields.LineOf("value");
         var text = fields.Text("value");
-        var value = Quantity(text, line, answer.Unit, file.Faults);
+        var value = ReadQuantity(text, line, answer.Unit, file.Faults);
         if (text.Length > 0 && tolerance.Spans(value.Value, answer.Value))
         {
             file.Faults.Add(line, $"The mistake {value} counts as correct.", "Lower the tolerance, or remove it.");
@@ -49,7 +49,7 @@ internal sealed class NumericKind : IQuestionKind
             value, misconception, file.Feedback(misconception, feedback, fields.LineOf("misconception")));
     }
 
-    private static Quantity Quantity(string text, int line, string? unit, FaultList faults)
+    private static Quantity ReadQuantity(string text, int line, string? unit, FaultList faults)
     {
         var number = NumberText.Cut(text);
         var quantity = new Quantity(number?.StrictValue() ?? 0, number?.Unit ?? unit ?? "");

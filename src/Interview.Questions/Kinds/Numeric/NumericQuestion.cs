@@ -60,7 +60,7 @@ public sealed record NumericQuestion : Question
             return Problem("Write the number like 12,500.75, with at most 28 digits.");
         }
 
-        var meanings = AskedUnit.Of(Unit, Prompt).Meanings(number).Select(Shortened).ToList();
+        var meanings = AskedUnit.Of(Unit, Prompt).Interpret(number).Select(Shorten).ToList();
         if (meanings is not [var first, ..])
         {
             return Problem(Unit.Length == 0 ? "Write the number without a unit." : $"Give the number in {Unit}.");
@@ -119,7 +119,7 @@ public sealed record NumericQuestion : Question
     private static ResponseReading Problem(string sentence) => new(Response: null, sentence);
 
     /// <summary>Rounds a nonterminating quotient to ten significant digits.</summary>
-    private static decimal Shortened(decimal value) => value.Scale < EndlessScale
+    private static decimal Shorten(decimal value) => value.Scale < EndlessScale
         ? value
         : decimal.Parse(
             value.ToString("G10", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);

@@ -47,9 +47,9 @@ internal static class Units
     /// <summary>Whether two texts name one unit. Case counts only where it tells bits from bytes.</summary>
     public static bool AreSame(string typed, string unit)
     {
-        var (one, other) = (Symbol(typed), Symbol(unit));
-        return one.Equals(other, StringComparison.OrdinalIgnoreCase)
-            && (!one.Any(char.IsUpper) || one.Count('b') == other.Count('b'));
+        var (typedSymbol, unitSymbol) = (Symbol(typed), Symbol(unit));
+        return typedSymbol.Equals(unitSymbol, StringComparison.OrdinalIgnoreCase)
+            && (!typedSymbol.Any(char.IsUpper) || typedSymbol.Count('b') == unitSymbol.Count('b'));
     }
 
     /// <summary>Removes a plural suffix, except from words as short as <c>ms</c>.</summary>

@@ -33,7 +33,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
         }
 
         var plain = InDigits(text);
-        if (Fraction().Match(plain) is { Success: true } fraction)
+        if (FractionRegex().Match(plain) is { Success: true } fraction)
         {
             return new WrittenNumber(Quotient(fraction.Groups), IsFraction: true, fraction.Groups["rest"].Value);
         }
@@ -49,16 +49,16 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     /// <summary>Converts a number to plain digits, and strips filler such as "about".</summary>
     private static string InDigits(string text)
     {
-        var plain = Hedge().Replace(text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/'), "");
-        plain = FirstWord().Replace(plain, word =>
+        var plain = HedgeRegex().Replace(text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/'), "");
+        plain = FirstWordRegex().Replace(plain, word =>
             Array.IndexOf(Words, word.Value.ToLowerInvariant()) is >= 0 and var number
                 ? number.ToString(CultureInfo.InvariantCulture)
                 : word.Value);
-        plain = Raised().Replace(plain, power =>
+        plain = RaisedRegex().Replace(plain, power =>
             $"^{string.Concat(power.Value.Select(sign => "0123456789-"[Superscripts.IndexOf(sign)]))}");
-        plain = string.Concat(Gaps().Replace(plain, "").Select(
+        plain = string.Concat(GapsRegex().Replace(plain, "").Select(
             sign => Vulgar.IndexOf(sign) is >= 0 and var place ? $" {Quotients[place]}" : $"{sign}"));
-        return PowerOfTen().Replace(plain.Trim(), power => power.Index == 0 ? "1e" : "e");
+        return PowerOfTenRegex().Replace(plain.Trim(), power => power.Index == 0 ? "1e" : "e");
     }
 
     private static ImmutableArray<decimal> Quotient(GroupCollection parts)
@@ -72,25 +72,25 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     }
 
     [GeneratedRegex(@"^([~≈=]|about|around|roughly|approximately|approx\.?)\s*", Options, Timeout.Infinite)]
-    private static partial Regex Hedge();
+    private static partial Regex HedgeRegex();
 
     [GeneratedRegex("^[a-z]+", Options, Timeout.Infinite)]
-    private static partial Regex FirstWord();
+    private static partial Regex FirstWordRegex();
 
     [GeneratedRegex($"(?<=10)[{Superscripts}]+", Options, Timeout.Infinite)]
-    private static partial Regex Raised();
+    private static partial Regex RaisedRegex();
 
     /// <summary>Blanks, apostrophes and underscores between thousands.</summary>
     [GeneratedRegex(@"(?<=[0-9])[\s'’_](?=[0-9]{3}(?![0-9]))", Options, Timeout.Infinite)]
-    private static partial Regex Gaps();
+    private static partial Regex GapsRegex();
 
     [GeneratedRegex(@"(^|(?<=[0-9])\s*[x×*·]\s*)10\s*(\^|\*\*)\s*(?=-?[0-9])", Options, Timeout.Infinite)]
-    private static partial Regex PowerOfTen();
+    private static partial Regex PowerOfTenRegex();
 
     [GeneratedRegex(
         @"^(?<minus>-\s*)?((?<whole>[0-9]{1,12})\s+)?(?<above>[0-9]{1,12}(,[0-9]{3}){0,3})\s*(/|in|out of)\s*"
         + @"(?<below>[0-9]{1,12}(,[0-9]{3}){0,3})(?![0-9.,])\s*(?<rest>.*)$",
         Options,
         Timeout.Infinite)]
-    private static partial Regex Fraction();
+    private static partial Regex FractionRegex();
 }

@@ -33,10 +33,10 @@ internal sealed class OpenKind : IQuestionKind
             file.Faults.Add(file.BodyLine, "There is no answer.", $"Write it below ## {ModelAnswer}.");
         }
 
-        return new OpenQuestion(file.Head(file), file.Body.Render(answer), Points(file));
+        return new OpenQuestion(file.Head(file), file.Body.Render(answer), ReadPoints(file));
     }
 
-    private static ImmutableArray<RubricPoint> Points(QuestionFile file)
+    private static ImmutableArray<RubricPoint> ReadPoints(QuestionFile file)
     {
         var rubric = file.Sections[Rubric];
         if (rubric is not [ListBlock list])
@@ -54,7 +54,7 @@ internal sealed class OpenKind : IQuestionKind
         }
 
         var items = list.OfType<ListItemBlock>().ToList();
-        var points = items.Select(item => Point(item, file)).ToImmutableArray();
+        var points = items.Select(item => ReadPoint(item, file)).ToImmutableArray();
         CheckCount(points.Length, file.Body.LineOf(list), file.Faults);
         PromptEnd.CheckTexts(
             points.Zip(items, (point, item) => (point.Text, file.Body.LineOf(item))), "point", file.Faults);
@@ -73,11 +73,11 @@ internal sealed class OpenKind : IQuestionKind
         }
     }
 
-    private static RubricPoint Point(ListItemBlock item, QuestionFile file)
+    private static RubricPoint ReadPoint(ListItemBlock item, QuestionFile file)
     {
         var text = file.Body.RenderInline([.. item.Where(block => block is not QuoteBlock)]);
         var quotes = item.OfType<QuoteBlock>().ToList();
-        var written = PlainText.Of(quotes).ReplaceLineEndings(" ");
+        var written = PlainText.Extract(quotes).ReplaceLineEndings(" ");
         if (quotes.Count > 0 && (quotes.Count > 1 || !written.StartsWith(Terms, StringComparison.Ordinal)))
         {
             file.Faults.Add(

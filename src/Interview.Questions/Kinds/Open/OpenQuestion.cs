@@ -57,7 +57,7 @@ public sealed record OpenQuestion : Question
             return Problem();
         }
 
-        var found = submitted[..end].Split(',', StringSplitOptions.RemoveEmptyEntries).Select(Place).ToList();
+        var found = submitted[..end].Split(',', StringSplitOptions.RemoveEmptyEntries).Select(ParsePlace).ToList();
         var text = string.Concat(submitted[(end + 1)..].ReplaceLineEndings("\n").Where(IsText)).Trim();
         return text.Length is 0 or > MaxLength || found.Any(place => !(place < Rubric.Length))
             ? Problem()
@@ -65,12 +65,12 @@ public sealed record OpenQuestion : Question
     }
 
     /// <inheritdoc/>
-    public override Grade Mark(string response) => new((double)Parts(response).Found.Length / Rubric.Length, []);
+    public override Grade Mark(string response) => new((double)ParseParts(response).Found.Length / Rubric.Length, []);
 
     /// <inheritdoc/>
     public override RichText Describe(string response)
     {
-        var text = Parts(response).Text;
+        var text = ParseParts(response).Text;
         var paragraphs = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         return new RichText(string.Concat(paragraphs.Select(words => $"<p>{WebUtility.HtmlEncode(words)}</p>")), text);
     }
@@ -78,7 +78,7 @@ public sealed record OpenQuestion : Question
     /// <summary>Returns the indexes of the rubric points checked in a response.</summary>
     /// <param name="response">A canonical response, as <see cref="Read"/> gave it.</param>
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
-    public ImmutableArray<int> Found(string response) => Parts(response).Found;
+    public ImmutableArray<int> Found(string response) => ParseParts(response).Found;
 
     /// <inheritdoc/>
     public bool Equals(OpenQuestion? other) => base.Equals(other);
@@ -92,14 +92,14 @@ public sealed record OpenQuestion : Question
 
     private static bool IsText(char letter) => letter is '\n' || !char.IsControl(letter);
 
-    private static int? Place(string text) =>
+    private static int? ParsePlace(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
-    private (ImmutableArray<int> Found, string Text) Parts(string response)
+    private (ImmutableArray<int> Found, string Text) ParseParts(string response)
     {
         RequireCanonical(response);
         var lines = response.Split('\n', 2);
         var found = lines[0].Split(',', StringSplitOptions.RemoveEmptyEntries);
-        return ([.. found.Select(place => Place(place)!.Value)], lines[1]);
+        return ([.. found.Select(place => ParsePlace(place)!.Value)], lines[1]);
     }
 }

@@ -29,15 +29,15 @@ internal sealed class OrderKind : IQuestionKind
         }
 
         var items = list.OfType<ListItemBlock>().ToList();
-        var steps = items.Select(item => Step(item, file)).ToImmutableArray();
+        var steps = items.Select(item => ReadStep(item, file)).ToImmutableArray();
         var texts = steps.Zip(items, (step, item) => (step.Text, file.Body.LineOf(item)));
         PromptEnd.CheckCount(steps.Length, MinSteps, MaxSteps, "steps", file.Body.LineOf(list), file.Faults);
         PromptEnd.CheckTexts(texts, "step", file.Faults);
-        var pairs = file.Fields.Has(Before) ? Pairs(steps.Length, file) : StepPairs.Chain(steps.Length);
+        var pairs = file.Fields.Has(Before) ? ReadPairs(steps.Length, file) : StepPairs.Chain(steps.Length);
         return new OrderQuestion(head, steps, pairs);
     }
 
-    private static OrderStep Step(ListItemBlock item, QuestionFile file)
+    private static OrderStep ReadStep(ListItemBlock item, QuestionFile file)
     {
         var quotes = item.OfType<QuoteBlock>().ToList();
         if (quotes.Count > 1)
@@ -50,7 +50,7 @@ internal sealed class OrderKind : IQuestionKind
         return new OrderStep(text, comment?.Misconception, comment?.Feedback);
     }
 
-    private static StepPairs Pairs(int steps, QuestionFile file)
+    private static StepPairs ReadPairs(int steps, QuestionFile file)
     {
         var pairs = new List<(int, int)>();
         var written = file.Fields.Texts(Before);
@@ -64,7 +64,7 @@ internal sealed class OrderKind : IQuestionKind
 
         foreach (var (line, text) in written)
         {
-            var numbers = text.Split('<').Select(Number).ToList();
+            var numbers = text.Split('<').Select(ParseNumber).ToList();
             if (numbers.Count < 2 || numbers.Contains(null))
             {
                 file.Faults.Add(line, $"\"{text}\" isn't a pair of steps.", "Write it like 1 < 3.");
@@ -89,6 +89,6 @@ internal sealed class OrderKind : IQuestionKind
         return StepPairs.Of(steps, pairs);
     }
 
-    private static int? Number(string text) =>
+    private static int? ParseNumber(string text) =>
         int.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -42,7 +42,7 @@ public sealed record OrderQuestion : Question
     {
         get
         {
-            var order = Listed(Steps);
+            var order = FormatList(Steps);
             var isOnlyOne = Pairs.All.Length == Steps.Length * (Steps.Length - 1) / 2;
             return isOnlyOne ? order : new RichText($"<p>One of several correct orders:</p>{order.Html}", order.Plain);
         }
@@ -51,7 +51,7 @@ public sealed record OrderQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var places = submitted.Length > MaxSubmitted ? [] : submitted.Split(',').Select(Place).ToList();
+        var places = submitted.Length > MaxSubmitted ? [] : submitted.Split(',').Select(ParsePlace).ToList();
         if (places.Count != Steps.Length || places.Any(place => place is null || place < 1 || place > Steps.Length))
         {
             return new ResponseReading(Response: null, $"Give every step a position from 1 to {Steps.Length}.");
@@ -70,7 +70,7 @@ public sealed record OrderQuestion : Question
             from step in Misplaced(response).Select(step => Steps[step])
             where step.Reason is not null
             select new Remark(step.Text, step.Misconception, step.Reason!);
-        var (all, wrong) = (Pairs.All.Length, Pairs.WrongIn(Places(response)).Length);
+        var (all, wrong) = (Pairs.All.Length, Pairs.FindViolations(ParsePlaces(response)).Length);
         return new Grade(Math.Max(0, (double)(all - (2 * wrong)) / all), [.. remarks]);
     }
 
@@ -79,7 +79,7 @@ public sealed record OrderQuestion : Question
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public ImmutableArray<int> Misplaced(string response)
     {
-        var wrong = Pairs.WrongIn(Places(response));
+        var wrong = Pairs.FindViolations(ParsePlaces(response));
         return Enumerable.Range(0, 1 << Steps.Length)
             .Select(set => Enumerable.Range(0, Steps.Length).Where(step => (set >> step & 1) != 0).ToImmutableArray())
             .Where(set => wrong.All(pair => set.Contains(pair.Earlier) || set.Contains(pair.Later)))
@@ -88,7 +88,7 @@ public sealed record OrderQuestion : Question
 
     /// <inheritdoc/>
     public override RichText Describe(string response) =>
-        Listed(Places(response).Zip(Steps).OrderBy(placed => placed.First).Select(placed => placed.Second));
+        FormatList(ParsePlaces(response).Zip(Steps).OrderBy(placed => placed.First).Select(placed => placed.Second));
 
     /// <inheritdoc/>
     public bool Equals(OrderQuestion? other) => base.Equals(other);
@@ -96,7 +96,7 @@ public sealed record OrderQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    private static RichText Listed(IEnumerable<OrderStep> steps)
+    private static RichText FormatList(IEnumerable<OrderStep> steps)
     {
         var texts = steps.Select(step => step.Text).ToList();
         return new RichText(
@@ -104,13 +104,13 @@ public sealed record OrderQuestion : Question
             string.Join('\n', texts.Select(text => text.Plain)));
     }
 
-    private static int? Place(string text) =>
+    private static int? ParsePlace(string text) =>
         int.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
-    private ImmutableArray<int> Places(string response)
+    private ImmutableArray<int> ParsePlaces(string response)
     {
         RequireCanonical(response);
-        return [.. response.Split(',').Select(place => Place(place)!.Value)];
+        return [.. response.Split(',').Select(place => ParsePlace(place)!.Value)];
     }
 }
 

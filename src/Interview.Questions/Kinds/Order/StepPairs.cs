@@ -8,7 +8,7 @@ public sealed record StepPairs(ImmutableArray<(int Earlier, int Later)> All)
 {
     /// <summary>Returns the pairs that are out of order.</summary>
     /// <param name="places">The place of each step.</param>
-    internal ImmutableArray<(int Earlier, int Later)> WrongIn(ImmutableArray<int> places) =>
+    internal ImmutableArray<(int Earlier, int Later)> FindViolations(ImmutableArray<int> places) =>
         [.. All.Where(pair => places[pair.Earlier] > places[pair.Later])];
 
     /// <summary>Creates a total order, in which only file order is correct.</summary>

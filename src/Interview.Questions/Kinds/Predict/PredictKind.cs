@@ -27,7 +27,7 @@ internal sealed class PredictKind : IQuestionKind
         var facts = scenario.Facts.Select(known => known.Name).ToList();
         if (!facts.Contains(fact, StringComparer.Ordinal))
         {
-            ScenarioReader.Unknown(file, Ask, fact, $"fact of {scenario.Id}", facts);
+            ScenarioReader.ReportUnknown(file, Ask, fact, $"fact of {scenario.Id}", facts);
             return null;
         }
 

@@ -86,7 +86,7 @@ public sealed record PredictQuestion : DrillQuestion
     /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
     private IEnumerable<string> Meanings(
         string prediction) => Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number
-        ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Meanings(number).Select(value => value.ToString(
+        ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Interpret(number).Select(value => value.ToString(
             number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture))
         : [];
 

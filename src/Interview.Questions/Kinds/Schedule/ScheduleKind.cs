@@ -22,7 +22,7 @@ internal sealed class ScheduleKind : IQuestionKind
             ? null
             : new ScheduleQuestion(head, file.Fields.LineOf(Breaks), drill)
             {
-                SettingWords = file.Registers.WordsOf(drill.Scenario),
+                SettingWords = file.Registers.GetWords(drill.Scenario),
                 Phrases = file.Registers.GetPhrases(drill.Scenario),
             };
     }

@@ -27,21 +27,21 @@ public sealed record ScheduleQuestion : DrillQuestion
 
     /// <inheritdoc/>
     public override RichText RightAnswer => Drill.Search.Run is { } run
-        ? RunWords.Of(Drill, run, this)
+        ? RunDescriber.Describe(Drill, run, this)
         : RichText.Of("None is known.");
 
     /// <inheritdoc/>
-    public override void Prepare() => RunMarking.Prepare(Drill);
+    public override void Prepare() => RunGrader.Prepare(Drill);
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted) => RunResponse.Read(Drill, submitted);
 
     /// <inheritdoc/>
-    public override Grade Mark(string response) => RunMarking.Mark(Drill, RunResponse.Run(response), Phrases);
+    public override Grade Mark(string response) => RunGrader.GradeRun(Drill, RunResponse.Run(response), Phrases);
 
     /// <inheritdoc/>
     public override RichText Describe(string response) =>
-        RunWords.Of(Drill, RunResponse.Run(response), this);
+        RunDescriber.Describe(Drill, RunResponse.Run(response), this);
 
     /// <inheritdoc/>
     public bool Equals(ScheduleQuestion? other) => base.Equals(other);
@@ -52,13 +52,13 @@ public sealed record ScheduleQuestion : DrillQuestion
     internal override DrillProof Prove()
     {
         var search = Drill.Search;
-        var looked = RunMarking.FormatSearchSize(Drill);
+        var looked = RunGrader.FormatSearchSize(Drill);
         var actual = (search.CanBreak, search.Least) switch
         {
             (true, 0) => "it's already true at the start",
-            (true, { } least) => Drill is RunDrill
-                ? $"it takes {RunWords.FormatCount(least, "step", "steps")}"
-                : $"it takes {RunWords.FormatCount(least, "change", "changes")}",
+            (true, { } min) => Drill is RunDrill
+                ? $"it takes {RunDescriber.FormatCount(min, "step", "steps")}"
+                : $"it takes {RunDescriber.FormatCount(min, "change", "changes")}",
             (true, _) => "a run of the scenario reaches the goal",
             (false, _) => $"no run reaches the goal: {looked} checked",
             _ => $"unknown after {looked}",

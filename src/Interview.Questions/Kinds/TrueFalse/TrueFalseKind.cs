@@ -21,12 +21,12 @@ internal sealed class TrueFalseKind : IQuestionKind
             file.Faults.Add(file.Fields.LineOf("answer"), $"The answer is \"{answer}\".", "Write true or false.");
         }
 
-        var comment = Comment(file);
+        var comment = ReadComment(file);
         return new TrueFalseQuestion(
             file.Head(file), answer == "true", comment.Misconception ?? "", comment.Feedback);
     }
 
-    private static Comment Comment(QuestionFile file)
+    private static Comment ReadComment(QuestionFile file)
     {
         var comment = new Comment(Misconception: null, RichText.Of(""));
         if (file.Prompt is [_, .., QuoteBlock quote])

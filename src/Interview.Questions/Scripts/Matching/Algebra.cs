@@ -7,18 +7,18 @@ namespace Interview.Questions.Scripts.Matching;
 internal static class Algebra
 {
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static float Dot(ReadOnlySpan<float> one, ReadOnlySpan<float> other)
+    public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
     {
         var (sums, at) = (Vector<float>.Zero, 0);
-        for (; at <= one.Length - Vector<float>.Count; at += Vector<float>.Count)
+        for (; at <= left.Length - Vector<float>.Count; at += Vector<float>.Count)
         {
-            sums += new Vector<float>(one[at..]) * new Vector<float>(other[at..]);
+            sums += new Vector<float>(left[at..]) * new Vector<float>(right[at..]);
         }
 
         var sum = Vector.Sum(sums);
-        for (; at < one.Length; at++)
+        for (; at < left.Length; at++)
         {
-            sum += one[at] * other[at];
+            sum += left[at] * right[at];
         }
 
         return sum;
@@ -26,16 +26,16 @@ internal static class Algebra
 
     /// <summary>Returns the dot product with signed bytes. The length must be a multiple of 64.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static float Dot(ReadOnlySpan<float> one, ReadOnlySpan<sbyte> other)
+    public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<sbyte> right)
     {
         var (sums, count) = (Vector<float>.Zero, Vector<float>.Count);
-        for (var at = 0; at < one.Length; at += Vector<sbyte>.Count)
+        for (var at = 0; at < left.Length; at += Vector<sbyte>.Count)
         {
-            Vector.Widen(new Vector<sbyte>(other[at..]), out var low, out var high);
-            sums += (new Vector<float>(one[at..]) * Vector.ConvertToSingle(Vector.WidenLower(low)))
-                + (new Vector<float>(one[(at + count)..]) * Vector.ConvertToSingle(Vector.WidenUpper(low)))
-                + (new Vector<float>(one[(at + (2 * count))..]) * Vector.ConvertToSingle(Vector.WidenLower(high)))
-                + (new Vector<float>(one[(at + (3 * count))..]) * Vector.ConvertToSingle(Vector.WidenUpper(high)));
+            Vector.Widen(new Vector<sbyte>(right[at..]), out var low, out var high);
+            sums += (new Vector<float>(left[at..]) * Vector.ConvertToSingle(Vector.WidenLower(low)))
+                + (new Vector<float>(left[(at + count)..]) * Vector.ConvertToSingle(Vector.WidenUpper(low)))
+                + (new Vector<float>(left[(at + (2 * count))..]) * Vector.ConvertToSingle(Vector.WidenLower(high)))
+                + (new Vector<float>(left[(at + (3 * count))..]) * Vector.ConvertToSingle(Vector.WidenUpper(high)));
         }
 
         return Vector.Sum(sums);

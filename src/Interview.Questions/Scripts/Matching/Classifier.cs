@@ -52,18 +52,18 @@ internal sealed class Classifier
                orderby term.Place
                select ((ushort)example.Index, (Half)term.Weight),
         ];
-        _coefficients = Learn(examples, labels);
+        _coefficients = Train(examples, labels);
     }
 
     /// <summary>Returns a score per label: about 1 for a match, and about 0 otherwise.</summary>
-    public float[] Scores(Features question)
+    public float[] Score(Features question)
     {
         var likeness = GetSimilarities(question, _count);
         return Array.ConvertAll(
             _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), likeness));
     }
 
-    private Half[][] Learn(IReadOnlyList<(Features Question, int Label)> examples, int labels)
+    private Half[][] Train(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
         float[][] kernel = [.. examples.Select((example, place) => GetSimilarities(example.Question, place + 1))];
         foreach (var row in kernel)
@@ -121,7 +121,7 @@ internal sealed class Classifier
     private static Dictionary<uint, float> Terms(Features question) => question.Stems
         .Select(stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? Slight : 1))
         .Concat(
-            question.Stems.Zip(question.Stems.Skip(1), (one, next) => (Term: Hash($"{one} {next}"), Weight: Slight)))
+            question.Stems.Zip(question.Stems.Skip(1), (stem, next) => (Term: Hash($"{stem} {next}"), Weight: Slight)))
         .DistinctBy(term => term.Term)
         .ToDictionary();
 

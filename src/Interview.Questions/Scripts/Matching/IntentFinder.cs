@@ -19,7 +19,7 @@ internal sealed class IntentFinder
     private readonly Vocabulary _vocabulary;
     private readonly WordVectors _vectors;
     private readonly Classifier _classifier;
-    private readonly Giveaways _giveaways;
+    private readonly PhraseScorer _phraseScorer;
 
     /// <summary>Trains on a mock interview's example questions.</summary>
     /// <param name="intents">What can be asked.</param>
@@ -42,9 +42,10 @@ internal sealed class IntentFinder
             .ToList();
         var texts = examples.Select(example => example.text).Concat(intents.SelectMany(intent => intent.Words));
         _vocabulary = new Vocabulary(texts.Concat(same.SelectMany(group => group)), same, vectors);
-        _giveaways = new Giveaways(intents, _vocabulary);
+        _phraseScorer = new PhraseScorer(intents, _vocabulary);
         _classifier = new Classifier(
-            examples.ConvertAll(example => (FeaturesOf(example.text.ToLowerInvariant()), labels.IndexOf(example.Id))),
+            examples.ConvertAll(
+                example => (ExtractFeatures(example.text.ToLowerInvariant()), labels.IndexOf(example.Id))),
             labels.Count);
     }
 
@@ -55,8 +56,8 @@ internal sealed class IntentFinder
     /// <summary>Returns each intent's probability, highest first. A null intent means no match.</summary>
     public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
     {
-        var features = FeaturesOf(_vocabulary.CorrectTypos(question));
-        var (learned, listed) = (_classifier.Scores(features), _giveaways.Scores(features.Stems));
+        var features = ExtractFeatures(_vocabulary.CorrectTypos(question));
+        var (learned, listed) = (_classifier.Score(features), _phraseScorer.Score(features.Stems));
         var odds = _intents
             .Select((intent, i) => (
                 Intent: (Intent?)intent,
@@ -67,5 +68,5 @@ internal sealed class IntentFinder
         return [.. odds.OrderByDescending(odd => odd.Odds).Select(odd => (odd.Intent, odd.Odds / sum))];
     }
 
-    private Features FeaturesOf(string text) => new(_vocabulary.Read(text), _vectors.Embed(text));
+    private Features ExtractFeatures(string text) => new(_vocabulary.Read(text), _vectors.Embed(text));
 }

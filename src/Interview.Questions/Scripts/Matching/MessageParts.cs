@@ -8,7 +8,7 @@ internal static partial class MessageParts
     private const RegexOptions Plain = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
 
     /// <summary>The questions. Statements belong to the question after them, or to the last one.</summary>
-    public static IEnumerable<string> Questions(Utterance message)
+    public static IEnumerable<string> SplitQuestions(Utterance message)
     {
         var (questions, before) = (new List<string>(), "");
         foreach (var sentence in message.Sentences)
@@ -27,7 +27,7 @@ internal static partial class MessageParts
     }
 
     /// <summary>The items of a short list, such as "Latency and availability?"; none for any other question.</summary>
-    public static string[] Items(string question) =>
+    public static string[] SplitItems(string question) =>
         new Utterance(question).Sentences.Length == 1
         && !NoList.IsMatch(question)
         && And.Split(question) is { Length: 2 or 3 } items

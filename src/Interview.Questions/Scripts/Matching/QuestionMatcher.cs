@@ -32,13 +32,13 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             return new Understanding([summary], [], Questions: 1);
         }
 
-        var questions = MessageParts.Questions(whole).Take(MaxQuestions).ToList();
+        var questions = MessageParts.SplitQuestions(whole).Take(MaxQuestions).ToList();
         var found = new List<Found>();
         foreach (var question in questions)
         {
-            var one = InContext(question, FindFollowUp(question, before));
-            found.AddRange(SplitList(question, one));
-            before = one.Answer is null ? before : question;
+            var single = MatchInContext(question, FindFollowUp(question, before));
+            found.AddRange(SplitList(question, single));
+            before = single.Answer is null ? before : question;
         }
 
         ImmutableArray<Intent> answers = [.. found.Select(found => found.Answer).OfType<Intent>().Distinct()];
@@ -66,7 +66,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     }
 
     /// <summary>Marks a question as ambiguous if it matches another fact without its preceding statements.</summary>
-    private Found InContext(string question, Found whole) =>
+    private Found MatchInContext(string question, Found whole) =>
         whole.Answer is { } meant
         && new Utterance(question).Sentences is [_, .., { IsQuestion: true } last]
         && Find(last.Text).Answer is { IsFact: true } alone
@@ -79,7 +79,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     /// </summary>
     private Found[] SplitList(string question, Found whole)
     {
-        var items = Array.ConvertAll(MessageParts.Items(question), Find);
+        var items = Array.ConvertAll(MessageParts.SplitItems(question), Find);
         var meant = items.Select(item => item.Answer).Intersect(whole.Likeliest.Take(items.Length));
         return items.Length > 0 && meant.Count() == items.Length ? items : [whole];
     }

@@ -22,7 +22,7 @@ internal sealed class Vocabulary
         _vectors = vectors;
         _spelled =
         [
-            .. texts.SelectMany(Stems.Words).Where(word => word.Length >= MinTypoLength)
+            .. texts.SelectMany(Stems.SplitWords).Where(word => word.Length >= MinTypoLength)
                 .CountBy(word => word, StringComparer.Ordinal)
                 .OrderByDescending(word => word.Value)
                 .Select(word => string.Intern(word.Key)),
@@ -32,10 +32,10 @@ internal sealed class Vocabulary
             foreach (var phrase in group)
             {
                 // Words in -ing count as written: "ordering" is about the order, and "orders" aren't.
-                var key = Stems.Words(phrase)
+                var key = Stems.SplitWords(phrase)
                     .Select(word => word.EndsWith("ing", StringComparison.Ordinal) ? word : Stems.Stem(word));
                 _synonyms[string.Intern(string.Join(' ', key))] =
-                    string.Intern(string.Join('-', Stems.Words(group[0])));
+                    string.Intern(string.Join('-', Stems.SplitWords(group[0])));
             }
         }
 
@@ -49,7 +49,7 @@ internal sealed class Vocabulary
     /// <summary>Stems a text and replaces synonyms, longest match first, with their group's first entry.</summary>
     public string[] Read(string text)
     {
-        var words = Stems.Words(text);
+        var words = Stems.SplitWords(text);
         var stems = Array.ConvertAll(words, Stems.Stem);
         var read = new List<string>();
         for (var at = 0; at < words.Length;)

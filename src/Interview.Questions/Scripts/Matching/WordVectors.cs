@@ -52,7 +52,7 @@ internal sealed partial class WordVectors
     public float[] Embed(string text)
     {
         var sum = new float[Size];
-        foreach (var start in Word.Matches(text).SelectMany(word => Pieces(word.Value)))
+        foreach (var start in Word.Matches(text).SelectMany(word => Tokenize(word.Value)))
         {
             var scale = BinaryPrimitives.ReadSingleLittleEndian(_file.AsSpan(start));
             for (var i = 0; i < Size; i++)
@@ -66,7 +66,7 @@ internal sealed partial class WordVectors
     }
 
     /// <summary>Splits a word into the longest known subwords, as WordPiece does.</summary>
-    private IEnumerable<int> Pieces(string word)
+    private IEnumerable<int> Tokenize(string word)
     {
         for (var at = 0; at < word.Length;)
         {

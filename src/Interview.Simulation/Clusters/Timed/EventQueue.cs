@@ -91,19 +91,19 @@ internal sealed class EventQueue<TMessage>
         var place = 0;
         while ((4 * place) + 1 < _count)
         {
-            var least = (4 * place) + 1;
-            for (var child = least + 1; child < Math.Min((4 * place) + 5, _count); child++)
+            var smallest = (4 * place) + 1;
+            for (var child = smallest + 1; child < Math.Min((4 * place) + 5, _count); child++)
             {
-                least = _heap[child].IsBefore(_heap[least]) ? child : least;
+                smallest = _heap[child].IsBefore(_heap[smallest]) ? child : smallest;
             }
 
-            if (!_heap[least].IsBefore(key))
+            if (!_heap[smallest].IsBefore(key))
             {
                 break;
             }
 
-            _heap[place] = _heap[least];
-            place = least;
+            _heap[place] = _heap[smallest];
+            place = smallest;
         }
 
         _heap[place] = key;

@@ -79,12 +79,12 @@ public static class FaultScript
     {
         var order = Enumerable.Range(0, servers).ToArray();
         random.Shuffle<int>(order);
-        var (one, other) = (order[0], order[1]);
+        var (first, second) = (order[0], order[1]);
         return random.Below(4) switch
         {
-            0 => Partitions.Isolate(servers, one),
+            0 => Partitions.Isolate(servers, first),
             1 => Partitions.Split(servers, order[..(servers / 2)]),
-            2 => Partitions.OneWay(servers, one, other),
+            2 => Partitions.OneWay(servers, first, second),
             _ => Partitions.MajoritiesRing(servers),
         };
     }

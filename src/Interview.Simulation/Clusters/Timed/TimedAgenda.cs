@@ -13,17 +13,17 @@ internal sealed class TimedAgenda<TMessage>
     private readonly TimedLinks _links;
     private readonly EventQueue<TMessage> _queue;
     private readonly TimerTable _timers;
-    private readonly List<Pending<TMessage>>[] _held;
+    private readonly List<Pending<TMessage>>[] _deferred;
     private readonly Xoshiro256 _random;
 
     public TimedAgenda(TimedOptions options, TimedSurroundings surroundings, ulong seed)
     {
         (_options, _surroundings) = (options, surroundings);
         (_links, _queue, _timers, _random) = (new(options), new(), new(options.Processes), new(seed));
-        _held = new List<Pending<TMessage>>[options.Processes];
-        for (var i = 0; i < _held.Length; i++)
+        _deferred = new List<Pending<TMessage>>[options.Processes];
+        for (var i = 0; i < _deferred.Length; i++)
         {
-            _held[i] = [];
+            _deferred[i] = [];
         }
     }
 
@@ -31,7 +31,7 @@ internal sealed class TimedAgenda<TMessage>
     {
         (_options, _surroundings) = (other._options, surroundings);
         (_links, _queue, _timers) = (other._links.Copy(), other._queue.Copy(), other._timers.Copy());
-        _held = Array.ConvertAll(other._held, held => new List<Pending<TMessage>>(held));
+        _deferred = Array.ConvertAll(other._deferred, deferred => new List<Pending<TMessage>>(deferred));
         _random = seed is { } given ? new(given) : other._random.Copy();
     }
 
@@ -101,27 +101,27 @@ internal sealed class TimedAgenda<TMessage>
     }
 
     /// <summary>Holds an input until its paused process resumes.</summary>
-    public void Hold(in Pending<TMessage> pending) => _held[pending.Process].Add(pending);
+    public void Hold(in Pending<TMessage> pending) => _deferred[pending.Process].Add(pending);
 
     /// <summary>
     /// Moves a process's held inputs to the front of the queue. If it has crashed, the messages are dropped on arrival.
     /// </summary>
     public void Release(int process, long now)
     {
-        var held = _held[process];
-        for (var i = held.Count - 1; i >= 0; i--)
+        var deferred = _deferred[process];
+        for (var i = deferred.Count - 1; i >= 0; i--)
         {
-            _queue.AddFirst(now, held[i]);
+            _queue.AddFirst(now, deferred[i]);
         }
 
-        held.Clear();
+        deferred.Clear();
     }
 
     /// <summary>Copies in-flight messages and pending timers into an untimed state.</summary>
     public void CopyTo<TState>(ClusterDraft<TState, TMessage> draft)
         where TState : IEquatable<TState>
     {
-        foreach (var pending in _held.SelectMany(held => held).Concat(_queue.InOrder()))
+        foreach (var pending in _deferred.SelectMany(deferred => deferred).Concat(_queue.InOrder()))
         {
             if (pending.Kind == InputKind.Deliver)
             {
@@ -129,7 +129,7 @@ internal sealed class TimedAgenda<TMessage>
             }
         }
 
-        for (var i = 0; i < _held.Length; i++)
+        for (var i = 0; i < _deferred.Length; i++)
         {
             foreach (var timer in _timers.ListPending(i))
             {

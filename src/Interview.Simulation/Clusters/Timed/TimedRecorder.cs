@@ -14,8 +14,8 @@ internal sealed class TimedRecorder<TState, TMessage>
     where TMessage : IEquatable<TMessage>
 {
     private readonly INode<TState, TMessage> _node;
-    private readonly ClusterDescriber<TState, TMessage> _words;
-    private readonly ClusterTraceWriter<TState, TMessage>? _story;
+    private readonly ClusterDescriber<TState, TMessage> _describer;
+    private readonly ClusterTraceWriter<TState, TMessage>? _writer;
     private readonly ImmutableArray<ClusterAction>.Builder? _choices;
     private readonly List<Cuts> _partitions = [];
     private readonly bool _isOrdered;
@@ -25,16 +25,16 @@ internal sealed class TimedRecorder<TState, TMessage>
     {
         _node = node;
         _isOrdered = options.Network == Network.Ordered;
-        _words = new(node, new ClusterOptions(options.Processes, options.Network));
+        _describer = new(node, new ClusterOptions(options.Processes, options.Network));
         _history = ClientHistory.Empty(options.Processes);
-        _story = kept.HasFlag(TimedRecordings.Trace) ? new(_words, options.Processes) : null;
+        _writer = kept.HasFlag(TimedRecordings.Trace) ? new(_describer, options.Processes) : null;
         _choices = kept.HasFlag(TimedRecordings.Choices) ? ImmutableArray.CreateBuilder<ClusterAction>() : null;
     }
 
     private TimedRecorder(TimedRecorder<TState, TMessage> other)
     {
-        (_node, _words, _isOrdered, _history) = (other._node, other._words, other._isOrdered, other._history);
-        _story = other._story?.Copy();
+        (_node, _describer, _isOrdered, _history) = (other._node, other._describer, other._isOrdered, other._history);
+        _writer = other._writer?.Copy();
         _partitions.AddRange(other._partitions);
         if (other._choices is { } choices)
         {
@@ -43,7 +43,7 @@ internal sealed class TimedRecorder<TState, TMessage>
         }
     }
 
-    public bool KeepsTrace => _story is not null;
+    public bool KeepsTrace => _writer is not null;
 
     public ClientHistory History => _history;
 
@@ -53,11 +53,11 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     public TimedRecorder<TState, TMessage> Copy() => new(this);
 
-    public Trace? Build() => _story?.Trace.Build();
+    public Trace? Build() => _writer?.Trace.Build();
 
     public void Time(long now)
     {
-        if (_story is { } story)
+        if (_writer is { } story)
         {
             story.Trace.AtMicroseconds = now;
         }
@@ -65,13 +65,13 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     public void Start(int process, in TState state, Effects<TMessage> effects)
     {
-        _story?.Start(process, state);
+        _writer?.Start(process, state);
         Effects(process, effects);
     }
 
     public void Deliver(in Pending<TMessage> arrived, in TState before, in TState after, Effects<TMessage> effects)
     {
-        _story?.Receive(arrived.Process, arrived.From, arrived.Message, arrived.Ticket, before, after);
+        _writer?.Receive(arrived.Process, arrived.From, arrived.Message, arrived.Ticket, before, after);
         if (_choices is not null)
         {
             var isIgnored = !_isOrdered && effects.IsEmpty && before.Equals(after);
@@ -83,7 +83,7 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     public void Fire(int process, int timer, in TState before, in TState after, Effects<TMessage> effects)
     {
-        _story?.Timer(process, timer, before, after);
+        _writer?.Timer(process, timer, before, after);
         if (_choices is not null && !(effects.OnlySets(timer) && before.Equals(after)))
         {
             _choices.Add(new ClusterAction(ClusterActionKind.FireTimer, process, timer));
@@ -94,20 +94,20 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     public void Restart(int process, in TState before, in TState after, Effects<TMessage> effects)
     {
-        _story?.Restart(process, before, after);
+        _writer?.Restart(process, before, after);
         _choices?.Add(new ClusterAction(ClusterActionKind.Restart, process));
         Effects(process, effects);
     }
 
     public void Drop(in Pending<TMessage> lost)
     {
-        _story?.Drop(lost.Process, lost.From, lost.Message, lost.Ticket);
+        _writer?.Drop(lost.Process, lost.From, lost.Message, lost.Ticket);
         Choose(ClusterActionKind.Drop, lost);
     }
 
     public void Duplicate(in Pending<TMessage> original) => Choose(ClusterActionKind.Duplicate, original);
 
-    public int Send(int process, int to, in TMessage message) => _story?.Send(process, to, message) ?? -1;
+    public int Send(int process, int to, in TMessage message) => _writer?.Send(process, to, message) ?? -1;
 
     public void Fault(ScheduledFault fault, bool isCutAlready)
     {
@@ -126,7 +126,7 @@ internal sealed class TimedRecorder<TState, TMessage>
             _choices.Add(action);
         }
 
-        _story?.AddEvent(fault.Process, ClusterDescriber<TState, TMessage>.KindOf(fault.Kind), _words.Name(fault));
+        _writer?.AddEvent(fault.Process, ClusterDescriber<TState, TMessage>.KindOf(fault.Kind), _describer.Name(fault));
     }
 
     private int IndexOf(Cuts cuts)
@@ -153,7 +153,7 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     private void Effects(int process, Effects<TMessage> effects)
     {
-        _story?.Effects(process, effects);
+        _writer?.Effects(process, effects);
         if (_choices is not null)
         {
             _history = _history.After(process, effects.ClientSpan);

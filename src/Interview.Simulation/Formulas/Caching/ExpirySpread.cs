@@ -39,7 +39,7 @@ public sealed record ExpirySpread
             return new(seconds,
             [
                 new("Jitter applies in both directions.",
-                    $"2 x {Figure.Of(Jitter)} x {Figure.Of(LifeSeconds)} s = {Figure.Of(seconds)} s"),
+                    $"2 x {Figure.Format(Jitter)} x {Figure.Format(LifeSeconds)} s = {Figure.Format(seconds)} s"),
             ]);
         }
     }
@@ -60,7 +60,7 @@ public sealed record ExpirySpread
                 [
                     .. seconds.Steps,
                     new("The keys expire evenly over that time.",
-                        $"{Keys} / {Figure.Of(seconds.Value)} s = {Figure.Of(Keys / seconds.Value)} a second"),
+                        $"{Keys} / {Figure.Format(seconds.Value)} s = {Figure.Format(Keys / seconds.Value)} a second"),
                 ]);
         }
     }

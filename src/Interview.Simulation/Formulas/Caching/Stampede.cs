@@ -18,7 +18,7 @@ public static class Stampede
         return new(misses,
         [
             new("Requests at 0, 1 / rate, 2 / rate, ... until the value is cached.",
-                $"ceil({rate}/s x {Figure.Of(computeMs / 1000.0)} s) = {misses}"),
+                $"ceil({rate}/s x {Figure.Format(computeMs / 1000.0)} s) = {misses}"),
         ]);
     }
 

@@ -28,11 +28,11 @@ public static class FalseAlarms
         // (p^-k - 1) / (1 - p) with p = a / b is b (b^k - a^k) / (a^k (b - a)).
         var (a, b) = (BigInteger.Pow(loss.Numerator, missed), BigInteger.Pow(loss.Denominator, missed));
         var mean = Fraction.Of(loss.Denominator * (b - a), a * (loss.Denominator - loss.Numerator));
-        var p = Figure.Of(loss);
+        var p = Figure.Format(loss);
         return new(mean,
         [
             new("The mean wait for k consecutive losses. The count resets after each false alarm.",
-                $"(p^-k - 1) / (1 - p) = ({p}^-{missed} - 1) / (1 - {p}) = {Figure.Of(mean)}"),
+                $"(p^-k - 1) / (1 - p) = ({p}^-{missed} - 1) / (1 - {p}) = {Figure.Format(mean)}"),
         ]);
     }
 

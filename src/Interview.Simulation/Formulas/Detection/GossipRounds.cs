@@ -40,7 +40,7 @@ public sealed class GossipRounds
                     "One round takes i informed nodes to i + j with probability P(i, j). E counts the remaining "
                     + "rounds.",
                     "E(i) = (1 + sum over j > 0 of P(i, j) E(i + j)) / (1 - P(i, 0)), E(n) = 0"),
-                new("At the start, one node is informed.", $"E(1) = {Figure.Of(mean[1])} with n = {_group.Nodes}"),
+                new("At the start, one node is informed.", $"E(1) = {Figure.Format(mean[1])} with n = {_group.Nodes}"),
             ]);
         }
     }

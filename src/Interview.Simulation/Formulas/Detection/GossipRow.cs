@@ -36,11 +36,11 @@ internal sealed class GossipRow
     /// <summary>Updates the distribution for one more node's push. Informed targets are unaffected.</summary>
     /// <param name="row">The distribution of nodes informed by earlier pushes.</param>
     /// <param name="uninformed">The number of uninformed nodes at the start of the round.</param>
-    /// <param name="most">The maximum number of nodes informed by earlier pushes.</param>
-    private double[] AfterPush(double[] row, int uninformed, int most)
+    /// <param name="max">The maximum number of nodes informed by earlier pushes.</param>
+    private double[] AfterPush(double[] row, int uninformed, int max)
     {
         var next = new double[row.Length];
-        for (var learned = 0; learned <= Math.Min(most, uninformed); learned++)
+        for (var learned = 0; learned <= Math.Min(max, uninformed); learned++)
         {
             var reached = _reached[uninformed - learned];
             for (var news = 0; news < reached.Length; news++)
@@ -86,10 +86,10 @@ internal sealed class GossipRow
     /// <summary>Returns the distribution of the number of uninformed nodes that one node reaches.</summary>
     private double[] Reached(int uninformed)
     {
-        var most = Math.Min(_group.Targets, uninformed);
-        var reached = new double[most + 1];
+        var max = Math.Min(_group.Targets, uninformed);
+        var reached = new double[max + 1];
         double[] arrived = [1];
-        for (var met = 0; met <= most; met++)
+        for (var met = 0; met <= max; met++)
         {
             var meets = Hypergeometric(_group.Nodes - 1, uninformed, met);
             for (var news = 0; news <= met; news++)

@@ -26,8 +26,10 @@ public static class Swim
         return new(1 / pinged,
         [
             new("The chance that a member pings the dead one in a period.",
-                $"1 - (1 - 1/{peers})^{peers} = {Figure.Of(pinged)}"),
-            new("The mean number of periods is the reciprocal.", $"1 / {Figure.Of(pinged)} = {Figure.Of(1 / pinged)}"),
+                $"1 - (1 - 1/{peers})^{peers} = {Figure.Format(pinged)}"),
+            new(
+                "The mean number of periods is the reciprocal.",
+                $"1 / {Figure.Format(pinged)} = {Figure.Format(1 / pinged)}"),
         ]);
     }
 

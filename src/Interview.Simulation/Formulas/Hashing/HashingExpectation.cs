@@ -70,7 +70,7 @@ public static class HashingExpectation
 
         return new(harmonic / nodes,
         [
-            new("The harmonic number of N.", $"H_{nodes} = 1 + 1/2 + ... + 1/{nodes} = {Figure.Of(harmonic, 6)}"),
+            new("The harmonic number of N.", $"H_{nodes} = 1 + 1/2 + ... + 1/{nodes} = {Figure.Format(harmonic, 6)}"),
             new(
                 "The mean of the largest of N arcs.",
                 $"H_{nodes} / {nodes} = {Figure.Percent(harmonic / nodes, 2)}"),

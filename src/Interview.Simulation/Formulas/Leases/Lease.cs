@@ -68,10 +68,10 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
         [
             new(
                 "If the server's clock runs fast, the lease expires after this much real time.",
-                $"{ttlMs} / (1 + {Figure.Of(clockError, 6)}) = {Figure.Of(real, 3)}"),
+                $"{ttlMs} / (1 + {Figure.Format(clockError, 6)}) = {Figure.Format(real, 3)}"),
             new(
                 "If the holder's clock runs slow, it measures only part of that time.",
-                $"{Figure.Of(real, 3)} * (1 - {Figure.Of(clockError, 6)}) = {Figure.Of(term, 3)}"),
+                $"{Figure.Format(real, 3)} * (1 - {Figure.Format(clockError, 6)}) = {Figure.Format(term, 3)}"),
         ]);
     }
 
@@ -104,7 +104,7 @@ public sealed record Lease(int TtlMs, long GrantedAtMs)
         [
             new(
                 "The chance that an exponentially distributed pause outlasts the remaining time.",
-                $"exp(-{Figure.Of(leftMs, 3)} / {Figure.Of(meanPauseMs, 3)}) "
+                $"exp(-{Figure.Format(leftMs, 3)} / {Figure.Format(meanPauseMs, 3)}) "
                 + $"= {Figure.Percent(chance, 4)}"),
         ]);
     }

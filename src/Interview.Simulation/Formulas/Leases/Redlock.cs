@@ -45,7 +45,7 @@ public static class Redlock
         [
             new(
                 "The clock drift allowance is 1% of the TTL plus 2 ms.",
-                $"0.01 * {ttlMs} + 2 = {Figure.Of(drift, 2)}"),
+                $"0.01 * {ttlMs} + 2 = {Figure.Format(drift, 2)}"),
         ]);
     }
 
@@ -66,7 +66,7 @@ public static class Redlock
             .. steps,
             new(
                 "The TTL minus the time to acquire the lock and the drift allowance.",
-                $"{ttlMs} - {elapsedMs} - {Figure.Of(drift, 2)} = {Figure.Of(validity, 2)}"),
+                $"{ttlMs} - {elapsedMs} - {Figure.Format(drift, 2)} = {Figure.Format(validity, 2)}"),
         ]);
     }
 }

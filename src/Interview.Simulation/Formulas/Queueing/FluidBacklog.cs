@@ -22,7 +22,7 @@ public sealed record FluidBacklog
         Capacity = Required.Within(capacity, 1, MaxRate);
         BurstSeconds = Required.Within(burstSeconds, 0, MaxRate);
         LaterRate = Required.Within(laterRate, 0, MaxRate);
-        Bound = bound is { } most ? Required.Within(most, 0, int.MaxValue, nameof(bound)) : null;
+        Bound = bound is { } max ? Required.Within(max, 0, int.MaxValue, nameof(bound)) : null;
     }
 
     /// <summary>The arrival rate during the burst, in messages per second.</summary>
@@ -95,11 +95,11 @@ public sealed record FluidBacklog
     {
         get
         {
-            var (excess, held) = (Excess, AfterBurst);
-            var over = excess.Value - held.Value;
+            var (excess, queued) = (Excess, AfterBurst);
+            var over = excess.Value - queued.Value;
             return new(over,
-                [.. held.Steps, new(
-                    "The messages that don't fit in the queue.", $"{excess.Value} - {held.Value} = {over}")]);
+                [.. queued.Steps, new(
+                    "The messages that don't fit in the queue.", $"{excess.Value} - {queued.Value} = {over}")]);
         }
     }
 
@@ -123,9 +123,9 @@ public sealed record FluidBacklog
     {
         Required.NotNegative(seconds);
         var inBurst = Math.Min(seconds, BurstSeconds) * Growth.Value;
-        var most = Bound ?? double.PositiveInfinity;
+        var max = Bound ?? double.PositiveInfinity;
         var after = Math.Max(0, seconds - BurstSeconds);
-        return Math.Clamp(Math.Min(inBurst, most) + (after * (LaterRate - Capacity)), 0, most);
+        return Math.Clamp(Math.Min(inBurst, max) + (after * (LaterRate - Capacity)), 0, max);
     }
 
     private Explained<Fraction?> TimeToDrain(Explained<long> backlog)

@@ -21,7 +21,7 @@ public static class LittlesLaw
         [
             new(
                 "The number in the system is the arrival rate times the time each one spends there.",
-                $"L = lambda W = {Figure.Of(rate)} x {Figure.Of(time)} = {Figure.Of(rate * time)}"),
+                $"L = lambda W = {Figure.Format(rate)} x {Figure.Format(time)} = {Figure.Format(rate * time)}"),
         ]);
     }
 
@@ -37,7 +37,7 @@ public static class LittlesLaw
         [
             new(
                 "The time in the system is the number in the system divided by the arrival rate.",
-                $"W = L / lambda = {Figure.Of(inside)} / {Figure.Of(rate)} = {Figure.Of(inside / rate)}"),
+                $"W = L / lambda = {Figure.Format(inside)} / {Figure.Format(rate)} = {Figure.Format(inside / rate)}"),
         ]);
     }
 }

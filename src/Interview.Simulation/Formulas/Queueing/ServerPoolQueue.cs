@@ -29,7 +29,7 @@ public sealed record ServerPoolQueue
             throw new ArgumentOutOfRangeException(
                 nameof(arrivalRate),
                 arrivalRate,
-                $"Must be less than the servers' total capacity, {Figure.Of(servers * serviceRate)}.");
+                $"Must be less than the servers' total capacity, {Figure.Format(servers * serviceRate)}.");
         }
     }
 
@@ -57,15 +57,15 @@ public sealed record ServerPoolQueue
             [
                 new(
                     "The offered load: how many servers it would keep busy.",
-                    $"a = lambda / mu = {Figure.Of(ArrivalRate)} / {Figure.Of(ServiceRate)} = {Figure.Of(load)}"),
+                    $"a = lambda / mu = {Figure.Format(ArrivalRate)} / {Figure.Format(ServiceRate)} = {Figure.Format(load)}"),
                 new(
                     "Erlang B, computed recursively: the chance that all servers are busy if there's no queue.",
-                    $"B({Servers}, {Figure.Of(load)}) = {Figure.Of(blocked)}"),
+                    $"B({Servers}, {Figure.Format(load)}) = {Figure.Format(blocked)}"),
                 new(
                     "Erlang C: requests that find every server busy join the queue, which delays later ones.",
-                    $"B / (1 - rho (1 - B)) = {Figure.Of(blocked)} / (1 - {Figure.Of(Utilisation)} (1 - "
-                    + $"{Figure.Of(blocked)}))"
-                    + $" = {Figure.Of(waits)}"),
+                    $"B / (1 - rho (1 - B)) = {Figure.Format(blocked)} / (1 - {Figure.Format(Utilisation)} (1 - "
+                    + $"{Figure.Format(blocked)}))"
+                    + $" = {Figure.Format(waits)}"),
             ]);
         }
     }
@@ -82,8 +82,8 @@ public sealed record ServerPoolQueue
                 .. waits.Steps,
                 new(
                     "The mean wait for a queued request is 1 divided by the spare capacity.",
-                    $"C / (c mu - lambda) = {Figure.Of(waits.Value)} / {Figure.Of(spare)} = "
-                    + $"{Figure.Of(waits.Value / spare)}"),
+                    $"C / (c mu - lambda) = {Figure.Format(waits.Value)} / {Figure.Format(spare)} = "
+                    + $"{Figure.Format(waits.Value / spare)}"),
             ]);
         }
     }
@@ -98,8 +98,8 @@ public sealed record ServerPoolQueue
             return new(total,
             [
                 .. wait.Steps,
-                new("Add the service time.", $"{Figure.Of(wait.Value)} + 1 / {Figure.Of(ServiceRate)} = "
-                    + $"{Figure.Of(total)}"),
+                new("Add the service time.", $"{Figure.Format(wait.Value)} + 1 / {Figure.Format(ServiceRate)} = "
+                    + $"{Figure.Format(total)}"),
             ]);
         }
     }

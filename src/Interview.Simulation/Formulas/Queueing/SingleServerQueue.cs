@@ -24,7 +24,7 @@ public sealed record SingleServerQueue
         if (arrivalRate >= serviceRate)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(arrivalRate), arrivalRate, $"Must be less than the service rate {Figure.Of(serviceRate)}.");
+                nameof(arrivalRate), arrivalRate, $"Must be less than the service rate {Figure.Format(serviceRate)}.");
         }
     }
 
@@ -39,8 +39,8 @@ public sealed record SingleServerQueue
     [
         new(
             "Utilization is the arrival rate divided by the service rate.",
-            $"lambda / mu = {Figure.Of(ArrivalRate)} / {Figure.Of(ServiceRate)} = "
-            + $"{Figure.Of(ArrivalRate / ServiceRate)}"),
+            $"lambda / mu = {Figure.Format(ArrivalRate)} / {Figure.Format(ServiceRate)} = "
+            + $"{Figure.Format(ArrivalRate / ServiceRate)}"),
     ]);
 
     /// <summary>The mean time from arrival to the end of service.</summary>
@@ -53,8 +53,8 @@ public sealed record SingleServerQueue
             [
                 new(
                     "The mean time in the system is one over the spare capacity.",
-                    $"1 / (mu - lambda) = 1 / ({Figure.Of(ServiceRate)} - {Figure.Of(ArrivalRate)}) = "
-                    + $"{Figure.Of(1 / spare)}"),
+                    $"1 / (mu - lambda) = 1 / ({Figure.Format(ServiceRate)} - {Figure.Format(ArrivalRate)}) = "
+                    + $"{Figure.Format(1 / spare)}"),
             ]);
         }
     }
@@ -71,7 +71,7 @@ public sealed record SingleServerQueue
                 .. total.Steps,
                 new(
                     "The wait is that time minus the service time.",
-                    $"{Figure.Of(total.Value)} - 1 / {Figure.Of(ServiceRate)} = {Figure.Of(wait)}"),
+                    $"{Figure.Format(total.Value)} - 1 / {Figure.Format(ServiceRate)} = {Figure.Format(wait)}"),
             ]);
         }
     }
@@ -89,7 +89,7 @@ public sealed record SingleServerQueue
             .. mean.Steps,
             new(
                 "The time in the system is exponentially distributed.",
-                $"-ln(1 - {Figure.Of(share)}) x {Figure.Of(mean.Value)} = {Figure.Of(time)}"),
+                $"-ln(1 - {Figure.Format(share)}) x {Figure.Format(mean.Value)} = {Figure.Format(time)}"),
         ]);
     }
 

@@ -24,11 +24,11 @@ public static class QuorumLoad
         [
             new(
                 "The replicas that an operation asks, on average.",
-                $"{Figure.Of(readShare, 6)} * {system.ReadQuorum} + {Figure.Of(1 - readShare, 6)} "
-                + $"* {system.WriteQuorum} = {Figure.Of(asked, 6)}"),
+                $"{Figure.Format(readShare, 6)} * {system.ReadQuorum} + {Figure.Format(1 - readShare, 6)} "
+                + $"* {system.WriteQuorum} = {Figure.Format(asked, 6)}"),
             new(
                 "They spread evenly over N replicas.",
-                $"{Figure.Of(asked, 6)} / {system.Replicas} = {Figure.Of(load, 6)}"),
+                $"{Figure.Format(asked, 6)} / {system.Replicas} = {Figure.Format(load, 6)}"),
         ]);
     }
 
@@ -65,8 +65,8 @@ public static class QuorumLoad
         [
             new(
                 $"The sum over i = {quorum} to {replicas} live replicas.",
-                $"sum of C({replicas}, i) * {Figure.Of(up, 6)}^i * {Figure.Of(1 - up, 6)}^({replicas} - i) "
-                + $"= {Figure.Of(chance, 10)}"),
+                $"sum of C({replicas}, i) * {Figure.Format(up, 6)}^i * {Figure.Format(1 - up, 6)}^({replicas} - i) "
+                + $"= {Figure.Format(chance, 10)}"),
         ]);
     }
 

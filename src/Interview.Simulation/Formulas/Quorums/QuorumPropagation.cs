@@ -46,12 +46,12 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
                 "The chance that a replica that didn't acknowledge the write has received it by now.",
                 MeanDelayMs == 0
                     ? "immediately: 1"
-                    : $"1 - exp(-{Figure.Of(readMs, 3)} / {Figure.Of(MeanDelayMs, 3)}) "
-                        + $"= {Figure.Of(reached, 6)}"),
+                    : $"1 - exp(-{Figure.Format(readMs, 3)} / {Figure.Format(MeanDelayMs, 3)}) "
+                        + $"= {Figure.Format(reached, 6)}"),
             .. Terms(others, reached),
             new(
                 "The sum over all numbers of replicas reached.",
-                $"{string.Join(" + ", terms.Select(term => Figure.Of(term, 6)))} = {Figure.Of(miss, 6)}"),
+                $"{string.Join(" + ", terms.Select(term => Figure.Format(term, 6)))} = {Figure.Format(miss, 6)}"),
         ]);
     }
 
@@ -86,11 +86,11 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     private ImmutableArray<FormulaStep> Terms(int others, double reached) =>
     [
         .. Enumerable.Range(0, others + 1).Take(3).Select(j => new FormulaStep(
-            $"{j} of {SpokenFigure.Count(others, "other replica")} {(j == 1 ? "has" : "have")} it, and the read "
+            $"{j} of {ProseNumber.Count(others, "other replica")} {(j == 1 ? "has" : "have")} it, and the read "
             + "asks only replicas without it.",
-            $"C({others}, {j}) * {Figure.Of(reached, 6)}^{j} * {Figure.Of(1 - reached, 6)}^{others - j} "
+            $"C({others}, {j}) * {Figure.Format(reached, 6)}^{j} * {Figure.Format(1 - reached, 6)}^{others - j} "
             + $"* C({others - j}, {System.ReadQuorum}) / C({System.Replicas}, {System.ReadQuorum}) "
-            + $"= {Figure.Of(Term(others, j, reached), 6)}")),
+            + $"= {Figure.Format(Term(others, j, reached), 6)}")),
     ];
 
     private double Term(int others, int j, double reached)

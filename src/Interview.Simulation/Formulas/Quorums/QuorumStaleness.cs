@@ -71,7 +71,7 @@ public static class QuorumStaleness
             .. steps,
             new(
                 "To go back in time, a read has to miss the version the client has seen and every newer one.",
-                $"1 - ({miss})^(1 + {Figure.Of(writesPerRead, 3)}) = {Figure.Percent(chance, 2)}"),
+                $"1 - ({miss})^(1 + {Figure.Format(writesPerRead, 3)}) = {Figure.Percent(chance, 2)}"),
         ]);
     }
 
@@ -98,14 +98,14 @@ public static class QuorumStaleness
         [
             new(
                 "The allowed chance that a read misses any one version.",
-                $"{Figure.Of(missed, 6)}^(1/{versions}) = {Figure.Of(each, 6)}"),
+                $"{Figure.Format(missed, 6)}^(1/{versions}) = {Figure.Format(each, 6)}"),
             new(
                 "The bound for quorums that miss each other this often.",
-                $"(1 - sqrt({Figure.Of(each, 6)})) / sqrt({replicas}) = {Figure.Of(load, 6)}"),
+                $"(1 - sqrt({Figure.Format(each, 6)})) / sqrt({replicas}) = {Figure.Format(load, 6)}"),
         ]);
     }
 
     /// <summary>Formats a fraction exactly if it is short, or as a decimal otherwise.</summary>
     private static string Short(Fraction share) =>
-        share.ToString() is { Length: <= 15 } text ? text : Figure.Of(share.ToDouble(), 6);
+        share.ToString() is { Length: <= 15 } text ? text : Figure.Format(share.ToDouble(), 6);
 }

@@ -95,7 +95,7 @@ public sealed record QuorumSystem
         return new(share,
         [
             new(
-                $"Sets of {asked} among the {SpokenFigure.Count(replicas - holders, "replica")} without the write.",
+                $"Sets of {asked} among the {ProseNumber.Count(replicas - holders, "replica")} without the write.",
                 $"C({replicas} - {holders}, {asked}) = {missing}"),
             new($"Sets of {asked} among all {replicas} that can be asked.", $"C({replicas}, {asked}) = {all}"),
             new("The share of sets that miss the write.", $"{missing} / {all} = {share}"),

@@ -60,13 +60,13 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
 
     private static double Min(ReadOnlySpan<double> values)
     {
-        var least = values[0];
+        var min = values[0];
         foreach (var value in values[1..])
         {
-            least = Math.Min(least, value);
+            min = Math.Min(min, value);
         }
 
-        return least;
+        return min;
     }
 }
 

@@ -42,11 +42,11 @@ public sealed record TokenBucket : IRateLimiter
     public Explained<long> MostIn(long spanMs)
     {
         Required.Within(spanMs, 0, 1_000_000_000_000);
-        var most = Burst + (spanMs * Permits / PeriodMs);
-        return new(most,
+        var max = Burst + (spanMs * Permits / PeriodMs);
+        return new(max,
         [
             new("A full bucket, plus the tokens refilled in that time.",
-                $"floor({Burst} + {Permits} x {spanMs} ms / {PeriodMs} ms) = {most}"),
+                $"floor({Burst} + {Permits} x {spanMs} ms / {PeriodMs} ms) = {max}"),
         ]);
     }
 

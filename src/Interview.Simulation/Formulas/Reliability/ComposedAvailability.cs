@@ -19,7 +19,7 @@ public static class ComposedAvailability
         return new(all,
         [
             new("All of them must be up at the same time.",
-                $"a^n = {Figure.Of(each)}^{parts} = {Digits(all)}"),
+                $"a^n = {Figure.Format(each)}^{parts} = {Digits(all)}"),
         ]);
     }
 
@@ -35,7 +35,7 @@ public static class ComposedAvailability
         return new(up,
         [
             new("All of them must be down at the same time.",
-                $"1 - (1 - a)^n = 1 - (1 - {Figure.Of(each)})^{parts} = {Digits(up)}"),
+                $"1 - (1 - a)^n = 1 - (1 - {Figure.Format(each)})^{parts} = {Digits(up)}"),
         ]);
     }
 
@@ -56,7 +56,7 @@ public static class ComposedAvailability
     internal static Fraction OneMinus(Fraction share) =>
         Fraction.Of(share.Denominator - share.Numerator, share.Denominator);
 
-    private static string Digits(Fraction share) => Figure.Of(share.ToDouble(), 12);
+    private static string Digits(Fraction share) => Figure.Format(share.ToDouble(), 12);
 
     private static void Check(Fraction each, int parts)
     {

@@ -39,7 +39,7 @@ public sealed record ErrorBudget
             return new(minutes,
             [
                 new("The downtime that the SLO allows in the window.",
-                    $"(1 - {Figure.Of(Objective)}) x {WindowDays} x {MinutesPerDay} min = {Figure.Of(minutes)} min"),
+                    $"(1 - {Figure.Format(Objective)}) x {WindowDays} x {MinutesPerDay} min = {Figure.Format(minutes)} min"),
             ]);
         }
     }
@@ -56,7 +56,7 @@ public sealed record ErrorBudget
         return new(used,
         [
             new("The incident's duration times its error rate.",
-                $"{minutes} min x {Figure.Of(errorShare)} = {Figure.Of(used)} min"),
+                $"{minutes} min x {Figure.Format(errorShare)} = {Figure.Format(used)} min"),
         ]);
     }
 
@@ -70,7 +70,7 @@ public sealed record ErrorBudget
         return new(rate,
         [
             new("The actual error rate divided by the allowed error rate.",
-                $"{Figure.Of(errorShare)} / (1 - {Figure.Of(Objective)}) = {Figure.Of(rate)}"),
+                $"{Figure.Format(errorShare)} / (1 - {Figure.Format(Objective)}) = {Figure.Format(rate)}"),
         ]);
     }
 
@@ -91,8 +91,8 @@ public sealed record ErrorBudget
             .. rate.Steps,
             new(
                 "At a burn rate of 1, the budget lasts exactly one window.",
-                $"{WindowDays} x 24 h / {Figure.Of(rate.Value)} = "
-                + $"{Figure.Of(hours)} h"),
+                $"{WindowDays} x 24 h / {Figure.Format(rate.Value)} = "
+                + $"{Figure.Format(hours)} h"),
         ]);
     }
 

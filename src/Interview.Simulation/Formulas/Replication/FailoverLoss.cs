@@ -21,8 +21,8 @@ public static class FailoverLoss
         [
             new(
                 "The write rate times the new leader's replication lag.",
-                $"{Figure.Of(writesPerSecond, 6)}/s * {Figure.Of(lagSeconds, 6)} s "
-                + $"= {Figure.Of(lost, 6)}"),
+                $"{Figure.Format(writesPerSecond, 6)}/s * {Figure.Format(lagSeconds, 6)} s "
+                + $"= {Figure.Format(lost, 6)}"),
         ]);
     }
 

@@ -59,9 +59,9 @@ public static class WriteConflict
         [
             new(
                 "The expected number of writes in the other region during that time.",
-                $"{windows} * {Figure.Of(writesPerSecond, 6)}/s * {Figure.Of(delayMs / 1000, 6)} s "
-                + $"= {Figure.Of(expected, 6)}"),
-            new(text, $"1 - exp(-{Figure.Of(expected, 6)}) = {Figure.Percent(share, 2)}"),
+                $"{windows} * {Figure.Format(writesPerSecond, 6)}/s * {Figure.Format(delayMs / 1000, 6)} s "
+                + $"= {Figure.Format(expected, 6)}"),
+            new(text, $"1 - exp(-{Figure.Format(expected, 6)}) = {Figure.Percent(share, 2)}"),
         ]);
     }
 

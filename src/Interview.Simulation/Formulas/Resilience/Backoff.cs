@@ -69,10 +69,10 @@ public sealed record Backoff
             ? new(share * ceiling,
             [
                 new("The exponential delay, up to the cap.",
-                    $"min(cap, base x 2^i) = min({Figure.Of(Cap)}, {Figure.Of(Start)} x 2^{retry}) = "
-                    + $"{Figure.Of(ceiling)}"),
-                new("The mean delay with jitter.", $"{Figure.Of(share)} x {Figure.Of(ceiling)} = "
-                    + $"{Figure.Of(share * ceiling)}"),
+                    $"min(cap, base x 2^i) = min({Figure.Format(Cap)}, {Figure.Format(Start)} x 2^{retry}) = "
+                    + $"{Figure.Format(ceiling)}"),
+                new("The mean delay with jitter.", $"{Figure.Format(share)} x {Figure.Format(ceiling)} = "
+                    + $"{Figure.Format(share * ceiling)}"),
             ])
             : Decorrelated(retry);
     }
@@ -101,7 +101,9 @@ public sealed record Backoff
         if (Start * Math.Pow(3, retry + 1) > Cap)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(retry), retry, $"3^(retry + 1) x {Figure.Of(Start)} must be at most the cap {Figure.Of(Cap)}.");
+                nameof(retry),
+                retry,
+                $"3^(retry + 1) x {Figure.Format(Start)} must be at most the cap {Figure.Format(Cap)}.");
         }
 
         // m(i) = (base + 3 m(i - 1)) / 2 from m(-1) = base has the solution (2 x 1.5^(i + 1) - 1) base.
@@ -109,7 +111,7 @@ public sealed record Backoff
         return new(mean,
         [
             new("Each mean is halfway between the base and three times the previous mean, starting at the base.",
-                $"(2 x 1.5^({retry} + 1) - 1) x {Figure.Of(Start)} = {Figure.Of(mean)}"),
+                $"(2 x 1.5^({retry} + 1) - 1) x {Figure.Format(Start)} = {Figure.Format(mean)}"),
         ]);
     }
 }

@@ -27,8 +27,8 @@ public static class Retries
         }
 
         var formula = failure < 1
-            ? $"(1 - f^n) / (1 - f) = (1 - {Figure.Of(failure)}^{attempts}) / (1 - {Figure.Of(failure)}) = "
-                + $"{Figure.Of(mean)}"
+            ? $"(1 - f^n) / (1 - f) = (1 - {Figure.Format(failure)}^{attempts}) / (1 - {Figure.Format(failure)}) = "
+                + $"{Figure.Format(mean)}"
             : $"1 x {attempts} = {attempts}";
         return new(mean, [new("Attempt i + 1 is made when the first i failed: 1 + f + f^2 + ...", formula)]);
     }
@@ -45,7 +45,7 @@ public static class Retries
         return new(success,
         [
             new("A request fails when every attempt does.",
-                $"1 - f^n = 1 - {Figure.Of(failure)}^{attempts} = {Figure.Of(success)}"),
+                $"1 - f^n = 1 - {Figure.Format(failure)}^{attempts} = {Figure.Format(success)}"),
         ]);
     }
 

@@ -22,7 +22,7 @@ public sealed record RetryBudget(decimal Ratio)
         return new(factor,
         [
             new("Every request is sent once, and retried up to the attempt limit and the retry budget.",
-                $"min({attempts}, 1 + {Figure.Of((double)Ratio)}) = {Figure.Of((double)factor)}"),
+                $"min({attempts}, 1 + {Figure.Format((double)Ratio)}) = {Figure.Format((double)factor)}"),
         ]);
     }
 

@@ -27,10 +27,10 @@ public static class CrossShard
                 shards == 1
                     ? "With one shard, there are no cross-shard transactions."
                     : "The slots that a transaction takes, on average.",
-                $"1 + {Figure.Of(share, 6)} = {Figure.Of(1 + share, 6)}"),
+                $"1 + {Figure.Format(share, 6)} = {Figure.Format(1 + share, 6)}"),
             new(
                 "The total throughput, as a multiple of one shard's.",
-                $"{shards} / {Figure.Of(1 + share, 6)} = {Figure.Of(capacity, 4)}"),
+                $"{shards} / {Figure.Format(1 + share, 6)} = {Figure.Format(capacity, 4)}"),
         ]);
     }
 

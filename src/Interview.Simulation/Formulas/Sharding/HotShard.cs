@@ -35,7 +35,7 @@ public sealed record HotShard(double TopShare, int Shards)
         var hot = TopShare * (1 - absorbed) * PartsOnOne(parts) / parts;
         var rest = (1 - TopShare) / Shards;
         var (through, split) = (
-            absorbed == 0 ? string.Empty : $" * (1 - {Figure.Of(absorbed, 6)})",
+            absorbed == 0 ? string.Empty : $" * (1 - {Figure.Format(absorbed, 6)})",
             parts == 1 ? string.Empty : $" * {PartsOnOne(parts)} / {parts}");
         return new(hot + rest,
         [
@@ -44,7 +44,7 @@ public sealed record HotShard(double TopShare, int Shards)
                 $"{Figure.Percent(TopShare, 4)}{through}{split} = {Figure.Percent(hot, 4)}"),
             new(
                 "Its even share of all other keys.",
-                $"(1 - {Figure.Of(TopShare, 6)}) / {Shards} = {Figure.Percent(rest, 4)}"),
+                $"(1 - {Figure.Format(TopShare, 6)}) / {Shards} = {Figure.Percent(rest, 4)}"),
             new(
                 "The sum of the two.",
                 $"{Figure.Percent(hot, 4)} + {Figure.Percent(rest, 4)} = {Figure.Percent(hot + rest, 2)}"),

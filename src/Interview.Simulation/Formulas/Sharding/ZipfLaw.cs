@@ -44,11 +44,11 @@ public sealed class ZipfLaw
         return new(share,
         [
             new(
-                $"The sum of 1/i^s over the {SpokenFigure.Of(Keys)} keys.",
-                $"sum of 1/i^{Figure.Of(Exponent, 3)} for i = 1 to {Keys} = {Figure.Of(Sum, 6)}"),
+                $"The sum of 1/i^s over the {ProseNumber.Of(Keys)} keys.",
+                $"sum of 1/i^{Figure.Format(Exponent, 3)} for i = 1 to {Keys} = {Figure.Format(Sum, 6)}"),
             new(
                 $"The share of the key of rank {rank}.",
-                $"(1/{rank}^{Figure.Of(Exponent, 3)}) / {Figure.Of(Sum, 6)} = {Figure.Percent(share, 2)}"),
+                $"(1/{rank}^{Figure.Format(Exponent, 3)}) / {Figure.Format(Sum, 6)} = {Figure.Percent(share, 2)}"),
         ]);
     }
 

@@ -42,10 +42,10 @@ public sealed record FanOut
             var chance = Math.Clamp(1 - AtMostSpareSlow(), 0, 1);
             return new(chance, [Spare == 0
                 ? new("The request is fast only if every call is.",
-                    $"1 - (1 - p)^n = 1 - (1 - {Figure.Of(Slow)})^{Calls} = {Figure.Of(chance)}")
+                    $"1 - (1 - p)^n = 1 - (1 - {Figure.Format(Slow)})^{Calls} = {Figure.Format(chance)}")
                 : new($"The request is fast if at most {Spare} of its calls {(Spare == 1 ? "is" : "are")} slow.",
-                    $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = {Figure.Of(chance)} "
-                    + $"with p = {Figure.Of(Slow)}")]);
+                    $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = {Figure.Format(chance)} "
+                    + $"with p = {Figure.Format(Slow)}")]);
         }
     }
 
@@ -57,7 +57,7 @@ public sealed record FanOut
         Required.Within(slow, 0, 1);
         return new(slow * slow,
         [
-            new("Both copies must be slow.", $"p^2 = {Figure.Of(slow)}^2 = {Figure.Of(slow * slow)}"),
+            new("Both copies must be slow.", $"p^2 = {Figure.Format(slow)}^2 = {Figure.Format(slow * slow)}"),
         ]);
     }
 
@@ -71,11 +71,11 @@ public sealed record FanOut
     {
         Required.Within(share, 0, 1);
         Required.Within(calls, 1, MostCalls);
-        var one = Math.Pow(share, 1.0 / calls);
-        return new(one,
+        var perCall = Math.Pow(share, 1.0 / calls);
+        return new(perCall,
         [
             new("The slowest call finishes in time only if every call does, so the probabilities multiply.",
-                $"{Figure.Of(share)}^(1/{calls}) = {Figure.Of(one)}"),
+                $"{Figure.Format(share)}^(1/{calls}) = {Figure.Format(perCall)}"),
         ]);
     }
 

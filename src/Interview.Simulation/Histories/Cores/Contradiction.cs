@@ -29,7 +29,7 @@ internal sealed class Contradiction
         ];
     }
 
-    public string Sentence()
+    public string Explain()
     {
         var hasPattern = _file.Kind == ObjectKind.Register && _core.Length <= MaxOperations;
         var sentence = (hasPattern ? ExplainUnwrittenValue() ?? ExplainStaleValue() ?? ExplainExcessSwaps() : null)
@@ -39,31 +39,32 @@ internal sealed class Contradiction
             : sentence;
     }
 
-    private static (string Past, string Participle, string Target) Words(Operation<Request, string> one) =>
-        one.Input.Verb switch
+    private static (string Past, string Participle, string Target) Words(Operation<Request, string> operation) =>
+        operation.Input.Verb switch
         {
-            Verb.Read => ("read", "read", one.Result is { Length: > 0 } value ? Short(value) : "nothing"),
-            Verb.Write => ("wrote", "written", one.Input.Value),
-            Verb.CompareAndSet when one.Result == "no" => ("did not find", "not found", one.Input.Expected),
-            Verb.CompareAndSet => ("replaced", "replaced", $"{one.Input.Expected} with {one.Input.Value}"),
-            Verb.Dequeue => ("dequeued", "dequeued", one.Result!),
-            Verb.Enqueue => ("enqueued", "enqueued", one.Input.Value),
-            Verb.Append => ("appended", "appended", one.Input.Value),
-            _ => ("added", "added", one.Input.Value),
+            Verb.Read => ("read", "read", operation.Result is { Length: > 0 } value ? Truncate(value) : "nothing"),
+            Verb.Write => ("wrote", "written", operation.Input.Value),
+            Verb.CompareAndSet when operation.Result == "no" => ("did not find", "not found", operation.Input.Expected),
+            Verb.CompareAndSet => ("replaced", "replaced", $"{operation.Input.Expected} with {operation.Input.Value}"),
+            Verb.Dequeue => ("dequeued", "dequeued", operation.Result!),
+            Verb.Enqueue => ("enqueued", "enqueued", operation.Input.Value),
+            Verb.Append => ("appended", "appended", operation.Input.Value),
+            _ => ("added", "added", operation.Input.Value),
         };
 
     /// <summary>Truncates a long list or string to its end, which is the part that changes.</summary>
-    private static string Short(string value) => value.Length > 60 ? $"…{value[^50..]}" : value;
+    private static string Truncate(string value) => value.Length > 60 ? $"…{value[^50..]}" : value;
 
-    private string ClientName(Operation<Request, string> one) =>
-        one.Client.All(char.IsAsciiDigit) ? $"{_file.ClientWord} {one.Client}" : one.Client;
+    private string ClientName(Operation<Request, string> operation) =>
+        operation.Client.All(char.IsAsciiDigit) ? $"{_file.ClientWord} {operation.Client}" : operation.Client;
 
     /// <summary>What an operation did, as in "B wrote 1".</summary>
-    private string Did(Operation<Request, string> one) => $"{ClientName(one)} {Words(one).Past} {Words(one).Target}";
+    private string DescribePast(Operation<Request, string> operation) =>
+        $"{ClientName(operation)} {Words(operation).Past} {Words(operation).Target}";
 
     /// <summary>What an operation did earlier, as in "B had written 1".</summary>
-    private string HadDone(Operation<Request, string> one) =>
-        $"{ClientName(one)} had {Words(one).Participle} {Words(one).Target}";
+    private string DescribeEarlier(Operation<Request, string> operation) =>
+        $"{ClientName(operation)} had {Words(operation).Participle} {Words(operation).Target}";
 
     private string? ExplainUnwrittenValue()
     {
@@ -72,8 +73,8 @@ internal sealed class Contradiction
             if (Needs(later) is { } value && value != _file.Initial && !CanBeStored(value, later, long.MinValue))
             {
                 return Array.Exists(_same, operation => Stores(operation) == value && operation != later)
-                    ? $"{Did(later)} before anything had written {value}."
-                    : $"{Did(later)}, and nothing ever wrote {value}.";
+                    ? $"{DescribePast(later)} before anything had written {value}."
+                    : $"{DescribePast(later)}, and nothing ever wrote {value}.";
             }
         }
 
@@ -90,7 +91,7 @@ internal sealed class Contradiction
                 if (Needs(later) is { } value && Leaves(earlier) is { } other && other != value
                     && !CanBeStored(value, later, earlier.Call))
                 {
-                    return $"{Did(later)} after {HadDone(earlier)}, and nothing wrote {value} in between.";
+                    return $"{DescribePast(later)} after {DescribeEarlier(earlier)}, and nothing wrote {value} in between.";
                 }
             }
         }
@@ -128,11 +129,12 @@ internal sealed class Contradiction
         var first = _core[0];
         return _core.Length switch
         {
-            1 => $"{Did(last)}, which no order of the operations explains.",
-            2 when first.Return < last.Call => $"{Did(last)} after {HadDone(first)}, and no order explains both.",
+            1 => $"{DescribePast(last)}, which no order of the operations explains.",
+            2 when first.Return < last.Call =>
+                $"{DescribePast(last)} after {DescribeEarlier(first)}, and no order explains both.",
             _ => string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Did(last)}, which no order allows together with the other {_core.Length - 1} operations."),
+                $"{DescribePast(last)}, which no order allows together with the other {_core.Length - 1} operations."),
         };
     }
 

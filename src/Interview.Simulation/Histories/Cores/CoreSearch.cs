@@ -85,10 +85,10 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     }
 
     /// <summary>Converts an operation to the indexed form that <see cref="PossibleStates"/> uses.</summary>
-    private Operation<int, bool> ToIndexed(int one)
+    private Operation<int, bool> ToIndexed(int index)
     {
-        var asked = operations[one];
-        return new Operation<int, bool>(asked.Client, asked.Call, asked.Return, one, asked.End, result: true);
+        var asked = operations[index];
+        return new Operation<int, bool>(asked.Client, asked.Call, asked.Return, index, asked.End, result: true);
     }
 
     /// <summary>The operations that may be needed to explain the kept ones, directly or through each other.</summary>
@@ -97,9 +97,9 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         var waiting = others.ToList();
         var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(value => operations[value]));
         var explaining = ImmutableSortedSet.CreateBuilder<int>();
-        while (seen.TryDequeue(out var one))
+        while (seen.TryDequeue(out var index))
         {
-            foreach (var other in waiting.FindAll(other => model.Explains(operations[other].Input, one)))
+            foreach (var other in waiting.FindAll(other => model.Explains(operations[other].Input, index)))
             {
                 waiting.Remove(other);
                 explaining.Add(other);

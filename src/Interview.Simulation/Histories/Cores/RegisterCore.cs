@@ -108,12 +108,12 @@ internal sealed class RegisterCore
     {
         var accesses = Array.ConvertAll(kept, index =>
         {
-            var one = _operations[index];
-            var until = Array.Exists(anyTime, write => Stores(_operations[write]) == Needs(one))
+            var operation = _operations[index];
+            var until = Array.Exists(anyTime, write => Stores(_operations[write]) == Needs(operation))
                 ? long.MaxValue
                 : FindSupportingWrite(index, kept) is { } write ? EndOf(write) : (long?)null;
             return new Operation<SharedRegister.Access, bool>(
-                one.Client, one.Call, one.Return, new(one, until), one.End, result: true);
+                operation.Client, operation.Call, operation.Return, new(operation, until), operation.End, result: true);
         });
         return new RealTimeOrder().Find(_register, accesses, _budget.CreateChild(MaxStatesPerCheck)).Outcome;
     }
@@ -121,13 +121,14 @@ internal sealed class RegisterCore
     /// <summary>Returns the last-returning omitted write that could explain an operation's result, or null.</summary>
     private int? FindSupportingWrite(int index, int[] kept)
     {
-        var one = _operations[index];
-        var writes = one.Input.Verb switch
+        var operation = _operations[index];
+        var writes = operation.Input.Verb switch
         {
             Verb.Write => [],
-            Verb.Read => _writesOf[one.Result!],
-            _ when one.Result == "no" => _writes.Where(write => _operations[write].Input.Value != one.Input.Expected),
-            _ => _writesOf[one.Input.Expected],
+            Verb.Read => _writesOf[operation.Result!],
+            _ when operation.Result == "no" =>
+                _writes.Where(write => _operations[write].Input.Value != operation.Input.Expected),
+            _ => _writesOf[operation.Input.Expected],
         };
         return writes.Cast<int?>()
             .FirstOrDefault(write => _operations[write!.Value].Call <= EndOf(index) && !kept.Contains(write.Value));

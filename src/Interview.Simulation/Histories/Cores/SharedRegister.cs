@@ -15,17 +15,17 @@ internal sealed class SharedRegister(string initial)
 
     public bool Apply(in Known state, in Access operation, out Known next)
     {
-        var (one, isHelped) = (operation.Operation, operation.HelpedUntil >= state.Since);
-        if (IsRefusal(one))
+        var (call, isHelped) = (operation.Operation, operation.HelpedUntil >= state.Since);
+        if (IsRefusal(call))
         {
             next = state;
-            return isHelped || state.Value != one.Input.Expected;
+            return isHelped || state.Value != call.Input.Expected;
         }
 
-        var isRead = one.Input.Verb == Verb.Read;
+        var isRead = call.Input.Verb == Verb.Read;
         var fits =
-            one.Input.Verb == Verb.Write || isHelped || state.Value == (isRead ? one.Result : one.Input.Expected);
-        next = fits ? new(isRead ? one.Result! : one.Input.Value, Math.Max(state.Since, one.Call)) : state;
+            call.Input.Verb == Verb.Write || isHelped || state.Value == (isRead ? call.Result : call.Input.Expected);
+        next = fits ? new(isRead ? call.Result! : call.Input.Value, Math.Max(state.Since, call.Call)) : state;
         return fits;
     }
 
@@ -34,8 +34,8 @@ internal sealed class SharedRegister(string initial)
 
     public bool ChangesNothing(in Access operation, bool result) => IsRefusal(operation.Operation);
 
-    private static bool IsRefusal(Operation<Request, string> one) =>
-        one is { Input.Verb: Verb.CompareAndSet, Result: "no" };
+    private static bool IsRefusal(Operation<Request, string> call) =>
+        call is { Input.Verb: Verb.CompareAndSet, Result: "no" };
 
     /// <summary>The last value read or written, and a lower bound on when that happened.</summary>
     internal readonly record struct Known(string Value, long Since);

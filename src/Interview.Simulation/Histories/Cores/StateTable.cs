@@ -20,9 +20,9 @@ internal sealed class StateTable<TState, TOperation, TResult>
         _states.Add((model.Fingerprint(model.Initial), model.Initial));
         for (var from = 0; from < _states.Count; from++)
         {
-            for (var one = 0; one < operations.Length; one++)
+            for (var index = 0; index < operations.Length; index++)
             {
-                var asked = operations[one];
+                var asked = operations[index];
                 var result = model.Apply(_states[from].State, asked.Input, out var after);
                 var place = GetOrAdd(model.Fingerprint(after), after);
                 if (place == MaxStates)
@@ -30,8 +30,8 @@ internal sealed class StateTable<TState, TOperation, TResult>
                     return;
                 }
 
-                _next[one][from] = place;
-                _fitting[one] |= asked.Return is null || result.Equals(asked.Result!)
+                _next[index][from] = place;
+                _fitting[index] |= asked.Return is null || result.Equals(asked.Result!)
                     ? UInt128.One << from
                     : UInt128.Zero;
             }

@@ -14,7 +14,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
 
     /// <summary>The next value, or null at the end.</summary>
     /// <exception cref="FormatException">A bracket or a quotation mark is missing; the message says where.</exception>
-    public EdnValue? Next()
+    public EdnValue? ReadNext()
     {
         SkipBlanks();
         return _cursor.IsAtEnd ? null : Read(0);
@@ -31,15 +31,15 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
         switch (_cursor.Next)
         {
             case '{':
-                return new EdnValue(EdnKind.Map, string.Empty, Items('}', depth), at);
+                return new EdnValue(EdnKind.Map, string.Empty, ReadItems('}', depth), at);
             case '[':
-                return new EdnValue(EdnKind.List, string.Empty, Items(']', depth), at);
+                return new EdnValue(EdnKind.List, string.Empty, ReadItems(']', depth), at);
             case '(':
-                return new EdnValue(EdnKind.List, string.Empty, Items(')', depth), at);
+                return new EdnValue(EdnKind.List, string.Empty, ReadItems(')', depth), at);
             case '"':
-                return new EdnValue(EdnKind.Text, Quoted(), [], at);
+                return new EdnValue(EdnKind.Text, ReadQuoted(), [], at);
             case '#':
-                return Tagged(depth);
+                return ReadTagged(depth);
             default:
                 var word = _cursor.TakeWhile(IsWordCharacter);
                 return word.Length > 0 ? new EdnValue(EdnKind.Word, word, [], at) : throw _cursor.Fault("a value");
@@ -47,13 +47,13 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
     }
 
     /// <summary>A set, or a value after a tag such as <c>#jepsen.history.Op</c>.</summary>
-    private EdnValue Tagged(int depth)
+    private EdnValue ReadTagged(int depth)
     {
         var at = _cursor.Position;
         _cursor.TryTake('#');
         if (_cursor.Next == '{')
         {
-            return new EdnValue(EdnKind.List, string.Empty, Items('}', depth), at);
+            return new EdnValue(EdnKind.List, string.Empty, ReadItems('}', depth), at);
         }
 
         _cursor.TakeWhile(IsWordCharacter);
@@ -61,7 +61,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
         return Read(depth + 1);
     }
 
-    private ImmutableArray<EdnValue> Items(char end, int depth)
+    private ImmutableArray<EdnValue> ReadItems(char end, int depth)
     {
         var items = ImmutableArray.CreateBuilder<EdnValue>();
         _cursor.TryTake(_cursor.Next);
@@ -80,7 +80,7 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
         return items.ToImmutable();
     }
 
-    private string Quoted()
+    private string ReadQuoted()
     {
         var quoted = new StringBuilder();
         _cursor.TryTake('"');

@@ -37,15 +37,15 @@ internal sealed class EventPairs
     /// <exception cref="FormatException">An event can't be paired. The message gives its line.</exception>
     public ImmutableArray<Operation<Request, string>> Read()
     {
-        foreach (var (index, one) in _events.Index().Where(item => item.Item.IsOfClient))
+        foreach (var (index, entry) in _events.Index().Where(item => item.Item.IsOfClient))
         {
-            if (one.Type == ":invoke")
+            if (entry.Type == ":invoke")
             {
-                Call(one, index + 1);
+                Call(entry, index + 1);
             }
             else
             {
-                End(one, index + 1);
+                End(entry, index + 1);
             }
         }
 
@@ -53,77 +53,79 @@ internal sealed class EventPairs
     }
 
     /// <summary>Whether an event's value must be a key-value pair.</summary>
-    private static bool HasKey(HistoryEvent one) => one.Function switch
+    private static bool HasKey(HistoryEvent entry) => entry.Function switch
     {
-        ":read" => one.Type == ":invoke" && one.Value is { Kind: EdnKind.List, Items.Length: 2 },
-        ":cas" => one.Value.Items is [_, { Kind: EdnKind.List }],
+        ":read" => entry.Type == ":invoke" && entry.Value is { Kind: EdnKind.List, Items.Length: 2 },
+        ":cas" => entry.Value.Items is [_, { Kind: EdnKind.List }],
         _ => false,
     };
 
-    private void Call(HistoryEvent one, long time)
+    private void Call(HistoryEvent entry, long time)
     {
-        if (!_open.TryAdd(one.Process, (_operations.Count, time, one)))
+        if (!_open.TryAdd(entry.Process, (_operations.Count, time, entry)))
         {
-            var before = _open[one.Process].Event.Function;
-            throw _text.Fault(one.At, $"process {one.Process} calls {one.Function} before its {before} has ended.");
+            var before = _open[entry.Process].Event.Function;
+            throw _text.Fault(
+                entry.At, $"process {entry.Process} calls {entry.Function} before its {before} has ended.");
         }
 
-        _operations.Add(Operation.Unknown<Request, string>(one.Process, time, RequestOf(one)));
+        _operations.Add(Operation.Unknown<Request, string>(entry.Process, time, ReadRequest(entry)));
     }
 
-    private void End(HistoryEvent one, long time)
+    private void End(HistoryEvent entry, long time)
     {
-        if (!_open.Remove(one.Process, out var called) || called.Event.Function != one.Function)
+        if (!_open.Remove(entry.Process, out var called) || called.Event.Function != entry.Function)
         {
-            throw _text.Fault(one.At, $"{one.Function} of process {one.Process} ends, but it was never called.");
+            throw _text.Fault(entry.At, $"{entry.Function} of process {entry.Process} ends, but it was never called.");
         }
 
         var request = _operations[called.Operation].Input;
-        _operations[called.Operation] = one.Type switch
+        _operations[called.Operation] = entry.Type switch
         {
-            ":ok" => Operation.Returned(one.Process, called.Call, time, request, AnswerOf(one, request)),
-            ":fail" => Operation.Failed<Request, string>(one.Process, called.Call, time, request),
+            ":ok" => Operation.Returned(entry.Process, called.Call, time, request, ReadAnswer(entry, request)),
+            ":fail" => Operation.Failed<Request, string>(entry.Process, called.Call, time, request),
             _ => _operations[called.Operation],
         };
     }
 
-    private Request RequestOf(HistoryEvent one)
+    private Request ReadRequest(HistoryEvent entry)
     {
-        var (key, value) = KeyAndValue(one);
-        return one.Function switch
+        var (key, value) = ReadKeyAndValue(entry);
+        return entry.Function switch
         {
             ":read" or ":get" => Request.Read(key),
             ":write" or ":put" or ":set" => Request.Write(key, value.ToString()),
             ":cas" when value is { Kind: EdnKind.List, Items: [var expected, var next] } =>
                 new Request(Verb.CompareAndSet, key, next.ToString(), expected.ToString()),
-            ":cas" => throw _text.Fault(one.At, $":cas takes two values, as in [0 1], but got {value}."),
+            ":cas" => throw _text.Fault(entry.At, $":cas takes two values, as in [0 1], but got {value}."),
             ":add" => new Request(Verb.Add, key, value.ToString()),
             ":append" => new Request(Verb.Append, key, value.ToString()),
             ":enqueue" => new Request(Verb.Enqueue, key, value.ToString()),
             ":dequeue" => new Request(Verb.Dequeue, key),
             _ => throw _text.Fault(
-                one.At,
-                $"\"{one.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, :dequeue, :get, :put "
+                entry.At,
+                $"\"{entry.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, :dequeue, :get, :put "
                 + "and :append."),
         };
     }
 
-    private string AnswerOf(HistoryEvent one, Request request)
+    private string ReadAnswer(HistoryEvent entry, Request request)
     {
-        var value = KeyAndValue(one).Value;
+        var value = ReadKeyAndValue(entry).Value;
         return request.Verb switch
         {
             Verb.Read when HasTexts && value.Text == "nil" => string.Empty,
             Verb.Read when value.Kind == EdnKind.List && _hasAdds =>
-                throw _text.Fault(one.At, "this reads a set, but only counters, registers, and queues can be checked."),
+                throw _text.Fault(
+                    entry.At, "this reads a set, but only counters, registers, and queues can be checked."),
             Verb.Read or Verb.Dequeue => value.ToString(),
             Verb.CompareAndSet => "yes",
             _ => Request.Done,
         };
     }
 
-    private (string Key, EdnValue Value) KeyAndValue(HistoryEvent one) =>
-        _hasKeys && one.Value is { Kind: EdnKind.List, Items: [var key, var value] }
+    private (string Key, EdnValue Value) ReadKeyAndValue(HistoryEvent entry) =>
+        _hasKeys && entry.Value is { Kind: EdnKind.List, Items: [var key, var value] }
             ? (key.ToString(), value)
-            : (one.Key ?? OnlyKey, one.Value);
+            : (entry.Key ?? OnlyKey, entry.Value);
 }

@@ -31,17 +31,17 @@ internal sealed class EventText(string text)
     public static bool IsLog(string text) => Array.Exists(text.Split('\n'), line => IndexOfType(line) >= 0);
 
     /// <summary>Parses events from EDN maps.</summary>
-    public IEnumerable<HistoryEvent> Maps()
+    public IEnumerable<HistoryEvent> ReadMaps()
     {
         var reader = new EdnReader(text);
-        while (reader.Next() is { } value)
+        while (reader.ReadNext() is { } value)
         {
             foreach (var other in value.Kind == EdnKind.List ? value.Items : [value])
             {
                 yield return new HistoryEvent(
-                    Required(other, ":process"),
-                    ValidateType(Required(other, ":type"), other.At),
-                    Required(other, ":f"),
+                    GetRequired(other, ":process"),
+                    ValidateType(GetRequired(other, ":type"), other.At),
+                    GetRequired(other, ":f"),
                     other.Find(":key")?.ToString(),
                     other.Find(":value") ?? Nil,
                     other.At);
@@ -50,7 +50,7 @@ internal sealed class EventText(string text)
     }
 
     /// <summary>Parses events from log lines, skipping unrelated lines.</summary>
-    public IEnumerable<HistoryEvent> Lines()
+    public IEnumerable<HistoryEvent> ReadLines()
     {
         var at = 0;
         foreach (var (index, line) in text.Split('\n').Index())
@@ -60,7 +60,7 @@ internal sealed class EventText(string text)
             {
                 yield return ParseLine(line, index + 1, place, at);
             }
-            else if (Words(line) is [var process, [':', ..] type, ..] && process.All(char.IsAsciiDigit))
+            else if (SplitWords(line) is [var process, [':', ..] type, ..] && process.All(char.IsAsciiDigit))
             {
                 ValidateType(type, at);
             }
@@ -77,12 +77,12 @@ internal sealed class EventText(string text)
     {
         var process = line[..place].TrimEnd().Split(' ', '\t')[^1];
         var reader = new EdnReader(line, place, number);
-        var (type, function, value) = (reader.Next(), reader.Next(), reader.Next());
+        var (type, function, value) = (reader.ReadNext(), reader.ReadNext(), reader.ReadNext());
         return new HistoryEvent(
             process, type!.Text, function?.Text ?? string.Empty, Key: null, value ?? Nil, at + place);
     }
 
-    private static string[] Words(string line) => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitWords(string line) => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns the index of the event type in a line, or -1 if the line has no event.</summary>
     private static int IndexOfType(string line)
@@ -100,9 +100,9 @@ internal sealed class EventText(string text)
         return -1;
     }
 
-    private string Required(EdnValue one, string key) =>
-        (one.Kind == EdnKind.Map ? one.Find(key) : throw Fault(one.At, $"expected an event such as {Example}."))
-            ?.ToString() ?? throw Fault(one.At, $"the event has no {key}, as in {Example}.");
+    private string GetRequired(EdnValue map, string key) =>
+        (map.Kind == EdnKind.Map ? map.Find(key) : throw Fault(map.At, $"expected an event such as {Example}."))
+            ?.ToString() ?? throw Fault(map.At, $"the event has no {key}, as in {Example}.");
 
     private string ValidateType(string type, int at) => HistoryEvent.Types.Contains(type, StringComparer.Ordinal)
         ? type

@@ -31,9 +31,9 @@ public sealed class ObjectsModel<TState>(ISequentialModel<TState, Request, strin
         // An object that returns to its initial state stays listed. This wastes a cache entry but can't change the
         // result.
         var digest = new Fingerprint();
-        foreach (var (name, one) in state.Objects)
+        foreach (var (name, value) in state.Objects)
         {
-            digest.Add(name).Add(unchecked((long)each.Fingerprint(one)));
+            digest.Add(name).Add(unchecked((long)each.Fingerprint(value)));
         }
 
         return digest.Value;

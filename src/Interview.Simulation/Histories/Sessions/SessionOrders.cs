@@ -25,7 +25,7 @@ public static class SessionOrders
 
         var sources =
             done.Select(operation => Array.FindIndex(done, other => other.Input == WriteSeen(operation))).ToArray();
-        var demands = new SessionDemands(done, sources);
+        var demands = new SessionConstraints(done, sources);
         return new SessionOrderReport(
             null,
             [
@@ -35,8 +35,10 @@ public static class SessionOrders
     }
 
     /// <summary>Returns the write that an operation performs or reads from.</summary>
-    private static Request WriteSeen(Operation<Request, string> one) =>
-        one.Input.Verb == Verb.Write ? one.Input : Request.Write(one.Input.Key, one.Result ?? string.Empty);
+    private static Request WriteSeen(Operation<Request, string> operation) =>
+        operation.Input.Verb == Verb.Write
+            ? operation.Input
+            : Request.Write(operation.Input.Key, operation.Result ?? string.Empty);
 
     private static string? Refusal(Operation<Request, string>[] done, string initial)
     {

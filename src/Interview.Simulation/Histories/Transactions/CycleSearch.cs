@@ -31,15 +31,15 @@ internal sealed class CycleSearch
     /// <summary>Returns one anomaly for each kind of cycle found.</summary>
     public IEnumerable<Anomaly> Find()
     {
-        var cycles = _edges.Select(CycleThrough).OfType<(AnomalyKind Kind, Dependency[] Edges)>().ToArray();
+        var cycles = _edges.Select(FindCycleThrough).OfType<(AnomalyKind Kind, Dependency[] Edges)>().ToArray();
         return cycles.GroupBy(cycle => cycle.Kind)
             .Select(kind => kind.MinBy(cycle => cycle.Edges.Length))
             .Select(cycle =>
-                new Anomaly(cycle.Kind, [.. cycle.Edges.Select(edge => edge.From)], Sentence(cycle.Edges)));
+                new Anomaly(cycle.Kind, [.. cycle.Edges.Select(edge => edge.From)], Describe(cycle.Edges)));
     }
 
     /// <summary>Returns the simplest kind of cycle that an edge's kind can define, or null.</summary>
-    private (AnomalyKind Kind, Dependency[] Edges)? CycleThrough(Dependency edge)
+    private (AnomalyKind Kind, Dependency[] Edges)? FindCycleThrough(Dependency edge)
     {
         (AnomalyKind Kind, DependencyKind Most, bool MayRepeat)[] kinds = edge.Kind switch
         {
@@ -52,9 +52,9 @@ internal sealed class CycleSearch
                 (AnomalyKind.G2Item, DependencyKind.ReadWrite, true),
             ],
         };
-        foreach (var (kind, most, mayRepeat) in kinds)
+        foreach (var (kind, maxKind, mayRepeat) in kinds)
         {
-            if (PathBack(edge, most, mayRepeat) is { } back)
+            if (FindPathBack(edge, maxKind, mayRepeat) is { } back)
             {
                 return (kind, [edge, .. back]);
             }
@@ -64,9 +64,9 @@ internal sealed class CycleSearch
     }
 
     /// <summary>Returns a shortest path from an edge's target back to its source, or null.</summary>
-    /// <param name="most">The highest dependency kind that the path can use.</param>
+    /// <param name="maxKind">The highest dependency kind that the path can use.</param>
     /// <param name="mayRepeat">Whether the cycle can have adjacent read-write edges.</param>
-    private List<Dependency>? PathBack(Dependency edge, DependencyKind most, bool mayRepeat)
+    private List<Dependency>? FindPathBack(Dependency edge, DependencyKind maxKind, bool mayRepeat)
     {
         var start = (Node: edge.To, IsAfterReadWrite: IsReadWrite(edge));
         var cameBy = new Dictionary<(int Node, bool IsAfterReadWrite), ((int, bool) Before, Dependency Edge)>();
@@ -85,7 +85,7 @@ internal sealed class CycleSearch
             }
 
             var open = _from[at.Node].Where(
-                leaving => leaving.Kind <= most && (mayRepeat || !at.IsAfterReadWrite || !IsReadWrite(leaving)));
+                leaving => leaving.Kind <= maxKind && (mayRepeat || !at.IsAfterReadWrite || !IsReadWrite(leaving)));
             foreach (var leaving in open)
             {
                 var to = (leaving.To, IsReadWrite(leaving));
@@ -99,7 +99,7 @@ internal sealed class CycleSearch
         return null;
     }
 
-    private string Sentence(Dependency[] cycle)
+    private string Describe(Dependency[] cycle)
     {
         var steps = cycle.Select(edge =>
             $"{_transactions[edge.From].Name} comes before {_transactions[edge.To].Name}: {edge.Reason}.");

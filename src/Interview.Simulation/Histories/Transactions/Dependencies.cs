@@ -8,7 +8,7 @@ internal static class Dependencies
     /// <summary>Returns the dependencies, sorted by source, target, and kind.</summary>
     /// <param name="history">What was read.</param>
     /// <param name="keys">The lists whose longest read gives an order.</param>
-    public static ImmutableArray<Dependency> Of(ListHistory history, IEnumerable<string> keys) =>
+    public static ImmutableArray<Dependency> Find(ListHistory history, IEnumerable<string> keys) =>
     [
         .. keys.SelectMany(key => WriteWrite(history, key).Concat(Reads(history, key)))
             .Where(edge => edge.From != edge.To)

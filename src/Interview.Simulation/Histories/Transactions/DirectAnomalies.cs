@@ -4,15 +4,15 @@ namespace Interview.Simulation.Histories.Transactions;
 internal static class DirectAnomalies
 {
     /// <summary>Returns all direct anomalies, in history order within each kind.</summary>
-    public static IEnumerable<Anomaly> Of(ListHistory history) =>
+    public static IEnumerable<Anomaly> Find(ListHistory history) =>
     [
-        .. Internal(history),
-        .. history.Reads.SelectMany(read => Garbage(history, read.Transaction, read.Step)),
-        .. IncompatibleOrders(history),
-        .. history.Reads.SelectMany(read => AbortedReads(history, read.Transaction, read.Step)),
-        .. history.Reads.SelectMany(read => IntermediateReads(history, read.Transaction, read.Step)),
-        .. history.Keys.SelectMany(key => DirtyUpdates(history, key)),
-        .. LostUpdates(history),
+        .. FindInternal(history),
+        .. history.Reads.SelectMany(read => FindGarbage(history, read.Transaction, read.Step)),
+        .. FindIncompatibleOrders(history),
+        .. history.Reads.SelectMany(read => FindAbortedReads(history, read.Transaction, read.Step)),
+        .. history.Reads.SelectMany(read => FindIntermediateReads(history, read.Transaction, read.Step)),
+        .. history.Keys.SelectMany(key => FindDirtyUpdates(history, key)),
+        .. FindLostUpdates(history),
     ];
 
     /// <summary>Whether a transaction appended to a list before reading it.</summary>
@@ -27,7 +27,7 @@ internal static class DirectAnomalies
     /// <summary>
     /// Finds reads that don't show exactly their transaction's earlier appends, with the latest at the end.
     /// </summary>
-    private static IEnumerable<Anomaly> Internal(ListHistory history)
+    private static IEnumerable<Anomaly> FindInternal(ListHistory history)
     {
         foreach (var (reader, read) in history.Reads)
         {
@@ -53,7 +53,7 @@ internal static class DirectAnomalies
         }
     }
 
-    private static IEnumerable<Anomaly> Garbage(ListHistory history, int reader, ReadStep read)
+    private static IEnumerable<Anomaly> FindGarbage(ListHistory history, int reader, ReadStep read)
     {
         var name = history.Transactions[reader].Name;
         foreach (var value in read.Values.Where(value => history.AppenderOf(read.Key, value) is null).Take(1))
@@ -69,7 +69,7 @@ internal static class DirectAnomalies
         }
     }
 
-    private static IEnumerable<Anomaly> IncompatibleOrders(ListHistory history) =>
+    private static IEnumerable<Anomaly> FindIncompatibleOrders(ListHistory history) =>
         from read in history.Reads
         let longest = history.Reads.First(other => other.Step.Key == read.Step.Key
             && other.Step.Values.Length == history.Orders[read.Step.Key].Length)
@@ -80,7 +80,7 @@ internal static class DirectAnomalies
             $"{history.Transactions[longest.Transaction].Name} read {read.Step.Key} as {longest.Step.Text} and "
             + $"{history.Transactions[read.Transaction].Name} as {read.Step.Text}: no order of appends gives both.");
 
-    private static IEnumerable<Anomaly> AbortedReads(ListHistory history, int reader, ReadStep read) =>
+    private static IEnumerable<Anomaly> FindAbortedReads(ListHistory history, int reader, ReadStep read) =>
         from value in read.Values
         where history.IsAborted(read.Key, value)
         let writer = history.AppenderOf(read.Key, value)!.Value
@@ -90,7 +90,7 @@ internal static class DirectAnomalies
             $"{history.Transactions[reader].Name} read the {value} that {history.Transactions[writer].Name} appended "
             + $"to {read.Key}, but {history.Transactions[writer].Name} aborted.");
 
-    private static IEnumerable<Anomaly> IntermediateReads(ListHistory history, int reader, ReadStep read)
+    private static IEnumerable<Anomaly> FindIntermediateReads(ListHistory history, int reader, ReadStep read)
     {
         if (history.FinalAfter(reader, read) is { } final)
         {
@@ -103,7 +103,7 @@ internal static class DirectAnomalies
         }
     }
 
-    private static IEnumerable<Anomaly> DirtyUpdates(ListHistory history, string key)
+    private static IEnumerable<Anomaly> FindDirtyUpdates(ListHistory history, string key)
     {
         var order = history.Orders[key].Where(value => history.AppenderOf(key, value) is not null).ToArray();
         var place = Array.FindIndex(order, value => history.IsAborted(key, value));
@@ -120,7 +120,7 @@ internal static class DirectAnomalies
         }
     }
 
-    private static IEnumerable<Anomaly> LostUpdates(ListHistory history)
+    private static IEnumerable<Anomaly> FindLostUpdates(ListHistory history)
     {
         var updates = history.Reads
             .Where(read => Updates(history.Transactions[read.Transaction], read.Step))

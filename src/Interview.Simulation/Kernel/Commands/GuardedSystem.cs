@@ -82,7 +82,7 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     public virtual long? TimeOf(TState before, TState after) => null;
 
     /// <summary>Records any events that precede the first step.</summary>
-    public virtual void Begin(TraceWriter telling)
+    public virtual void Begin(TraceWriter writer)
     {
     }
 
@@ -92,7 +92,7 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
 
     /// <summary>Creates an enabled command that is traced as one event, with its name as the text.</summary>
     protected static GuardedCommand<TState> Can(string name, TState next, int lane, TraceEventKind kind) =>
-        Can(name, next, telling => telling.AddEvent(lane, kind, Sentence(name)));
+        Can(name, next, writer => writer.AddEvent(lane, kind, Sentence(name)));
 
     /// <summary>Creates a command that drops a message and resends it. A run allows one such loss.</summary>
     /// <param name="what">The message, such as "the delete".</param>
@@ -105,10 +105,10 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
         var name = $"{what} is lost";
         return next is null
             ? Cannot(name, state, "This run has lost one message already, and that's its limit.")
-            : Needless(Can(name, next, telling =>
+            : Needless(Can(name, next, writer =>
             {
-                telling.Drop(way.To, way.Message, Sentence(name));
-                telling.Send(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
+                writer.Drop(way.To, way.Message, Sentence(name));
+                writer.Send(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
             }));
     }
 

@@ -115,5 +115,6 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     }
 
     private IEnumerable<StateChange> UnrecordedChanges(int lane) => _shown(lane)
-        .Where(change => !_recordedValues.TryGetValue((lane, change.Variable), out var said) || said != change.Value);
+        .Where(change =>
+            !_recordedValues.TryGetValue((lane, change.Variable), out var recorded) || recorded != change.Value);
 }

@@ -50,7 +50,7 @@ public sealed class Model<TState, TAction>(
     {
         var (begin, judged) = (After(choices).State, Named(property));
         var searched = Needless is { } needless && judged.Kind != PropertyKind.Eventually
-            ? new ThinnedSystem<TState, TAction>(system, needless)
+            ? new PrunedSystem<TState, TAction>(system, needless)
             : system;
         var verdict = Explorer
             .SearchFrom(searched, begin, [judged], options with { StopWhenDecided = true }, cancel)

@@ -14,7 +14,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
     private readonly Steps<TState, TAction> _steps;
     private readonly List<ushort> _choices = [];
     private readonly List<TState> _checkpoints;
-    private readonly Standings<TState, TAction> _standings;
+    private readonly PropertyTracker<TState, TAction> _standings;
 
     public Playback(Model<TState, TAction> model)
     {
@@ -145,9 +145,10 @@ internal sealed class Playback<TState, TAction> : IPlayback
         return fork;
     }
 
-    private MarkingNarrator<TState, TAction> Narrated()
+    private ViolationNarrator<TState, TAction> Narrated()
     {
-        var narrator = new MarkingNarrator<TState, TAction>(_model.Narrated.Narrate(), _standings.Breaches(Step));
+        var narrator =
+            new ViolationNarrator<TState, TAction>(_model.Narrated.Narrate(), _standings.GetViolations(Step));
         var before = _checkpoints[0];
         foreach (var choice in _choices.Take(Step))
         {

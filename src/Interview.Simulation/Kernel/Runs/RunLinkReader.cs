@@ -19,20 +19,20 @@ internal sealed class RunLinkReader(string text)
 
     public RunId Read()
     {
-        var format = Part("the format version");
+        var format = ReadPart("the format version");
         if (!string.Equals(format, $"{RunLink.Format}", StringComparison.Ordinal))
         {
             throw Fault(0, $"format \"{format}\" is unknown, expected format {RunLink.Format}");
         }
 
-        var scenario = Unescaped("the scenario");
+        var scenario = Unescape("the scenario");
         var version = Number<int>("the scenario version");
         var seed = Number<ulong>("the seed");
-        return new(scenario, version, Unescaped("the settings"), seed, Choices());
+        return new(scenario, version, Unescape("the settings"), seed, ReadChoices());
     }
 
     /// <summary>The text up to the next dot, which is skipped.</summary>
-    private string Part(string what)
+    private string ReadPart(string what)
     {
         var dot = text.IndexOf('.', _at);
         if (dot < 0)
@@ -49,18 +49,18 @@ internal sealed class RunLinkReader(string text)
         where T : IBinaryInteger<T>
     {
         var start = _at;
-        return T.TryParse(Part(what), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+        return T.TryParse(ReadPart(what), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw Fault(start, $"expected {what}, a number from {Bounds<T>()}");
+            : throw Fault(start, $"expected {what}, a number from {ReadBounds<T>()}");
     }
 
-    private static string Bounds<T>() =>
+    private static string ReadBounds<T>() =>
         typeof(T) == typeof(int) ? $"{int.MinValue} to {int.MaxValue}" : $"{ulong.MinValue} to {ulong.MaxValue}";
 
-    private string Unescaped(string what)
+    private string Unescape(string what)
     {
         var start = _at;
-        var part = Part(what);
+        var part = ReadPart(what);
         var plain = new StringBuilder();
         for (var i = 0; i < part.Length; i++)
         {
@@ -102,18 +102,18 @@ internal sealed class RunLinkReader(string text)
         return (char)ushort.Parse(after[..4], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
     }
 
-    private ImmutableArray<ushort> Choices()
+    private ImmutableArray<ushort> ReadChoices()
     {
         var choices = ImmutableArray.CreateBuilder<ushort>();
         while (_at < text.Length)
         {
-            choices.Add(Choice());
+            choices.Add(ReadChoice());
         }
 
         return choices.ToImmutable();
     }
 
-    private ushort Choice()
+    private ushort ReadChoice()
     {
         var choice = 0;
         for (var shift = 0; ; shift += RunLink.BitsPerDigit)

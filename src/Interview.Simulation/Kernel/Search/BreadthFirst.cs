@@ -34,12 +34,12 @@ internal abstract class BreadthFirst<TState, TAction>(
 
     protected StateSpace<TState, TAction> Space => space;
 
-    protected KeptStates<TState> Kept { get; } = new(options);
+    protected StateSample<TState> Kept { get; } = new(options);
 
     protected SleepSets<TState, TAction>? Sleep { get; init; }
 
     /// <summary>The parallel expander for large levels, used when individual edges aren't needed.</summary>
-    protected LevelExpander<TState, TAction>? Crew { get; init; }
+    protected LevelExpander<TState, TAction>? Expander { get; init; }
 
     /// <summary>Runs the search and returns why it ended.</summary>
     public SearchEnd Run()
@@ -95,7 +95,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         var start = _nextStart;
         _nextStart = Seen.Count;
         Sleep?.NextLevel();
-        var position = Crew?.Expand(_level, start, () => options.MaxBytes - Bytes, Merge, cancel) ?? 0;
+        var position = Expander?.Expand(_level, start, () => options.MaxBytes - Bytes, Merge, cancel) ?? 0;
         for (; position < _level.Count && _end is null; position++)
         {
             if (cancel.IsCancellationRequested)

@@ -129,9 +129,9 @@ internal sealed class LevelPart<TState, TAction>
 
     private bool IsNewHere(in Reached<TState> next)
     {
-        if (_foundHere.Find(next.Fingerprint) is not SeenStates.None and var here)
+        if (_foundHere.Find(next.Fingerprint) is not SeenStates.None and var localIndex)
         {
-            return !Found[_foundHere.ParentOf(here)].State.Equals(next.State);
+            return !Found[_foundHere.ParentOf(localIndex)].State.Equals(next.State);
         }
 
         _foundHere.Add(next.Fingerprint, _found.Count);

@@ -37,7 +37,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
         }
         else
         {
-            Crew = new LevelExpander<TState, TAction>(space, () => new(Seen.Now, Kept.Now), options.Threads);
+            Expander = new LevelExpander<TState, TAction>(space, () => new(Seen.Now, Kept.Now), options.Threads);
         }
     }
 

@@ -21,7 +21,7 @@ internal sealed class Difference
     /// <summary>
     /// Returns the path and values of a differing field, such as <c>.Nodes[1].Term (1 and 2)</c>, or null.
     /// </summary>
-    public static string? Between(object? one, object? other) => new Difference().Find(one, other);
+    public static string? Between(object? left, object? right) => new Difference().Find(left, right);
 
     private static bool IsUnordered(Type type) => type.GetInterfaces().Any(each => each.IsGenericType
         && each.GetGenericTypeDefinition() is var open
@@ -51,20 +51,20 @@ internal sealed class Difference
         // A default struct such as ImmutableArray may not be enumerable, and only wraps its items anyway.
         var isCollection = type.IsArray || (!type.IsValueType && type.Namespace?.Split('.')[0] == nameof(System));
         var found = isCollection && one is IEnumerable items
-            ? InItems([.. items.Cast<object?>()], [.. ((IEnumerable)other).Cast<object?>()], type)
-            : InFields(one, other, Shape.Of(type));
+            ? CompareItems([.. items.Cast<object?>()], [.. ((IEnumerable)other).Cast<object?>()], type)
+            : CompareFields(one, other, Shape.Of(type));
         _open.Remove(one);
         return found;
     }
 
-    private string? InFields(object one, object other, Shape shape) => shape.Fields
+    private string? CompareFields(object left, object right, Shape shape) => shape.Fields
         .Where(field => !field.IsDefined(typeof(NonSerializedAttribute), inherit: false))
-        .Select(field => Find(field.GetValue(one), field.GetValue(other)) is { } rest
-            ? one is IEnumerable ? rest : $".{Plain(field.Name)}{rest}"
+        .Select(field => Find(field.GetValue(left), field.GetValue(right)) is { } rest
+            ? left is IEnumerable ? rest : $".{Plain(field.Name)}{rest}"
             : null)
         .FirstOrDefault(found => found is not null);
 
-    private string? InItems(List<object?> ones, List<object?> others, Type type)
+    private string? CompareItems(List<object?> ones, List<object?> others, Type type)
     {
         if (ones.Count != others.Count)
         {
@@ -72,7 +72,7 @@ internal sealed class Difference
         }
 
         return IsUnordered(type)
-            ? ones.Where(item => !others.Exists(other => Find(item, other) is null))
+            ? ones.Where(item => !others.Exists(right => Find(item, right) is null))
                 .Select(item => $" (only one has {item})").FirstOrDefault()
             : ones.Select((item, i) => Find(item, others[i]) is { } rest ? $"[{i}]{rest}" : null)
                 .FirstOrDefault(found => found is not null);

@@ -118,7 +118,7 @@ public sealed class ArrivalOrderScenario : IPlayableScenario
                     "Every ordering is simulated, and counts if at least one event is never applied",
                     $"applied < {model.Events}"))
             .Verdict("newest-stays", right == all, ArrivalReasons.Verdict(model, results, right))
-            .Build(ArrivalTrace.Of(model, Shown(model, results, settings, seed)));
+            .Build(ArrivalTrace.Build(model, Shown(model, results, settings, seed)));
     }
 
     private static ArrivalResult Shown(ArrivalModel model, ArrivalResult[] results, Settings settings, ulong seed) =>

@@ -30,7 +30,7 @@ internal static class ArrivalReasons
         var all = results.Length == 1 ? "The only arrival order ends" : $"All {results.Length} arrival orders end";
         return wrong is null
             ? $"{all} with event {model.Events}, the newest."
-            : $"Of {SpokenFigure.Count(results.Length, "arrival order")}, {right} {(right == 1 ? "ends" : "end")} with "
+            : $"Of {ProseNumber.Count(results.Length, "arrival order")}, {right} {(right == 1 ? "ends" : "end")} with "
                 + $"event {model.Events}, the newest; "
                 + $"{string.Join(", ", wrong.Order)} ends with event {wrong.Final}.";
     }

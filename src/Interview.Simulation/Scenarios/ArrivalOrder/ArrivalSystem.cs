@@ -21,12 +21,12 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
             state => $"The store ends up with quantity {state.Kept}, although your last change was {model.Events}."),
     ];
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         for (var number = 1; number <= model.Events; number++)
         {
             var sender = SenderOf(number);
-            telling.Send(sender, $"{number}", $"The {Lanes[sender].Id} sends quantity {number}.");
+            writer.Send(sender, $"{number}", $"The {Lanes[sender].Id} sends quantity {number}.");
         }
     }
 
@@ -57,8 +57,8 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
         var why = model.Store == ArrivalOrderScenario.WallClock
             ? $"its timestamp, {model.FormatTimestamp(number)}, isn't later than {model.FormatTimestamp(state.Kept)}"
             : $"it already has version {state.Kept}";
-        return Can(name, state with { Flying = rest, Kept = replaces ? number : state.Kept }, telling =>
-            telling.Receive(Store, $"{number}", replaces
+        return Can(name, state with { Flying = rest, Kept = replaces ? number : state.Kept }, writer =>
+            writer.Receive(Store, $"{number}", replaces
                 ? $"The store takes quantity {number}."
                 : $"The store ignores quantity {number}: {why}."));
     }

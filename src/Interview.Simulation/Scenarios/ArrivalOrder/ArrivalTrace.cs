@@ -9,7 +9,7 @@ internal static class ArrivalTrace
     private const int Tablet = 1;
     private const int Store = 2;
 
-    public static Trace Of(ArrivalModel model, ArrivalResult result)
+    public static Trace Build(ArrivalModel model, ArrivalResult result)
     {
         var trace = new TraceBuilder(
             [new Lane("phone", "client"), new Lane("tablet", "second device"), new Lane("store", "server")]);

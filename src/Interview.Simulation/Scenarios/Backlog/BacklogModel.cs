@@ -44,7 +44,7 @@ internal sealed class BacklogModel
 
     public void AddFacts(RunBuilder run)
     {
-        var peak = Peak is { } most ? Number.ToFactValue(most) : new WordValue(GrowsForever);
+        var peak = Peak is { } max ? Number.ToFactValue(max) : new WordValue(GrowsForever);
         run.Fact(BacklogScenario.Growth, Number.ToFactValue(Fluid.Growth.Value), Fluid.Growth.Steps);
         run.Fact(BacklogScenario.Peak, peak, [.. Fluid.AfterBurst.Steps, .. LaterSteps()]);
         run.Fact(
@@ -98,17 +98,17 @@ internal sealed class BacklogModel
         var seconds = Seconds(TargetSeconds);
         if (Peak is not { } peak || OldestSeconds is not { } oldest)
         {
-            return $"After the burst {SpokenFigure.Of(Fluid.LaterRate)} messages a second come to "
-                + $"{SpokenFigure.Of(Fluid.Capacity)} that are worked off: the backlog grows forever, and "
+            return $"After the burst {ProseNumber.Of(Fluid.LaterRate)} messages a second come to "
+                + $"{ProseNumber.Of(Fluid.Capacity)} that are worked off: the backlog grows forever, and "
                 + $"with it the age, over any target such as {seconds}.";
         }
 
         var bounded = Fluid.Bound is null ? string.Empty
-            : $" What does not fit is refused: {SpokenFigure.Count(Fluid.OverBound.Value, "message")} in the burst.";
-        return $"At most {SpokenFigure.Count(peak, "message")} {(peak == 1 ? "waits" : "wait")}, and "
-            + $"{SpokenFigure.Of(Fluid.Capacity)} are worked off each second: the last of them waits "
+            : $" What does not fit is refused: {ProseNumber.Count(Fluid.OverBound.Value, "message")} in the burst.";
+        return $"At most {ProseNumber.Count(peak, "message")} {(peak == 1 ? "waits" : "wait")}, and "
+            + $"{ProseNumber.Of(Fluid.Capacity)} are worked off each second: the last of them waits "
             + $"{Seconds(oldest.ToDouble())}, {(Holds ? "not more" : "more")} than the {seconds} allowed.{bounded}";
     }
 
-    private string Seconds(double seconds) => $"{SpokenFigure.Rounded(seconds, TargetSeconds)} s";
+    private string Seconds(double seconds) => $"{ProseNumber.Rounded(seconds, TargetSeconds)} s";
 }

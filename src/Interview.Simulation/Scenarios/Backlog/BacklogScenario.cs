@@ -118,6 +118,6 @@ public sealed class BacklogScenario : IScenario
         var model = new BacklogModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(BacklogTrace.Of(model));
+        return run.Build(BacklogTrace.Build(model));
     }
 }

@@ -27,7 +27,7 @@ internal sealed class BacklogTrace
         _model = model;
     }
 
-    public static Trace Of(BacklogModel model)
+    public static Trace Build(BacklogModel model)
     {
         var trace = new BacklogTrace(model);
         var fluid = model.Fluid;
@@ -36,7 +36,7 @@ internal sealed class BacklogTrace
         trace.AddAt(
             trace._now, Producers, TraceEventKind.Local,
             $"The burst ends after {fluid.BurstSeconds} s. From now on, the producers send "
-            + $"{SpokenFigure.Count(fluid.LaterRate, "message")} a second.");
+            + $"{ProseNumber.Count(fluid.LaterRate, "message")} a second.");
         var drain = fluid.DrainSeconds.Value?.ToDouble();
         trace.Advance(drain ?? trace.GetUndrainedSeconds(), fluid.LaterRate);
         trace.AddAt(
@@ -85,10 +85,10 @@ internal sealed class BacklogTrace
         _trace.AtMicroseconds = (long)Math.Round(_now * 1_000_000);
         var sent = _trace.Add(
             Producers, TraceEventKind.Send, $"In {Text(seconds)} s the producers send {Messages(arrived)}.");
-        var refused = unbounded - kept > 0.5 ? $" It refuses {SpokenFigure.Of(unbounded - kept, 0)}." : string.Empty;
+        var refused = unbounded - kept > 0.5 ? $" It refuses {ProseNumber.Of(unbounded - kept, 0)}." : string.Empty;
         _trace.Receive(
             Queue, sent, $"After {Text(_now)} s the queue holds {Messages(kept)}.{refused}",
-            new StateChange("backlog", SpokenFigure.Of(kept, 0)));
+            new StateChange("backlog", ProseNumber.Of(kept, 0)));
         var given = _trace.Add(Queue, TraceEventKind.Send, "The queue hands over its oldest messages.");
         _trace.Receive(Workers, given, $"The workers have finished {Messages(worked)} in this time.");
         if (!_model.Holds && !_isBroken && kept / capacity >= _model.TargetSeconds - 1e-9)
@@ -106,7 +106,7 @@ internal sealed class BacklogTrace
         _trace.Add(lane, kind, text);
     }
 
-    private static string Text(double number) => SpokenFigure.Of(number, 2);
+    private static string Text(double number) => ProseNumber.Of(number, 2);
 
-    private static string Messages(double number) => SpokenFigure.Count(SpokenFigure.Of(number, 0), "message");
+    private static string Messages(double number) => ProseNumber.Count(ProseNumber.Of(number, 0), "message");
 }

@@ -112,6 +112,6 @@ public sealed class CacheRaceScenario : IPlayableScenario
             .Fact(Rejected, new WholeValue(count.Rejected))
             .Fact(StaleFor, times.Value, new FormulaStep(times.Why, times.Value.Text))
             .Verdict(OldPriceLeaves, times.Holds, $"{orders} {times.Why}")
-            .Build(CacheRaceTrace.Of(times));
+            .Build(CacheRaceTrace.Build(times));
     }
 }

@@ -34,10 +34,10 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
 
     private bool IsVersioned => times.Policy == CacheRaceScenario.Versioned;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
-        telling.AddEvent(Database, $"The database has a price of ${OldPrice}.");
-        telling.AddEvent(Cache, "The cache is empty.");
+        writer.AddEvent(Database, $"The database has a price of ${OldPrice}.");
+        writer.AddEvent(Cache, "The cache is empty.");
     }
 
     public override IEnumerable<StateChange> Shown(CacheRaceState state, int lane) => lane switch
@@ -64,18 +64,18 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     private GuardedCommand<CacheRaceState> Leave(CacheRaceState state) => Can(
         "the old price leaves the cache",
         state with { Cached = 0 },
-        telling => telling.AddEvent(Cache, TraceEventKind.Timer, times.Why));
+        writer => writer.AddEvent(Cache, TraceEventKind.Timer, times.Why));
 
     private IEnumerable<GuardedCommand<CacheRaceState>> Write(CacheRaceState state)
     {
         var what = IsVersioned ? "the new price" : "the delete";
         if (state.Writes == 0)
         {
-            yield return Can("the writer changes the price", state with { Writes = 1 }, telling =>
+            yield return Can("the writer changes the price", state with { Writes = 1 }, writer =>
             {
-                telling.Exchange(
+                writer.Exchange(
                     Writer, Database, $"The writer sets the price to ${NewPrice}.", "The database commits it.");
-                telling.Send(Writer, "change", $"The writer sends {what} to the cache.");
+                writer.Send(Writer, "change", $"The writer sends {what} to the cache.");
             });
         }
         else if (state.Writes == 1)
@@ -87,7 +87,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
             yield return Can(
                 $"{what} reaches the cache",
                 state with { Writes = 2, Cached = IsVersioned ? NewPrice : 0, Canceled = begun },
-                telling => telling.Receive(Cache, "change", $"The cache {does}."));
+                writer => writer.Receive(Cache, "change", $"The cache {does}."));
             yield return Resent(
                 what, state, state.HasLost ? null : state with { HasLost = true }, (Writer, Cache, "change"));
         }
@@ -110,18 +110,18 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
                 break;
             case 1:
                 var (reads, price) = ($"{who} reads the database", Stored(state));
-                yield return Can(reads, WithReader(state, reader, 2, price), telling =>
+                yield return Can(reads, WithReader(state, reader, 2, price), writer =>
                 {
-                    telling.Call(lane, Database, (
+                    writer.Call(lane, Database, (
                         Sentence(reads), "The database looks up the price.", $"The database answers ${price}.",
                         Sentence($"{who} has ${price}")));
-                    telling.Send(lane, who, Sentence($"{who} sends ${price} to the cache"));
+                    writer.Send(lane, who, Sentence($"{who} sends ${price} to the cache"));
                 });
                 break;
             case 2:
                 var lost = $"the price from {who} is lost";
                 yield return Store(done, reader, who);
-                yield return Needless(Can(lost, done, telling => telling.Drop(Cache, who, Sentence(lost))));
+                yield return Needless(Can(lost, done, writer => writer.Drop(Cache, who, Sentence(lost))));
                 break;
         }
     }
@@ -139,7 +139,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         return Can(
             $"the price from {who} reaches the cache",
             refusal is null ? state with { Cached = price } : state,
-            telling => telling.Receive(
+            writer => writer.Receive(
                 Cache,
                 who,
                 refusal is null ? $"The cache stores ${price}." : $"The cache rejects ${price}: {refusal}."));

@@ -26,7 +26,7 @@ internal sealed class CacheRaceTrace
         _times = times;
     }
 
-    public static Trace Of(StaleTimes times)
+    public static Trace Build(StaleTimes times)
     {
         var run = new CacheRaceTrace(times);
         run.Read();

@@ -63,8 +63,8 @@ internal sealed class StaleTimes
         { IsStored: false, Policy: CacheRaceScenario.Lease } => "The delete cancels the slow reader's token.",
         { IsStored: false } => "The cache has a newer version than the slow reader.",
         { IsDeletedAgain: true } =>
-            $"The second delete removes the old price after {SpokenFigure.Count(Again - Stall, "second")}.",
-        { Ttl: > 0 } => $"The old price expires after {SpokenFigure.Count(Ttl, "second")}.",
+            $"The second delete removes the old price after {ProseNumber.Count(Again - Stall, "second")}.",
+        { Ttl: > 0 } => $"The old price expires after {ProseNumber.Count(Ttl, "second")}.",
         _ => "Nothing removes the old price until it changes again.",
     };
 }

@@ -10,7 +10,7 @@ internal sealed class CartMergeModel
     private const int PhoneReplica = 1;
     private const int LaptopReplica = 2;
 
-    private static readonly ImmutableArray<string> Shelf = ["milk", "eggs", "tea"];
+    private static readonly ImmutableArray<string> Products = ["milk", "eggs", "tea"];
 
     public CartMergeModel(Settings settings)
     {
@@ -69,6 +69,6 @@ internal sealed class CartMergeModel
     private static ImmutableArray<string> Sorted(IEnumerable<string> items)
     {
         var all = items.ToImmutableArray();
-        return [.. Shelf.Where(item => all.Contains(item, StringComparer.Ordinal))];
+        return [.. Products.Where(item => all.Contains(item, StringComparer.Ordinal))];
     }
 }

@@ -99,7 +99,7 @@ public sealed class CartMergeScenario : IPlayableScenario
                 ? $"No removed item is back without a new addition: the cart is {model.Cart}."
                 : $"The phone saw {CartMergeModel.Format(model.Returned)} and removed it, and it is back in "
                     + $"{model.Cart}.")
-            .Build(CartMergeTrace.Of(model));
+            .Build(CartMergeTrace.Build(model));
     }
 
     /// <inheritdoc/>

@@ -8,7 +8,7 @@ internal static class CartMergeTrace
     private const int Phone = 0;
     private const int Laptop = 1;
 
-    public static Trace Of(CartMergeModel model)
+    public static Trace Build(CartMergeModel model)
     {
         var trace = new TraceBuilder([new Lane("phone", "client"), new Lane("laptop", "client")]);
         var start = CartMergeModel.Format(model.Start);

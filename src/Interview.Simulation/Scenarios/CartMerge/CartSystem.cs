@@ -30,8 +30,8 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
     private int All => (1 << model.Added.Length) - 1;
 
-    public override void Begin(TraceWriter telling) =>
-        telling.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
+    public override void Begin(TraceWriter writer) =>
+        writer.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
 
     public override IEnumerable<StateChange> Shown(CartState state, int lane)
     {
@@ -70,11 +70,11 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             return Cannot(Name, state, "Both devices have to finish their changes first.");
         }
 
-        return Can(Name, state with { IsApart = false }, telling =>
+        return Can(Name, state with { IsApart = false }, writer =>
         {
-            telling.AddEvent(Phone, TraceEventKind.Heal, Sentence(Name));
-            telling.Send(Phone, "to laptop", "The phone sends its cart.");
-            telling.Send(Laptop, "to phone", "The laptop sends its cart.");
+            writer.AddEvent(Phone, TraceEventKind.Heal, Sentence(Name));
+            writer.Send(Phone, "to laptop", "The phone sends its cart.");
+            writer.Send(Laptop, "to phone", "The laptop sends its cart.");
         });
     }
 
@@ -89,14 +89,14 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         yield return Can(
             $"the {who} merges the cart of the {other}",
             to == Laptop ? state with { AtLaptop = true } : state with { AtPhone = true },
-            telling => telling.Receive(to, message, $"The {who} merges both carts: {model.Cart}."));
+            writer => writer.Receive(to, message, $"The {who} merges both carts: {model.Cart}."));
         var lost = $"the cart of the {other} is lost on its way to the {who}";
         yield return state.Losses == 0
             ? Cannot(lost, state, "This run can lose only one message.")
-            : Can(lost, state with { Losses = 0 }, telling =>
+            : Can(lost, state with { Losses = 0 }, writer =>
             {
-                telling.Drop(to, message, Sentence(lost));
-                telling.Send(1 - to, message, $"The {other} sends its cart once more.");
+                writer.Drop(to, message, Sentence(lost));
+                writer.Send(1 - to, message, $"The {other} sends its cart once more.");
             });
     }
 }

@@ -79,9 +79,9 @@ internal sealed class CircuitBreakerModel
     public bool IsNoticed => SucceedsAt <= LatestNotice;
 
     public string BoundReason => HasBreaker
-        ? $"Of {SpokenFigure.Count(InOutage, "request")} in the outage, {SpokenFigure.Of(Failed)} failed at the "
-            + $"dependency, {SpokenFigure.Count(FailedProbes, "probe")} included: at most {Bound} may."
-        : $"Without a breaker, {SpokenFigure.Count(InOutage, "request")} reached the dependency in the outage and "
+        ? $"Of {ProseNumber.Count(InOutage, "request")} in the outage, {ProseNumber.Of(Failed)} failed at the "
+            + $"dependency, {ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may."
+        : $"Without a breaker, {ProseNumber.Count(InOutage, "request")} reached the dependency in the outage and "
             + $"failed; with one, it would be at most {Bound}.";
 
     public string NoticeReason => $"The outage ends after {OutageSeconds} s, and the first call after it succeeds at "
@@ -89,7 +89,7 @@ internal sealed class CircuitBreakerModel
 
     private long LatestNotice => ((OutageSeconds + OpenSeconds) * Second) + (Second / Rate) + 1;
 
-    public static string Seconds(long microseconds) => Figure.Of(microseconds / (double)Second);
+    public static string Seconds(long microseconds) => Figure.Format(microseconds / (double)Second);
 
     public void AddFacts(RunBuilder run)
     {

@@ -152,6 +152,6 @@ public sealed class CircuitBreakerScenario : IScenario
                 AdaptiveThrottle.Sample(100, accepts, 2, Trials, new Xoshiro256(seed)))
             .Verdict(CallsBounded, model.IsBounded, model.BoundReason)
             .Verdict(RecoveryNoticed, model.IsNoticed, model.NoticeReason)
-            .Build(CircuitBreakerTrace.Of(model));
+            .Build(CircuitBreakerTrace.Build(model));
     }
 }

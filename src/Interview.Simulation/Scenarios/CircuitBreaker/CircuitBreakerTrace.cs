@@ -20,7 +20,7 @@ internal sealed class CircuitBreakerTrace
         _model = model;
     }
 
-    public static Trace Of(CircuitBreakerModel model)
+    public static Trace Build(CircuitBreakerModel model)
     {
         var run = new CircuitBreakerTrace(model);
         var calls = model.Calls;
@@ -35,7 +35,7 @@ internal sealed class CircuitBreakerTrace
             {
                 run._trace.Add(
                     Breaker, TraceEventKind.Local,
-                    $"The dependency gets {SpokenFigure.Count(hidden, "more call")}.");
+                    $"The dependency gets {ProseNumber.Count(hidden, "more call")}.");
             }
         }
 
@@ -86,14 +86,14 @@ internal sealed class CircuitBreakerTrace
         {
             _trace.Add(
                 Dependency, TraceEventKind.Local,
-                $"The dependency fails {SpokenFigure.Count(_model.Failed - 1, "more call")} until the outage ends.");
+                $"The dependency fails {ProseNumber.Count(_model.Failed - 1, "more call")} until the outage ends.");
         }
 
         if (!_model.IsBounded)
         {
             _trace.Add(
                 Caller, TraceEventKind.Violation,
-                $"By now {SpokenFigure.Of(_model.Failed)} calls have failed at the dependency; at most {_model.Bound} "
+                $"By now {ProseNumber.Of(_model.Failed)} calls have failed at the dependency; at most {_model.Bound} "
                 + "may.");
         }
     }

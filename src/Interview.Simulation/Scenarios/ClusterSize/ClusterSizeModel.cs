@@ -26,7 +26,7 @@ internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double 
         get
         {
             var compared = MajorityUp ? "at least" : "fewer than";
-            return $"{VotersUp} of {SpokenFigure.Count(Voters, "voter")} {(VotersUp == 1 ? "is" : "are")} up, "
+            return $"{VotersUp} of {ProseNumber.Count(Voters, "voter")} {(VotersUp == 1 ? "is" : "are")} up, "
                 + $"{compared} the majority of {Group.Majority.Value}.";
         }
     }
@@ -35,13 +35,13 @@ internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double 
     {
         get
         {
-            var percent = SpokenFigure.Percent(NodeAvailability, 3);
+            var percent = ProseNumber.Percent(NodeAvailability, 3);
             var below = AvailabilityBelow.Value;
             var compared = LastVoterHelps ? "more" : "not more";
             var voters = Voters == 1 ? "1 voter has" : $"{Voters} voters have";
             return $"With nodes that are up {percent} of the time, {voters} a majority for "
-                + $"{SpokenFigure.RoundedPercent(Availability, below)}, {compared} than the "
-                + $"{SpokenFigure.RoundedPercent(below, Availability)} of {Voters - 1}.";
+                + $"{ProseNumber.RoundedPercent(Availability, below)}, {compared} than the "
+                + $"{ProseNumber.RoundedPercent(below, Availability)} of {Voters - 1}.";
         }
     }
 

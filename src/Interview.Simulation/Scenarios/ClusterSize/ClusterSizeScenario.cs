@@ -88,6 +88,6 @@ public sealed class ClusterSizeScenario : IPlayableScenario
         ClusterSizeFacts.AddFacts(model, seed, run);
         run.Verdict("majority-up", model.MajorityUp, model.WhyUp);
         run.Verdict("last-voter-helps", model.LastVoterHelps, model.WhyHelps);
-        return run.Build(ClusterSizeTrace.Of(model));
+        return run.Build(ClusterSizeTrace.Build(model));
     }
 }

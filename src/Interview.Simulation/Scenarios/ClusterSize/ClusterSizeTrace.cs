@@ -8,7 +8,7 @@ internal static class ClusterSizeTrace
 {
     private const int Client = 0;
 
-    public static Trace Of(ClusterSizeModel model)
+    public static Trace Build(ClusterSizeModel model)
     {
         var trace = new TraceBuilder(
         [
@@ -41,7 +41,7 @@ internal static class ClusterSizeTrace
 
     private static void End(TraceBuilder trace, ClusterSizeModel model)
     {
-        var answers = $"{model.VotersUp} of {SpokenFigure.Count(model.Voters, "voter")} answered, and it takes "
+        var answers = $"{model.VotersUp} of {ProseNumber.Count(model.Voters, "voter")} answered, and it takes "
             + $"{model.Group.Majority.Value}";
         if (model.MajorityUp)
         {

@@ -27,7 +27,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         new(
             "majority-up",
             state => Voters(state).Count() >= _majority,
-            state => $"The cluster stops: it needs {_majority} of its {SpokenFigure.Count(model.Voters, "voter")}, "
+            state => $"The cluster stops: it needs {_majority} of its {ProseNumber.Count(model.Voters, "voter")}, "
                 + $"and has {Voters(state).Count()}."),
     ];
 
@@ -49,17 +49,17 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         var next = state with { Writes = state.Writes + 1, Acknowledged = Voters(state).Count() };
         return state.Writes == MaxWrites
             ? Cannot(Name, state, "The client has made all three of its writes.")
-            : Needless(Can(Name, next, telling =>
+            : Needless(Can(Name, next, writer =>
             {
                 foreach (var node in Voters(state))
                 {
-                    telling.Call(Client, node, (
+                    writer.Call(Client, node, (
                         $"The client sends its write to N{node}.", $"N{node} stores it.", $"N{node} confirms.",
                         $"The client hears from N{node}."));
                 }
 
                 var fate = next.Acknowledged >= _majority ? "is saved" : "fails";
-                telling.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
+                writer.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
             }));
     }
 
@@ -78,7 +78,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
             ? Can($"N{node} crashes", next, node, TraceEventKind.Crash)
             : Cannot($"N{node} crashes", state, model.Down == 0
                 ? "With these settings, no node goes down."
-                : $"With these settings, no more than {SpokenFigure.Count(model.Down, "node")} can be down at a time.");
+                : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.");
     }
 }
 

@@ -70,27 +70,27 @@ internal sealed class ContinuousBatchingScenario : IScenario
         var used = Fraction.Of(schedule.Tokens, schedule.Slots * schedule.Steps);
         var reason = schedule.Wasted == 0
             ? "Every slot is in use for as long as a request waits."
-            : $"While requests wait, empty slots could have produced {SpokenFigure.Count(schedule.Wasted, "token")}.";
+            : $"While requests wait, empty slots could have produced {ProseNumber.Count(schedule.Wasted, "token")}.";
         return new RunBuilder(this, settings, seed)
             .Fact(
                 Used,
                 Number.ToFactValue(used, 4),
                 new FormulaStep(
                     "Tokens generated, divided by slots times steps.",
-                    $"{schedule.Tokens} / ({schedule.Slots} x {schedule.Steps}) = {Figure.Of(used)}"))
+                    $"{schedule.Tokens} / ({schedule.Slots} x {schedule.Steps}) = {Figure.Format(used)}"))
             .Fact(Wasted, new WholeValue(schedule.Wasted))
             .Fact(LongestWait, Seconds(schedule.LastStart), InSeconds(schedule.LastStart))
             .Fact(Done, Seconds(schedule.Steps), InSeconds(schedule.Steps))
             .Verdict(NoEmptySlot, schedule.Wasted == 0, reason)
-            .Build(TraceOf(schedule, reason));
+            .Build(BuildTrace(schedule, reason));
     }
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * BatchSchedule.SecondsPerStep, 2);
 
     private static FormulaStep InSeconds(int steps) =>
-        new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Of(steps * BatchSchedule.SecondsPerStep)}");
+        new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Format(steps * BatchSchedule.SecondsPerStep)}");
 
-    private static Trace TraceOf(BatchSchedule schedule, string reason)
+    private static Trace BuildTrace(BatchSchedule schedule, string reason)
     {
         const long MicrosecondsPerStep = 20_000;
         var trace = new TraceBuilder(
@@ -104,7 +104,7 @@ internal sealed class ContinuousBatchingScenario : IScenario
             trace.Add(
                 request.Slot + 1,
                 TraceEventKind.Local,
-                $"Request {number + 1} starts, and its answer will have {SpokenFigure.Of(request.Tokens)} tokens.",
+                $"Request {number + 1} starts, and its answer will have {ProseNumber.Of(request.Tokens)} tokens.",
                 new StateChange("request", $"{number + 1}"));
         }
 

@@ -109,12 +109,12 @@ public sealed class CounterMergeScenario : IPlayableScenario
                 "1 to 3 merges of B's state, sent before or after B has merged in A's",
                 $"{{{string.Join(", ", model.Outcomes)}}}"))
             .Verdict("all-counted", model.A == model.Expected && model.B == model.Expected,
-                $"A shows {SpokenFigure.Of(model.A)} and B shows {SpokenFigure.Of(model.B)}; "
-                + $"{SpokenFigure.Of(model.Expected)} is right.")
+                $"A shows {ProseNumber.Of(model.A)} and B shows {ProseNumber.Of(model.B)}; "
+                + $"{ProseNumber.Of(model.Expected)} is right.")
             .Verdict("any-merges-agree", model.Outcomes.Length == 1,
                 "After 1 to 3 merges in either order A shows "
-                + $"{string.Join(" or ", model.Outcomes.Select(value => SpokenFigure.Of(value)))}.")
-            .Build(CounterMergeTrace.Of(model));
+                + $"{string.Join(" or ", model.Outcomes.Select(value => ProseNumber.Of(value)))}.")
+            .Build(CounterMergeTrace.Build(model));
     }
 
     private static WholeValue Whole(long number) => new((int)number);

@@ -9,12 +9,12 @@ internal static class CounterMergeTrace
     private const int A = 0;
     private const int B = 1;
 
-    public static Trace Of(CounterMergeModel model)
+    public static Trace Build(CounterMergeModel model)
     {
         var trace = new TraceBuilder([new Lane("A", "replica"), new Lane("B", "replica")]);
         trace.Add(A, TraceEventKind.Local, $"A adds {model.AddedByA}.", Shows(model.ValuesOfA[0]));
         trace.Add(B, TraceEventKind.Local, $"B adds {model.AddedByB}.", Shows(model.ValuesOfB[0]));
-        var (sentByA, sentByB) = (SpokenFigure.Of(model.ValuesOfA[0]), SpokenFigure.Of(model.ValuesOfB[0]));
+        var (sentByA, sentByB) = (ProseNumber.Of(model.ValuesOfA[0]), ProseNumber.Of(model.ValuesOfB[0]));
         var fromA = trace.Add(A, TraceEventKind.Send, $"A sends its state, which shows {sentByA}.");
         var fromB = trace.Add(B, TraceEventKind.Send, $"B sends its state, which shows {sentByB}.");
         for (var time = 1; time <= model.Repeats; time++)
@@ -33,16 +33,16 @@ internal static class CounterMergeTrace
     {
         if (shown != expected)
         {
-            var difference = SpokenFigure.Of(Math.Abs(shown - expected));
+            var difference = ProseNumber.Of(Math.Abs(shown - expected));
             trace.Add(
                 lane,
                 TraceEventKind.Violation,
                 shown < expected
-                    ? $"{replica} shows {SpokenFigure.Of(shown)}: {difference} of the increments "
+                    ? $"{replica} shows {ProseNumber.Of(shown)}: {difference} of the increments "
                         + $"{(difference == "1" ? "is" : "are")} lost."
-                    : $"{replica} shows {SpokenFigure.Of(shown)}: that is {difference} more than was ever added.");
+                    : $"{replica} shows {ProseNumber.Of(shown)}: that is {difference} more than was ever added.");
         }
     }
 
-    private static StateChange Shows(long value) => new("value", SpokenFigure.Of(value));
+    private static StateChange Shows(long value) => new("value", ProseNumber.Of(value));
 }

@@ -21,23 +21,23 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
             "all-counted",
             state => state.Merges.Any(merges => merges < model.Repeats)
                 || (model.A == model.Expected && model.B == model.Expected),
-            _ => $"A shows {SpokenFigure.Of(model.A)} and B shows {SpokenFigure.Of(model.B)}, but there are "
-                + $"{SpokenFigure.Of(model.Expected)} likes."),
+            _ => $"A shows {ProseNumber.Of(model.A)} and B shows {ProseNumber.Of(model.B)}, but there are "
+                + $"{ProseNumber.Of(model.Expected)} likes."),
     ];
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
-        telling.AddEvent(0, $"A shows {Likes(model.Start)}.");
-        telling.AddEvent(1, $"B shows {Likes(model.Start)}.");
+        writer.AddEvent(0, $"A shows {Likes(model.Start)}.");
+        writer.AddEvent(1, $"B shows {Likes(model.Start)}.");
     }
 
     public override IEnumerable<StateChange> Shown(CounterState state, int lane) =>
-        [new("likes", SpokenFigure.Of(ValueOf(state, lane)))];
+        [new("likes", ProseNumber.Of(ValueOf(state, lane)))];
 
     public override IEnumerable<GuardedCommand<CounterState>> Commands(CounterState state) =>
         [.. Steps(state, 0), .. Steps(state, 1)];
 
-    private static string Likes(long count) => $"{SpokenFigure.Of(count)} {(count == 1 ? "like" : "likes")}";
+    private static string Likes(long count) => $"{ProseNumber.Of(count)} {(count == 1 ? "like" : "likes")}";
 
     private long ValueOf(CounterState state, int lane) => state.Merges[lane] == Uncounted
         ? model.Start
@@ -50,10 +50,10 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
         if (merges == Uncounted)
         {
             var counts = $"{own} counts {Likes(lane == 0 ? model.AddedByA : model.AddedByB)}";
-            yield return Can(counts, next, telling =>
+            yield return Can(counts, next, writer =>
             {
-                telling.AddEvent(lane, Sentence(counts));
-                telling.Send(lane, own, $"{own} sends its state to {other}.");
+                writer.AddEvent(lane, Sentence(counts));
+                writer.Send(lane, own, $"{own} sends its state to {other}.");
             });
         }
 

@@ -101,14 +101,14 @@ public sealed class CrossShardScenario : IPlayableScenario
             .Fact("slots", new DecimalValue(1 / efficiency, 2), capacity.Steps[0])
             .Fact("efficiency", new DecimalValue(efficiency, 4), new FormulaStep(
                 "The actual capacity divided by N times one shard's capacity.",
-                $"{Figure.Of(capacity.Value, 4)} / {shards} = {Figure.Percent(efficiency, 2)}"))
+                $"{Figure.Format(capacity.Value, 4)} / {shards} = {Figure.Percent(efficiency, 2)}"))
             .Fact("scatter-slow", new DecimalValue(query.SlowRequest.Value, 4), query.SlowRequest.Steps,
                 query.Sample(20_000, new Xoshiro256(seed)))
-            .Verdict("atomic", !crosses || twoPhase, Reason(settings, crosses, twoPhase))
-            .Build(CrossShardTrace.Of(crosses, twoPhase));
+            .Verdict("atomic", !crosses || twoPhase, Explain(settings, crosses, twoPhase))
+            .Build(CrossShardTrace.Build(crosses, twoPhase));
     }
 
-    private static string Reason(Settings settings, bool crosses, bool twoPhase)
+    private static string Explain(Settings settings, bool crosses, bool twoPhase)
     {
         var share = Figure.Percent((double)settings.Number(Share), 2);
         return (crosses, twoPhase) switch

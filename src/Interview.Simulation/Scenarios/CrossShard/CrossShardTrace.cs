@@ -9,7 +9,7 @@ internal static class CrossShardTrace
     private const int First = 1;
     private const int Second = 2;
 
-    public static Trace Of(bool crosses, bool twoPhase)
+    public static Trace Build(bool crosses, bool twoPhase)
     {
         if (!crosses)
         {

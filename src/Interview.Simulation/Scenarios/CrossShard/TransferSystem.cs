@@ -41,12 +41,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
     private bool IsTwoPhase => hasTwoPhases && shards > 1;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         foreach (var shard in Enumerable.Range(1, shards))
         {
             var accounts = shards == 1 ? "accounts A and B" : shard == 1 ? "account A" : "account B";
-            telling.AddEvent(shard, $"S{shard} has {accounts}.");
+            writer.AddEvent(shard, $"S{shard} has {accounts}.");
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             {
                 var asks = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[owed]}";
                 var next = state with { Flying = state.Flying.With(shard, owed) };
-                yield return Can(asks, next, telling => telling.Send(Coordinator, message, Sentence(asks)));
+                yield return Can(asks, next, writer => writer.Send(Coordinator, message, Sentence(asks)));
             }
 
             yield break;
@@ -102,13 +102,13 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         var (name, lost) = ($"S{shard} {Verbs[flying]}s", $"the request to S{shard} is lost");
         yield return IsDown(state, shard)
             ? Cannot(name, state, $"S{shard} is down.")
-            : Can(name, gone with { Phases = state.Phases.With(shard, flying) }, telling =>
+            : Can(name, gone with { Phases = state.Phases.With(shard, flying) }, writer =>
             {
-                telling.Receive(shard, message, $"S{shard} {DescribeAction(flying, shard)}.");
+                writer.Receive(shard, message, $"S{shard} {DescribeAction(flying, shard)}.");
                 if (!IsDown(state, Coordinator))
                 {
                     var hears = $"The {Lanes[Coordinator].Id} knows that S{shard} has {Done[flying]}.";
-                    telling.Exchange(shard, Coordinator, $"S{shard} confirms.", hears);
+                    writer.Exchange(shard, Coordinator, $"S{shard} confirms.", hears);
                 }
             });
         yield return state.Losses == 0

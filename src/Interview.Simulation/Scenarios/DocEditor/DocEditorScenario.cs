@@ -121,12 +121,12 @@ public sealed class DocEditorScenario : IPlayableScenario
             .Fact("refused", new WholeValue(model.Refused), new FormulaStep("Saves rejected", $"{model.Refused} of 2"))
             .Fact("equal", new YesNoValue(model.AreEqual), new FormulaStep(
                 "The texts of A and B", $"{model.TextOfA} {(model.AreEqual ? "=" : "!=")} {model.TextOfB}"))
-            .Verdict("no-edit-vanishes", model.Kept + model.Refused == 2, Reason(model))
+            .Verdict("no-edit-vanishes", model.Kept + model.Refused == 2, Explain(model))
             .Verdict("replicas-equal", model.AreEqual, $"A sees {model.TextOfA}, and B sees {model.TextOfB}.")
-            .Build(DocEditorTrace.Of(model));
+            .Build(DocEditorTrace.Build(model));
     }
 
-    private static string Reason(DocEditorModel model) =>
+    private static string Explain(DocEditorModel model) =>
         $"{model.Kept} of 2 edits {(model.Kept == 1 ? "is" : "are")} kept and {model.Refused} refused; "
         + $"{model.Intended} was intended, A sees {model.TextOfA} and B sees {model.TextOfB}.";
 }

@@ -19,7 +19,7 @@ internal sealed class DocEditorTrace
         _trace = new TraceBuilder(model.IsSaved ? [.. authors, new Lane("server", "store")] : [.. authors]);
     }
 
-    public static Trace Of(DocEditorModel model)
+    public static Trace Build(DocEditorModel model)
     {
         var run = new DocEditorTrace(model);
         run._trace.Add(A, TraceEventKind.Local, $"A inserts X at {model.InsertAt}.", Text(model.DraftOfA));

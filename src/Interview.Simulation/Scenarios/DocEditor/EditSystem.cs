@@ -41,11 +41,11 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 
     private DocEditorModel Model => _outcomes[0];
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         for (var lane = 0; lane < Lanes.Length; lane++)
         {
-            telling.AddEvent(lane, $"{(lane == Server ? "The server" : Lanes[lane].Id)} has {DocEditorModel.Base}.");
+            writer.AddEvent(lane, $"{(lane == Server ? "The server" : Lanes[lane].Id)} has {DocEditorModel.Base}.");
         }
     }
 
@@ -90,37 +90,37 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
         if (state.Edits[author] == 0)
         {
             var edits = author == 0 ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
-            yield return Can(edits, next with { IsInTurn = state.Edits[1 - author] == Arrived }, telling =>
+            yield return Can(edits, next with { IsInTurn = state.Edits[1 - author] == Arrived }, writer =>
             {
-                telling.AddEvent(author, Sentence(edits));
-                telling.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
+                writer.AddEvent(author, Sentence(edits));
+                writer.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
             });
         }
         else if (state.Edits[author] == InFlight)
         {
             var arrived = next with { Last = author };
-            yield return Can($"{what} arrives", arrived, telling => Arrive(telling, arrived, author));
+            yield return Can($"{what} arrives", arrived, writer => Arrive(writer, arrived, author));
             yield return Resent(what, state, state.HasLost ? null : state with { HasLost = true }, (author, to, who));
         }
     }
 
-    private void Arrive(TraceWriter telling, EditState after, int author)
+    private void Arrive(TraceWriter writer, EditState after, int author)
     {
         var (who, other) = (Lanes[author].Id, 1 - author);
         if (!Model.IsSaved)
         {
             var applies = $"{Lanes[other].Id} applies the edit of {who}, and has {TextOf(after, other)}.";
-            telling.Receive(other, who, applies);
+            writer.Receive(other, who, applies);
             return;
         }
 
         var text = TextOf(after, Server);
-        telling.Receive(Server, who, Model.IsChecked && GetOutcome(after) is not null
+        writer.Receive(Server, who, Model.IsChecked && GetOutcome(after) is not null
             ? $"The server refuses the text of {who}: it's based on an old version."
             : $"The server stores the text of {who}: {text}.");
         foreach (var lane in Enumerable.Range(0, 2).Where(lane => after.Edits[lane] != InFlight))
         {
-            telling.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.");
+            writer.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.");
         }
     }
 }

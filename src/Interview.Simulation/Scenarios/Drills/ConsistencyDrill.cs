@@ -97,15 +97,15 @@ public sealed class ConsistencyDrill : HistoryDrill
         ];
     }
 
-    private static string FormatWithTimes(Operation<Request, string> one) => string.Create(
+    private static string FormatWithTimes(Operation<Request, string> operation) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Format(one)} ({one.Call} to {(one.Return is { } end ? end : "an unknown time")})");
+        $"{Format(operation)} ({operation.Call} to {(operation.Return is { } end ? end : "an unknown time")})");
 
     /// <summary>Formats an operation, such as "B: read x, gets 1".</summary>
-    private static string Format(Operation<Request, string> one) => one switch
+    private static string Format(Operation<Request, string> operation) => operation switch
     {
         { End: OperationEnd.Returned, Result: { } result } when result != Request.Done =>
-            $"{one.Client}: {one.Input}, gets {result}",
-        _ => $"{one.Client}: {one.Input}",
+            $"{operation.Client}: {operation.Input}, gets {result}",
+        _ => $"{operation.Client}: {operation.Input}",
     };
 }

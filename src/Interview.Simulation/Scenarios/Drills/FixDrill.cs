@@ -40,7 +40,7 @@ public sealed class FixDrill
         }
 
         if (_keeps.FirstOrDefault(
-            name => !scenario.Invariants.Any(invariant => Same(invariant.Name, name))) is { } unknown)
+            name => !scenario.Invariants.Any(invariant => AreEqual(invariant.Name, name))) is { } unknown)
         {
             throw new ArgumentException($"{scenario.Id} has no invariant \"{unknown}\".", nameof(keeps));
         }
@@ -96,7 +96,7 @@ public sealed class FixDrill
     public FixJudgement Judge(ImmutableArray<int> set)
     {
         var judged = Refuse(set) is { } reason ? throw new ArgumentException(reason, nameof(set)) : Outcome(set);
-        var isFewest = judged.Solves && set.Length == (Fewest is [var one, ..] ? one.Length : 0);
+        var isFewest = judged.Solves && set.Length == (Fewest is [var first, ..] ? first.Length : 0);
         return judged with { IsFewest = isFewest };
     }
 
@@ -142,9 +142,9 @@ public sealed class FixDrill
         [.. set.SelectMany(place => Offered[place].Pairs)];
 
     private string LabelOf(string name) =>
-        Scenario.Parameters.FirstOrDefault(parameter => Same(parameter.Name, name))?.Label ?? name;
+        Scenario.Parameters.FirstOrDefault(parameter => AreEqual(parameter.Name, name))?.Label ?? name;
 
-    private static bool Same(string one, string other) => string.Equals(one, other, StringComparison.Ordinal);
+    private static bool AreEqual(string left, string right) => string.Equals(left, right, StringComparison.Ordinal);
 }
 
 /// <summary>A change of settings that the learner can apply to fix a scenario.</summary>

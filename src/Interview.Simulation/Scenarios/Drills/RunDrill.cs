@@ -78,7 +78,7 @@ public sealed class RunDrill : BreakDrill
         // Steps and faults after the violation don't count toward the limits.
         playback.GoTo(length);
         var faults = FaultCount.Of(playback.Trace);
-        var isWithin = faults.IsWithin(Limits.Faults) && (Limits.Steps is not { } most || length <= most);
+        var isWithin = faults.IsWithin(Limits.Faults) && (Limits.Steps is not { } max || length <= max);
         var steps = length == 1 ? "1 step" : $"{length} steps";
         var with = faults == FaultBudget.None ? string.Empty : $", with {FaultCount.InWords(faults)}";
         var reason = breaks ? $"The run breaks it in {steps}{with}." : $"After {steps}, the invariant still holds.";

@@ -47,8 +47,8 @@ internal sealed class SettingsSpace
     }
 
     /// <summary>Counts the parameters whose values differ between two sets of settings.</summary>
-    public static int Changes(IScenario scenario, Settings one, Settings other) => scenario.Parameters.Count(
-        parameter => !string.Equals(one.Text(parameter.Name), other.Text(parameter.Name), StringComparison.Ordinal));
+    public static int Changes(IScenario scenario, Settings left, Settings right) => scenario.Parameters.Count(
+        parameter => !string.Equals(left.Text(parameter.Name), right.Text(parameter.Name), StringComparison.Ordinal));
 
     /// <summary>Enumerates the ways to change a given number of parameters, starting at an index.</summary>
     private IEnumerable<ImmutableArray<KeyValuePair<string, string>>> Change(int from, int changes)
@@ -91,7 +91,7 @@ internal sealed class SettingsSpace
         WholeNumber whole => Spread(whole.Min, whole.Max).Select(number => Text((int)number)),
         DecimalNumber number => Spread(number.Min, number.Max).Select(Text),
         Switch => [Switch.On, Switch.Off],
-        OneOf one => one.Values,
+        OneOf choice => choice.Values,
         _ => [],
     };
 

@@ -124,7 +124,7 @@ public sealed class DualWriteScenario : IPlayableScenario
                 "effect-once",
                 run.Effects == (run.IsPublished ? 1 : 0),
                 $"The event is delivered {Times(run.Deliveries)}, and the user gets "
-                + $"{SpokenFigure.Count(run.Effects, "email")}.")
+                + $"{ProseNumber.Count(run.Effects, "email")}.")
             .Build(run.Trace);
     }
 

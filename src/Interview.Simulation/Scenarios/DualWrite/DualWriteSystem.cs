@@ -114,13 +114,13 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         return Can(
             name,
             state with { Service = state.Service + 1, HasRow = true },
-            telling => telling.Exchange(Service, Database, Sentence(name), done));
+            writer => writer.Exchange(Service, Database, Sentence(name), done));
     }
 
     private static GuardedCommand<DualWriteState> Publish(DualWriteState state) => Can(
         "the service publishes the event",
         state with { Service = state.Service + 1, Published = 1 },
-        telling => telling.Exchange(
+        writer => writer.Exchange(
             Service, Broker, "The service publishes the event.", "The event is in the broker's log."));
 
     private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
@@ -132,7 +132,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         }
         else if (state.Relay == RelayStep.Fetch)
         {
-            yield return Can(Fetches, state with { Relay = RelayStep.Publish }, telling => telling.Exchange(
+            yield return Can(Fetches, state with { Relay = RelayStep.Publish }, writer => writer.Exchange(
                 Database, Relay, "The database hands out the change.", "The relay reads it."));
         }
         else if (state.Relay == RelayStep.Publish)
@@ -140,13 +140,13 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
             yield return Can(
                 "the relay publishes the event",
                 state with { Relay = RelayStep.Mark, Published = state.Published + 1 },
-                telling => telling.Exchange(
+                writer => writer.Exchange(
                     Relay, Broker, "The relay publishes the event.", "The event is in the broker's log."));
         }
         else if (state.Relay == RelayStep.Mark)
         {
-            yield return Can("the relay notes that it has published", state with { Relay = RelayStep.Idle }, telling =>
-                telling.Exchange(Relay, Database, "The relay notes that it has published.", "The note is stored."));
+            yield return Can("the relay notes that it has published", state with { Relay = RelayStep.Idle }, writer =>
+                writer.Exchange(Relay, Database, "The relay notes that it has published.", "The note is stored."));
             const string Name = "the relay crashes before it has noted that";
             var down = state with { Relay = RelayStep.Down, RelayCrashes = state.RelayCrashes - 1 };
             yield return state.RelayCrashes > 0
@@ -177,6 +177,6 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         yield return Can(
             "the broker delivers the event",
             state with { Delivered = state.Delivered + 1, Effects = state.Effects + (applies ? 1 : 0) },
-            telling => telling.Exchange(Broker, Consumer, "The broker delivers the event.", done));
+            writer => writer.Exchange(Broker, Consumer, "The broker delivers the event.", done));
     }
 }

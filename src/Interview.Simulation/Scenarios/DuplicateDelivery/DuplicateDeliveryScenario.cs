@@ -147,7 +147,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
                 ? ProgramRun.Of(space.System, wrong.Turns)
                 : ProgramRun.InTurn(space.System);
             return builder
-                .Verdict("exactly-once", space.Wrong.IsZero, Reason(space))
+                .Verdict("exactly-once", space.Wrong.IsZero, Explain(space))
                 .Build(run.Trace, run.Choices);
         }
 
@@ -198,7 +198,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
         _ => $"applied {times} times",
     };
 
-    private static string Reason(ScheduleSpace space) => space.Wrong.IsZero
+    private static string Explain(ScheduleSpace space) => space.Wrong.IsZero
         ? $"All {space.Total} schedules apply the effect once."
         : $"{space.Wrong} of {space.Total} schedules apply it twice: both checks pass before either mark.";
 }

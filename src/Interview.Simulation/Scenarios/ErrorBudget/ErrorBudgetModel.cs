@@ -66,10 +66,10 @@ internal sealed class ErrorBudgetModel
         All.Value.Numerator * _budget.Objective.Denominator >= _budget.Objective.Numerator * All.Value.Denominator;
 
     /// <summary>The combined availability of all dependencies, formatted as a percentage.</summary>
-    public string UpTogether => SpokenFigure.RoundedPercent(All.Value.ToDouble(), _budget.Objective.ToDouble());
+    public string UpTogether => ProseNumber.RoundedPercent(All.Value.ToDouble(), _budget.Objective.ToDouble());
 
     /// <summary>The dependency downtime, formatted for comparison with the budget and the incident.</summary>
-    public string MinutesOfDependencies => SpokenFigure.Rounded(
+    public string MinutesOfDependencies => ProseNumber.Rounded(
         UsedByDependencies.Value.ToDouble(), Minutes.Value.ToDouble(), Minus(Minutes.Value, Used.Value).ToDouble());
 
     public void AddFacts(RunBuilder run, ulong seed)
@@ -82,7 +82,7 @@ internal sealed class ErrorBudgetModel
             Number.ToFactValue(UsedShare, 4),
             new FormulaStep(
                 "The minutes used, divided by the budget.",
-                $"{Figure.Of(Used.Value)} / {Figure.Of(Minutes.Value)} = {Figure.Of(UsedShare)}"));
+                $"{Figure.Format(Used.Value)} / {Figure.Format(Minutes.Value)} = {Figure.Format(UsedShare)}"));
         run.Fact(ErrorBudgetScenario.BurnRate, Number.ToFactValue(rate.Value, 2), rate.Steps);
         run.Fact(
             ErrorBudgetScenario.HoursToEmpty,
@@ -110,16 +110,16 @@ internal sealed class ErrorBudgetModel
             Number.ToFactValue(Left, 3),
             new FormulaStep(
                 "The budget minus what the incident and the dependencies use.",
-                $"{Figure.Of(Minutes.Value)} - {Figure.Of(Used.Value)} - {Figure.Of(UsedByDependencies.Value)} = "
-                + Figure.Of(Left)));
+                $"{Figure.Format(Minutes.Value)} - {Figure.Format(Used.Value)} - {Figure.Format(UsedByDependencies.Value)} = "
+                + Figure.Format(Left)));
     }
 
     private void Judge(RunBuilder run)
     {
         run.Verdict(
             ErrorBudgetScenario.IncidentFits, IncidentFits,
-            $"{Percent(_budget.Objective)} allows {SpokenFigure.Count(FormatMinutes(Minutes.Value), "minute")} in "
-            + $"{WindowDays} days. The incident uses {SpokenFigure.Count(FormatMinutes(Used.Value), "minute")}, and the "
+            $"{Percent(_budget.Objective)} allows {ProseNumber.Count(FormatMinutes(Minutes.Value), "minute")} in "
+            + $"{WindowDays} days. The incident uses {ProseNumber.Count(FormatMinutes(Used.Value), "minute")}, and the "
             + $"dependencies use {MinutesOfDependencies}.");
         run.Verdict(
             ErrorBudgetScenario.DependenciesFit, DependenciesFit,
@@ -128,10 +128,10 @@ internal sealed class ErrorBudgetModel
             + $"the objective of {Percent(_budget.Objective)}.");
     }
 
-    public static string Percent(Fraction share) => SpokenFigure.Percent(share.ToDouble(), 6);
+    public static string Percent(Fraction share) => ProseNumber.Percent(share.ToDouble(), 6);
 
     /// <summary>Formats a number of minutes for use in a sentence.</summary>
-    public static string FormatMinutes(Fraction minutes) => SpokenFigure.Of(minutes.ToDouble(), 3);
+    public static string FormatMinutes(Fraction minutes) => ProseNumber.Of(minutes.ToDouble(), 3);
 
     private static Fraction Minus(Fraction from, Fraction taken) => Fraction.Of(
         (from.Numerator * taken.Denominator) - (taken.Numerator * from.Denominator),

@@ -124,6 +124,6 @@ public sealed class ErrorBudgetScenario : IScenario
         var model = new ErrorBudgetModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run, seed);
-        return run.Build(ErrorBudgetTrace.Of(model));
+        return run.Build(ErrorBudgetTrace.Build(model));
     }
 }

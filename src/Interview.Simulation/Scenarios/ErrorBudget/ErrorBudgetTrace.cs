@@ -30,7 +30,7 @@ internal sealed class ErrorBudgetTrace
         };
     }
 
-    public static Trace Of(ErrorBudgetModel model)
+    public static Trace Build(ErrorBudgetModel model)
     {
         var run = new ErrorBudgetTrace(model);
         run.Request();
@@ -97,10 +97,10 @@ internal sealed class ErrorBudgetTrace
             }
 
             SetTime(minutes);
-            var left = SpokenFigure.Of(Math.Max(0, budget - used), 2);
+            var left = ProseNumber.Of(Math.Max(0, budget - used), 2);
             _trace.Add(
                 Service, TraceEventKind.Local,
-                $"After {SpokenFigure.Count(Figure.Of(minutes), "minute")}, {SpokenFigure.Count(left, "minute")} of "
+                $"After {ProseNumber.Count(Figure.Format(minutes), "minute")}, {ProseNumber.Count(left, "minute")} of "
                 + $"budget {(left == "1" ? "is" : "are")} left.",
                 new StateChange("budget", left));
         }
@@ -115,9 +115,9 @@ internal sealed class ErrorBudgetTrace
         _trace.Add(
             Service, TraceEventKind.Local,
             $"In {_model.WindowDays} days, the dependencies are down for "
-            + $"{SpokenFigure.Count(_model.MinutesOfDependencies, "minute")}, and the budget is "
+            + $"{ProseNumber.Count(_model.MinutesOfDependencies, "minute")}, and the budget is "
             + $"{ErrorBudgetModel.FormatMinutes(_model.Minutes.Value)}.",
-            new StateChange("budget", SpokenFigure.Of(left, 2)));
+            new StateChange("budget", ProseNumber.Of(left, 2)));
         return left;
     }
 

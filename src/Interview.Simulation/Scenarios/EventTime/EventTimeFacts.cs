@@ -25,21 +25,21 @@ internal static class EventTimeFacts
             EventTimeScenario.Settled,
             Number.ToFactValue(model.SettledSeconds),
             new FormulaStep("From the end of 12:00 to its last result.", $"{model.SettledSeconds} s"));
-        run.Verdict(EventTimeScenario.MinutesAreRight, model.Holds, Reason(model));
+        run.Verdict(EventTimeScenario.MinutesAreRight, model.Holds, Explain(model));
     }
 
-    public static string Reason(EventTimeModel model) => model switch
+    public static string Explain(EventTimeModel model) => model switch
     {
         { Holds: true } => "Every minute ends up with its 600 plays.",
         { Misplaced: > 0 } =>
-            $"{SpokenFigure.Of(model.Misplaced)} plays are counted in the wrong minute.",
-        { Dropped: > 0 } => $"{SpokenFigure.Of(model.Dropped)} plays came too late, and aren't counted.",
+            $"{ProseNumber.Of(model.Misplaced)} plays are counted in the wrong minute.",
+        { Dropped: > 0 } => $"{ProseNumber.Of(model.Dropped)} plays came too late, and aren't counted.",
         _ => "The chart adds up all results for a minute, so a minute that was corrected shows too many plays.",
     };
 
     private static FormulaStep ShownStep(EventTimeModel model, PlayedMinute minute)
     {
-        var (first, shown) = (SpokenFigure.Of(model.FirstResult(minute)), SpokenFigure.Of(model.GetFinalCount(minute)));
+        var (first, shown) = (ProseNumber.Of(model.FirstResult(minute)), ProseNumber.Of(model.GetFinalCount(minute)));
         return model.Results == 1
             ? new FormulaStep("The only result for 12:00.", shown)
             : new FormulaStep("The chart's total after combining the results for 12:00.", $"{first}, …, 600: {shown}");

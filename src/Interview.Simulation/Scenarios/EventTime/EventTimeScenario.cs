@@ -101,6 +101,6 @@ public sealed class EventTimeScenario : IScenario
         var model = new EventTimeModel(settings);
         var run = new RunBuilder(this, settings, seed);
         EventTimeFacts.AddFacts(run, model);
-        return run.Build(EventTimeTrace.Of(model));
+        return run.Build(EventTimeTrace.Build(model));
     }
 }

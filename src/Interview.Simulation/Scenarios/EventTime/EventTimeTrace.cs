@@ -33,7 +33,7 @@ internal sealed class EventTimeTrace
 
     private bool HasTunnel => _model.Exit > EventTimeModel.Entry;
 
-    public static Trace Of(EventTimeModel model)
+    public static Trace Build(EventTimeModel model)
     {
         var run = new EventTimeTrace(model);
         foreach (var cut in run.GetChangeTimes())
@@ -44,7 +44,7 @@ internal sealed class EventTimeTrace
 
         if (!model.Holds)
         {
-            run._trace.Add(Chart, TraceEventKind.Violation, EventTimeFacts.Reason(model));
+            run._trace.Add(Chart, TraceEventKind.Violation, EventTimeFacts.Explain(model));
         }
 
         return run._trace.Build();
@@ -104,7 +104,7 @@ internal sealed class EventTimeTrace
         {
             var sent = _trace.Add(
                 Job, TraceEventKind.Send,
-                $"The job sends {SpokenFigure.Count(_model.Corrections, "corrected result")}.");
+                $"The job sends {ProseNumber.Count(_model.Corrections, "corrected result")}.");
             _trace.Receive(
                 Chart, sent, "The chart takes in the new totals.",
                 [.. _minutes.Where(minute => minute.Fate == PlayFate.Corrections).Select(Shown)]);
@@ -114,7 +114,7 @@ internal sealed class EventTimeTrace
     private string Backlog() => _model switch
     {
         { CountsByArrival: true } => "The job counts them for the minute in which they arrive.",
-        { Dropped: > 0 } => $"The job drops {SpokenFigure.Of(_model.Dropped)} of them, because they're too late.",
+        { Dropped: > 0 } => $"The job drops {ProseNumber.Of(_model.Dropped)} of them, because they're too late.",
         _ => "The job counts them for the minutes in which they happened.",
     };
 
@@ -122,7 +122,7 @@ internal sealed class EventTimeTrace
     {
         foreach (var minute in _minutes.Where(minute => _model.FirstResultAt(minute) == _now))
         {
-            var plays = SpokenFigure.Of(_model.FirstResult(minute));
+            var plays = ProseNumber.Of(_model.FirstResult(minute));
             var sent = _trace.Add(
                 Job, TraceEventKind.Send, $"The job sends the result for {minute.Clock}: {plays} plays.");
             _trace.Receive(
@@ -131,11 +131,11 @@ internal sealed class EventTimeTrace
         }
     }
 
-    private StateChange Shown(PlayedMinute minute) => new(minute.Clock, SpokenFigure.Of(_model.GetFinalCount(minute)));
+    private StateChange Shown(PlayedMinute minute) => new(minute.Clock, ProseNumber.Of(_model.GetFinalCount(minute)));
 
     private void Report(int lane, string who, int plays, string received)
     {
-        var sent = _trace.Add(lane, TraceEventKind.Send, $"{who} reports {SpokenFigure.Count(plays, "play")}.");
+        var sent = _trace.Add(lane, TraceEventKind.Send, $"{who} reports {ProseNumber.Count(plays, "play")}.");
         _trace.Receive(Job, sent, received);
     }
 }

@@ -89,11 +89,11 @@ public sealed class FailoverLossScenario : IPlayableScenario
         var lost = Losses.Lost(rate, behind);
         return new RunBuilder(this, settings, seed)
             .Fact("lost", Number(lost.Value), lost.Steps)
-            .Fact("behind", Number(behind), new FormulaStep(Why(mode, behind), $"{Figure.Of(behind, 6)} s"))
+            .Fact("behind", Number(behind), new FormulaStep(Why(mode, behind), $"{Figure.Format(behind, 6)} s"))
             .Fact("copies", new WholeValue(mode == "async" ? 1 : 2), new FormulaStep(
                 "The leader, and the replicas that it waits for.", mode == "async" ? "1 + 0 = 1" : "1 + 1 = 2"))
-            .Verdict("acknowledged-survive", lost.Value == 0, Reason(rate, behind, lost.Value, mode))
-            .Build(FailoverLossTrace.Of(rate, settings.Number(Lag), mode, settings.Text(Promoted), behind > 0));
+            .Verdict("acknowledged-survive", lost.Value == 0, Explain(rate, behind, lost.Value, mode))
+            .Build(FailoverLossTrace.Build(rate, settings.Number(Lag), mode, settings.Text(Promoted), behind > 0));
     }
 
     /// <inheritdoc/>
@@ -112,13 +112,13 @@ public sealed class FailoverLossScenario : IPlayableScenario
         _ => "The new leader has every acknowledged write.",
     };
 
-    private static string Reason(int rate, decimal behind, decimal lost, string mode)
+    private static string Explain(int rate, decimal behind, decimal lost, string mode)
     {
-        var count = lost == 1 ? "1 acknowledged write is" : $"{SpokenFigure.Of(lost, 3)} acknowledged writes are";
+        var count = lost == 1 ? "1 acknowledged write is" : $"{ProseNumber.Of(lost, 3)} acknowledged writes are";
         return lost == 0
             ? $"None is lost. {Why(mode, behind)}"
             : $"{count} lost{(decimal.IsInteger(lost) ? "" : " on average")}: the new leader is "
-                + $"{Figure.Of(behind, 6)} s behind at {SpokenFigure.Of(rate)} writes a second.";
+                + $"{Figure.Format(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
     }
 
     private static FactValue Number(decimal number) => decimal.IsInteger(number)

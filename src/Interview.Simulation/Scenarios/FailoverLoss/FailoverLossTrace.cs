@@ -32,7 +32,7 @@ internal sealed class FailoverLossTrace
 
     private bool Waits => _mode != "async";
 
-    public static Trace Of(int rate, decimal lag, string mode, string promoted, bool isBehind)
+    public static Trace Build(int rate, decimal lag, string mode, string promoted, bool isBehind)
     {
         // The leader has run for two seconds more than the lag.
         var run = new FailoverLossTrace(mode);
@@ -126,7 +126,7 @@ internal sealed class FailoverLossTrace
                 leader, TraceEventKind.Violation,
                 lost == 1
                     ? $"1 acknowledged write is gone: write {last}."
-                    : $"{SpokenFigure.Of(lost)} acknowledged writes are gone, up to write {last}.");
+                    : $"{ProseNumber.Of(lost)} acknowledged writes are gone, up to write {last}.");
         }
         else
         {

@@ -42,7 +42,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         { IsDown: false } =>
         [
             Write(state), Copy(state, 1), Copy(state, 2), Acknowledge(state),
-            Can("the leader dies", state with { IsDown = true }, telling => Die(telling, state)),
+            Can("the leader dies", state with { IsDown = true }, writer => Die(writer, state)),
         ],
         { Leader: 0 } => [Promote(state, 1), Promote(state, 2)],
         _ => [],
@@ -60,15 +60,15 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         }
 
         var next = state with { Sent = write };
-        return Can(name, hasLag ? next : next with { Near = write, Far = write }, telling =>
+        return Can(name, hasLag ? next : next with { Near = write, Far = write }, writer =>
         {
-            telling.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.");
+            writer.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.");
             for (var replica = 1; replica <= 2; replica++)
             {
-                telling.Send(Leader, Sending(replica, write), $"L sends write {write} to R{replica}.");
+                writer.Send(Leader, Sending(replica, write), $"L sends write {write} to R{replica}.");
                 if (!hasLag)
                 {
-                    telling.Receive(replica + 1, Sending(replica, write), $"R{replica} stores write {write} at once.");
+                    writer.Receive(replica + 1, Sending(replica, write), $"R{replica} stores write {write} at once.");
                 }
             }
         });
@@ -83,7 +83,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
             : Can(
                 name,
                 replica == 1 ? state with { Near = write } : state with { Far = write },
-                telling => telling.Receive(replica + 1, Sending(replica, write), $"{name}."));
+                writer => writer.Receive(replica + 1, Sending(replica, write), $"{name}."));
     }
 
     private GuardedCommand<FailoverState> Acknowledge(FailoverState state)
@@ -101,19 +101,19 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
             _ when write > state.Sent =>
                 Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged."),
             _ when copies < write => Cannot(name, state, $"It waits until {wanted} has write {write}."),
-            _ => Can(name, state with { Acknowledged = write }, telling =>
-                telling.Exchange(Leader, Client, Sentence(name), $"The client counts on write {write}.")),
+            _ => Can(name, state with { Acknowledged = write }, writer =>
+                writer.Exchange(Leader, Client, Sentence(name), $"The client counts on write {write}.")),
         };
     }
 
-    private static void Die(TraceWriter telling, FailoverState state)
+    private static void Die(TraceWriter writer, FailoverState state)
     {
-        telling.AddEvent(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
+        writer.AddEvent(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
         for (var replica = 1; replica <= 2; replica++)
         {
             for (var write = state.Has(replica) + 1; write <= state.Sent; write++)
             {
-                telling.Drop(replica + 1, Sending(replica, write), $"Write {write} does not reach R{replica}.");
+                writer.Drop(replica + 1, Sending(replica, write), $"Write {write} does not reach R{replica}.");
             }
         }
     }
@@ -123,18 +123,18 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         var (name, other) = ($"R{replica} becomes the leader", 3 - replica);
         return WhyNot(state, replica, other) is { } reason
             ? Cannot(name, state, reason)
-            : Can(name, state with { Leader = replica }, telling =>
+            : Can(name, state with { Leader = replica }, writer =>
             {
                 if (mode == "majority-log")
                 {
-                    telling.Exchange(
+                    writer.Exchange(
                         replica + 1, other + 1, $"R{replica} asks R{other} for its vote.", $"R{other} votes for it.");
-                    telling.Send(other + 1, string.Empty, $"R{other} sends its vote.");
-                    telling.Receive(replica + 1, string.Empty, $"R{replica} has two of three votes and leads.");
+                    writer.Send(other + 1, string.Empty, $"R{other} sends its vote.");
+                    writer.Receive(replica + 1, string.Empty, $"R{replica} has two of three votes and leads.");
                 }
                 else
                 {
-                    telling.AddEvent(replica + 1, Sentence(name));
+                    writer.AddEvent(replica + 1, Sentence(name));
                 }
             });
     }

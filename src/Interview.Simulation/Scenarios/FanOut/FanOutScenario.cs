@@ -103,7 +103,7 @@ public sealed class FanOutScenario : IScenario
         var (helps, hedges) = (p <= Hedged, settings.Text(Hedging) == AfterP95);
         var call = hedges && helps
             ? Request.Hedged(p)
-            : new Explained<double>(p, [new("Only the first copy matters.", $"p = {Figure.Of(p)}")]);
+            : new Explained<double>(p, [new("Only the first copy matters.", $"p = {Figure.Format(p)}")]);
         var width = settings.Whole(Width);
         var request = new Request(call.Value, width, Math.Min(settings.Whole(Spare), width - 1));
         var slow = request.SlowRequest;
@@ -112,7 +112,7 @@ public sealed class FanOutScenario : IScenario
         var random = new Xoshiro256(seed);
         var percentile = new FormulaStep(
             "The 95th percentile is fast when at most 5% of the calls are slow.",
-            $"{Figure.Of(p)} {(helps ? "<=" : ">")} {Figure.Of(Hedged)}");
+            $"{Figure.Format(p)} {(helps ? "<=" : ">")} {Figure.Format(Hedged)}");
         var extra = hedges ? Hedged * width : 0;
         return new RunBuilder(this, settings, seed)
             .Fact(
@@ -124,16 +124,18 @@ public sealed class FanOutScenario : IScenario
                 ExtraCalls, Number.ToFactValue(extra, 2),
                 new FormulaStep("One call in twenty exceeds the 95th percentile.",
                     hedges ? $"0.05 x {width}" : "no hedge"))
-            .Verdict(P99Fast, holds, Reason(request, slow.Value, holds, hedges && !helps))
-            .Build(FanOutTrace.Of(request, hedges, helps, holds, random));
+            .Verdict(P99Fast, holds, Explain(request, slow.Value, holds, hedges && !helps))
+            .Build(FanOutTrace.Build(request, hedges, helps, holds, random));
     }
 
-    private static string Reason(Request request, double slow, bool holds, bool isTooLate)
+    private static string Explain(Request request, double slow, bool holds, bool isTooLate)
     {
         var spare = request.Spare == 0 ? "every one" : $"all but {request.Spare}";
-        var late = isTooLate ? " The hedge does not fire in time: more than 5% of the calls are slow." : string.Empty;
-        return $"With {Figure.Of(100 * request.Slow)}% slow calls and a wait for {spare} of "
-            + $"{SpokenFigure.Count(request.Calls, "server")}, {SpokenFigure.RoundedPercent(slow, SlowAllowed)} of the "
-            + $"requests are slow, {(holds ? "not more" : "more")} than 1%.{late}";
+        var lateNote = isTooLate
+            ? " The hedge does not fire in time: more than 5% of the calls are slow."
+            : string.Empty;
+        return $"With {Figure.Format(100 * request.Slow)}% slow calls and a wait for {spare} of "
+            + $"{ProseNumber.Count(request.Calls, "server")}, {ProseNumber.RoundedPercent(slow, SlowAllowed)} of the "
+            + $"requests are slow, {(holds ? "not more" : "more")} than 1%.{lateNote}";
     }
 }

@@ -34,7 +34,7 @@ internal sealed class FanOutTrace
         ]);
     }
 
-    public static Trace Of(Request request, bool hedges, bool helps, bool holds, Xoshiro256 random)
+    public static Trace Build(Request request, bool hedges, bool helps, bool holds, Xoshiro256 random)
     {
         // Even without a violation, a slow first call shows the benefit of a timely hedge.
         var run = new FanOutTrace(request, isSlow: !holds || (hedges && helps && request.Slow > 0), random);
@@ -48,7 +48,7 @@ internal sealed class FanOutTrace
     {
         _trace.AtMicroseconds = 0;
         var others = _request.Calls > _servers ? $", of which S1 to S{_servers} are shown" : string.Empty;
-        var servers = SpokenFigure.Count(_request.Calls, "server");
+        var servers = ProseNumber.Count(_request.Calls, "server");
         _trace.Add(Client, TraceEventKind.Invoke, $"The request asks {servers}{others}.");
         var sent = Enumerable.Range(1, _servers)
             .Select(server => _trace.Add(Client, TraceEventKind.Send, $"The client asks S{server}."))
@@ -82,7 +82,7 @@ internal sealed class FanOutTrace
         var milliseconds = (_trace.AtMicroseconds ?? 0) / 1000;
         _trace.Add(
             Client, TraceEventKind.Return,
-            $"The request is answered after {SpokenFigure.Of(milliseconds)} ms{missing}.");
+            $"The request is answered after {ProseNumber.Of(milliseconds)} ms{missing}.");
         if (!holds)
         {
             _trace.Add(Client, TraceEventKind.Violation, "The request is slow, and so are more than 1 in 100.");
@@ -103,7 +103,7 @@ internal sealed class FanOutTrace
         _trace.AtMicroseconds = Late;
         if (_request.Spare > 0)
         {
-            var others = SpokenFigure.Count(_request.Spare, "other server");
+            var others = ProseNumber.Count(_request.Spare, "other server");
             _trace.Add(Client, TraceEventKind.Local, $"S{_slow} and {others} are slow.");
         }
 

@@ -46,8 +46,8 @@ internal sealed class FeedFanOutModel
     public bool Holds => Operations <= Capacity;
 
     public string Reason =>
-        $"Together, that's {SpokenFigure.Of(Operations, 1)} operations a second, and the feed store can do "
-        + $"{SpokenFigure.Of(Capacity)}.";
+        $"Together, that's {ProseNumber.Of(Operations, 1)} operations a second, and the feed store can do "
+        + $"{ProseNumber.Of(Capacity)}.";
 
     /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>
     public decimal OperationsOf(AccountSize size) => PerSecond(WorkPerDay(size));
@@ -61,7 +61,7 @@ internal sealed class FeedFanOutModel
             ToFactValue(Operations),
             new FormulaStep(
                 "Inserts and lookups together.",
-                $"{SpokenFigure.Of(Inserts, 1)} + {SpokenFigure.Of(Lookups, 1)} = {SpokenFigure.Of(Operations, 1)}"));
+                $"{ProseNumber.Of(Inserts, 1)} + {ProseNumber.Of(Lookups, 1)} = {ProseNumber.Of(Operations, 1)}"));
         var largest = Sizes.LastOrDefault(size => !size.IsPulled)?.Followers ?? 0;
         run.Fact(
             FeedFanOutScenario.LargestPost,
@@ -73,8 +73,8 @@ internal sealed class FeedFanOutModel
             cheapest is null ? new WordValue(PushEverything) : Number.ToFactValue(cheapest.Followers),
             new FormulaStep(
                 "It's cheaper to look up accounts that post more often than their followers open their feeds.",
-                $"{string.Join(", ", Sizes.Select(size => SpokenFigure.Of(size.Posts, 2)))} posts a day, and "
-                + SpokenFigure.Count(_visits, "visit")));
+                $"{string.Join(", ", Sizes.Select(size => ProseNumber.Of(size.Posts, 2)))} posts a day, and "
+                + ProseNumber.Count(_visits, "visit")));
         run.Verdict(FeedFanOutScenario.StoreKeepsUp, Holds, Reason);
     }
 
@@ -100,10 +100,10 @@ internal sealed class FeedFanOutModel
         ImmutableArray<FormulaStep> steps =
         [
             .. Sizes.Where(size => size.IsPulled == isPulled).Select(size => new FormulaStep(
-                $"Accounts with {SpokenFigure.Of(size.Followers)} followers are {done}.",
-                $"{SpokenFigure.Of(size.Accounts)} x {SpokenFigure.Of(size.Followers)} x "
-                + $"{SpokenFigure.Of(isPulled ? _visits : size.Posts, 2)} / {SpokenFigure.Of(SecondsPerDay)} = "
-                + SpokenFigure.Of(OperationsOf(size), 1))),
+                $"Accounts with {ProseNumber.Of(size.Followers)} followers are {done}.",
+                $"{ProseNumber.Of(size.Accounts)} x {ProseNumber.Of(size.Followers)} x "
+                + $"{ProseNumber.Of(isPulled ? _visits : size.Posts, 2)} / {ProseNumber.Of(SecondsPerDay)} = "
+                + ProseNumber.Of(OperationsOf(size), 1))),
         ];
         return steps.IsEmpty ? [new($"No accounts are {done}.", "0")] : steps;
     }

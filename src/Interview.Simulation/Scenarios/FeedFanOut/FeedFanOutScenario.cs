@@ -108,6 +108,6 @@ public sealed class FeedFanOutScenario : IScenario
         var model = new FeedFanOutModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(FeedFanOutTrace.Of(model));
+        return run.Build(FeedFanOutTrace.Build(model));
     }
 }

@@ -8,18 +8,18 @@ internal static class FeedFanOutTrace
 {
     private const int Feeds = 0;
 
-    public static Trace Of(FeedFanOutModel model)
+    public static Trace Build(FeedFanOutModel model)
     {
         var trace = new TraceBuilder(
         [
             new Lane("Feeds", "feed store"),
-            .. model.Sizes.Select(size => new Lane($"{SpokenFigure.Of(size.Followers)} followers", "accounts")),
+            .. model.Sizes.Select(size => new Lane($"{ProseNumber.Of(size.Followers)} followers", "accounts")),
         ]);
         var total = 0m;
         foreach (var (i, size) in model.Sizes.Index())
         {
             total += model.OperationsOf(size);
-            AddTier(trace, i + 1, size, model.OperationsOf(size), new StateChange("total", SpokenFigure.Of(total, 1)));
+            AddTier(trace, i + 1, size, model.OperationsOf(size), new StateChange("total", ProseNumber.Of(total, 1)));
         }
 
         trace.Add(Feeds, model.Holds ? TraceEventKind.Local : TraceEventKind.Violation, model.Reason);
@@ -28,20 +28,20 @@ internal static class FeedFanOutTrace
 
     private static void AddTier(TraceBuilder trace, int lane, AccountSize size, decimal operations, StateChange total)
     {
-        var (followers, work) = (SpokenFigure.Of(size.Followers), SpokenFigure.Of(operations, 1));
+        var (followers, work) = (ProseNumber.Of(size.Followers), ProseNumber.Of(operations, 1));
         if (size.IsPulled)
         {
             var asked = trace.Add(
                 Feeds, TraceEventKind.Send,
                 $"Whenever someone opens the feed, accounts with {followers} followers are looked up.", total);
-            trace.Receive(lane, asked, $"That's {SpokenFigure.Count(work, "lookup")} a second.");
+            trace.Receive(lane, asked, $"That's {ProseNumber.Count(work, "lookup")} a second.");
         }
         else
         {
             var posted = trace.Add(
                 lane, TraceEventKind.Send,
                 $"Each post by an account with {followers} followers is copied into {followers} feeds.");
-            trace.Receive(Feeds, posted, $"That's {SpokenFigure.Count(work, "insert")} a second.", total);
+            trace.Receive(Feeds, posted, $"That's {ProseNumber.Count(work, "insert")} a second.", total);
         }
     }
 }

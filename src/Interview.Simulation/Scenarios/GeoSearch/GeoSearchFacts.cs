@@ -11,7 +11,7 @@ internal static class GeoSearchFacts
 
     public static void AddFacts(RunBuilder run, GeoSearchModel model)
     {
-        var (density, cells) = (Figure.Of(model.Density), Figure.Of(model.Cells));
+        var (density, cells) = (Figure.Format(model.Density), Figure.Format(model.Cells));
         run.Fact(GeoSearchScenario.Missed, Chance(model.Missed), MissedSteps(model));
         run.Fact(GeoSearchScenario.Cells, Number.ToFactValue(model.Cells, 3), CellsStep(model));
         run.Fact(
@@ -19,7 +19,7 @@ internal static class GeoSearchFacts
             Number.ToFactValue(model.Compared, 3),
             new FormulaStep(
                 "Drivers per cell, times the cells that are read.",
-                $"{density} x {cells} = {Figure.Of(model.Compared)}"));
+                $"{density} x {cells} = {Figure.Format(model.Compared)}"));
         run.Fact(
             GeoSearchScenario.None,
             Chance(model.None),
@@ -27,21 +27,21 @@ internal static class GeoSearchFacts
                 ? new FormulaStep("The search continues until it finds a driver.", "0")
                 : new FormulaStep(
                     "The chance that all cells read are empty.",
-                    $"exp(-{density} x {cells}) = {Figure.Of(model.None)}"));
+                    $"exp(-{density} x {cells}) = {Figure.Format(model.None)}"));
         run.Fact(
             GeoSearchScenario.Nearest,
             Number.ToFactValue(model.NearestMeters, 1),
             new FormulaStep(
                 "Half a kilometer divided by the square root of the drivers per square kilometer.",
-                $"500 / sqrt({Figure.Of(model.DriversPerSquareKm)}) = {Figure.Of(model.NearestMeters)}"));
-        run.Verdict(GeoSearchScenario.NearestIsFound, model.Holds, Reason(model));
+                $"500 / sqrt({Figure.Format(model.DriversPerSquareKm)}) = {Figure.Format(model.NearestMeters)}"));
+        run.Verdict(GeoSearchScenario.NearestIsFound, model.Holds, Explain(model));
     }
 
-    public static string Reason(GeoSearchModel model) => model switch
+    public static string Explain(GeoSearchModel model) => model switch
     {
         { IsExact: true } => "The search stops only when no unread cell can hold a closer driver.",
         { Missed: < 0.0001 } => "Fewer than 1 in 10,000 searches miss the nearest driver.",
-        _ => $"{SpokenFigure.Percent(model.Missed, 2)} of the searches miss the nearest driver, and the limit is 1%.",
+        _ => $"{ProseNumber.Percent(model.Missed, 2)} of the searches miss the nearest driver, and the limit is 1%.",
     };
 
     private static FactValue Chance(double chance) => Number.ToFactValue(chance < MinProbability ? 0 : chance, 4);
@@ -53,13 +53,13 @@ internal static class GeoSearchFacts
             return [new FormulaStep("The search stops only when no unread cell can hold a closer driver.", "0")];
         }
 
-        var axis = Figure.Of(model.MissedOnAxis(model.LastRing));
+        var axis = Figure.Format(model.MissedOnAxis(model.LastRing));
         return
         [
             new FormulaStep(
                 "Along one axis, the chance that the nearest driver is outside the cells read.",
                 $"1 - (F({model.LastRing + 1}) - F({model.LastRing})) = {axis}"),
-            new FormulaStep("For both axes.", $"1 - (1 - {axis})^2 = {Figure.Of(model.Missed)}"),
+            new FormulaStep("For both axes.", $"1 - (1 - {axis})^2 = {Figure.Format(model.Missed)}"),
         ];
     }
 
@@ -72,9 +72,10 @@ internal static class GeoSearchFacts
                 : new FormulaStep("The rider's own cell, and the eight around it.", "1 + 8 = 9");
         }
 
-        var (first, second) = (Figure.Of(model.GetContinueProbability(0)), Figure.Of(model.GetContinueProbability(1)));
+        var (first, second) =
+            (Figure.Format(model.GetContinueProbability(0)), Figure.Format(model.GetContinueProbability(1)));
         return new FormulaStep(
             "Each ring has eight more cells than the one before, and is weighted by the chance that it's read.",
-            $"1 + 8 x {first} + 16 x {second} + … = {Figure.Of(model.Cells)}");
+            $"1 + 8 x {first} + 16 x {second} + … = {Figure.Format(model.Cells)}");
     }
 }

@@ -91,6 +91,6 @@ public sealed class GeoSearchScenario : IScenario
         var model = new GeoSearchModel(settings);
         var run = new RunBuilder(this, settings, seed);
         GeoSearchFacts.AddFacts(run, model);
-        return run.Build(GeoSearchTrace.Of(model));
+        return run.Build(GeoSearchTrace.Build(model));
     }
 }

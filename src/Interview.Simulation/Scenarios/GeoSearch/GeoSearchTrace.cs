@@ -23,7 +23,7 @@ internal sealed class GeoSearchTrace
         ]);
     }
 
-    public static Trace Of(GeoSearchModel model)
+    public static Trace Build(GeoSearchModel model)
     {
         var run = new GeoSearchTrace(model);
         var ring = 0;
@@ -70,10 +70,10 @@ internal sealed class GeoSearchTrace
             var missed = _model.Drivers[^1];
             _trace.Add(
                 missed.Ring + 1, TraceEventKind.Violation,
-                $"Driver {missed.Name} is only {FormatDistance(missed)}. {GeoSearchFacts.Reason(_model)}");
+                $"Driver {missed.Name} is only {FormatDistance(missed)}. {GeoSearchFacts.Explain(_model)}");
         }
     }
 
     private string FormatDistance(FreeDriver driver) =>
-        $"{SpokenFigure.Of(driver.Tenths * _model.CellMeters / 10)} m away";
+        $"{ProseNumber.Of(driver.Tenths * _model.CellMeters / 10)} m away";
 }

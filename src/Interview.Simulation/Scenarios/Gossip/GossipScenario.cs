@@ -118,30 +118,30 @@ public sealed class GossipScenario : IScenario
                 [
                     .. steps,
                     new(
-                        $"P applied {SpokenFigure.Count(deadline, "time")}, starting from one informed node.",
-                        $"{Figure.Of(chance)}"),
+                        $"P applied {ProseNumber.Count(deadline, "time")}, starting from one informed node.",
+                        $"{Figure.Format(chance)}"),
                 ],
                 Sample(rumour, deadline, drawn))
             .Fact(AlmostSure, Number.ToFactValue(sure), [.. steps, new("P applied until the chance is 99%.",
-                SpokenFigure.Count(sure, "time"))])
+                ProseNumber.Count(sure, "time"))])
             .Fact(Contacts, Number.ToFactValue(contacts), new FormulaStep(
                 "The fan-out, up to the number of other nodes.",
                 $"min({settings.Whole(Fanout)}, {nodes} - 1) = {contacts}"))
             .Verdict(
                 InTime, sure <= deadline,
-                $"After {SpokenFigure.Count(deadline, "round")}, all nodes know with a chance of {FormatChance(chance)}; 99% "
-                + $"takes {SpokenFigure.Count(sure, "round")}, and the mean is {Figure.Of(mean.Value, 2)}.")
+                $"After {ProseNumber.Count(deadline, "round")}, all nodes know with a chance of {FormatChance(chance)}; 99% "
+                + $"takes {ProseNumber.Count(sure, "round")}, and the mean is {Figure.Format(mean.Value, 2)}.")
             .Verdict(
                 LoadConstant, holds: true,
                 $"Each of the {nodes} nodes contacts at most {contacts} in a round; that number does not grow with the "
                 + "group.")
-            .Build(GossipTrace.Of(rumour, Spread(rumour, deadline, sure <= deadline, random), deadline,
+            .Build(GossipTrace.Build(rumour, Spread(rumour, deadline, sure <= deadline, random), deadline,
                 sure <= deadline));
     }
 
     /// <summary>Formats a probability as a percentage, never rounding up to 100%.</summary>
     private static string FormatChance(double chance) =>
-        chance is > 0.9999 and < 1 ? "over 99.99%" : SpokenFigure.Percent(chance, 2);
+        chance is > 0.9999 and < 1 ? "over 99.99%" : ProseNumber.Percent(chance, 2);
 
     internal static Rumour CreateRumor(Settings settings)
     {

@@ -36,7 +36,7 @@ internal sealed class GossipTrace
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
     }
 
-    public static Trace Of(
+    public static Trace Build(
         Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds, int deadline, bool holds)
     {
         var run = new GossipTrace(rumour, rounds);
@@ -71,7 +71,7 @@ internal sealed class GossipTrace
                 _trace.Add(
                     0, TraceEventKind.Local,
                     $"After round {round + 1}, {known} of {_rumor.Nodes} nodes know; {contacts - learnt.Length} of "
-                    + $"{SpokenFigure.Count(contacts, "contact")} brought no news.");
+                    + $"{ProseNumber.Count(contacts, "contact")} brought no news.");
             }
         }
     }
@@ -83,14 +83,14 @@ internal sealed class GossipTrace
             var known = 1 + _rounds.Sum(round => round.Length);
             _trace.Add(
                 Array.IndexOf(_nodes, missed), TraceEventKind.Violation,
-                $"Time is up after {SpokenFigure.Count(deadline, "round")}: {known} of {_rumor.Nodes} nodes know, and "
+                $"Time is up after {ProseNumber.Count(deadline, "round")}: {known} of {_rumor.Nodes} nodes know, and "
                 + $"N{missed + 1} doesn't.");
         }
         else
         {
             _trace.Add(
                 0, TraceEventKind.Violation,
-                $"This time, {SpokenFigure.Count(deadline, "round")} will do, but not in 99 of 100 cases.");
+                $"This time, {ProseNumber.Count(deadline, "round")} will do, but not in 99 of 100 cases.");
         }
     }
 

@@ -73,20 +73,20 @@ internal sealed class HealthChecksModel
     public bool Holds =>
         ErrorShare.Numerator * _objective.Denominator <= _objective.Numerator * ErrorShare.Denominator;
 
-    public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the {Figure.Of(Detection)} s "
+    public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the {Figure.Format(Detection)} s "
         + $"until it is removed. Clients see {FormatCount(Visible, "error")}, {ErrorShareText} of the "
-        + $"{SpokenFigure.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
+        + $"{ProseNumber.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
         + $"the {Percent(_objective)} allowed.";
 
     private string ErrorShareText => ErrorShare.ToDouble() is > 0 and < MinShareShown
         ? Percent(ErrorShare)
-        : SpokenFigure.RoundedPercent(ErrorShare.ToDouble(), _objective.ToDouble());
+        : ProseNumber.RoundedPercent(ErrorShare.ToDouble(), _objective.ToDouble());
 
     /// <summary>Formats a count with its noun, such as <c>6,000 requests</c>.</summary>
     public static string FormatCount(Fraction number, string noun) =>
         number.ToDouble() is > 0 and < 1
             ? $"less than one {noun}"
-            : SpokenFigure.Count(SpokenFigure.Of(number.ToDouble(), 0), noun);
+            : ProseNumber.Count(ProseNumber.Of(number.ToDouble(), 0), noun);
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
@@ -100,7 +100,7 @@ internal sealed class HealthChecksModel
             ? new FormulaStep("Failed requests count as failed checks.", $"threshold = {Checks.Threshold}")
             : new FormulaStep(
                 "Its share of the requests until then.",
-                $"{Rate} x {_share.Value} x {Checks.LongestSeconds.Value} s = {Figure.Of(Failed)}");
+                $"{Rate} x {_share.Value} x {Checks.LongestSeconds.Value} s = {Figure.Format(Failed)}");
         run.Fact(
             HealthChecksScenario.Detection,
             Number.ToFactValue(Detection, 3),
@@ -120,7 +120,7 @@ internal sealed class HealthChecksModel
             HealthChecksScenario.FailedOnAverage,
             Number.ToFactValue(average, 2),
             [.. mean.Steps, new("Its share of the requests until then.", $"{Rate} x {_share.Value} x "
-                + $"{Figure.Of(mean.Value)} s = {Figure.Of(average)}")]);
+                + $"{Figure.Format(mean.Value)} s = {Figure.Format(average)}")]);
         AddErrorFacts(run);
     }
 
@@ -131,18 +131,18 @@ internal sealed class HealthChecksModel
             Number.ToFactValue(Visible, 2),
             Retries
                 ? new FormulaStep("Every failed request succeeds on a healthy server.", "0")
-                : new FormulaStep("Every failed request is an error.", Figure.Of(Visible)));
+                : new FormulaStep("Every failed request is an error.", Figure.Format(Visible)));
         run.Fact(
             HealthChecksScenario.ErrorShare,
             new DecimalValue(ErrorShare.ToDouble(), 6),
-            new FormulaStep("As a share of one hour's requests.", $"{Figure.Of(Visible)} / ({Rate} x 3600) = "
+            new FormulaStep("As a share of one hour's requests.", $"{Figure.Format(Visible)} / ({Rate} x 3600) = "
                 + $"{Percent(ErrorShare)}"));
         run.Verdict(HealthChecksScenario.WithinObjective, Holds, Reason);
     }
 
     private static string Percent(Fraction share) => share.ToDouble() is > 0 and < MinShareShown
-        ? $"less than {SpokenFigure.Percent(MinShareShown, 4)}"
-        : SpokenFigure.Percent(share.ToDouble(), 4);
+        ? $"less than {ProseNumber.Percent(MinShareShown, 4)}"
+        : ProseNumber.Percent(share.ToDouble(), 4);
 
     private static Fraction Times(Fraction share, long factor) =>
         Fraction.Of(share.Numerator * factor, share.Denominator);

@@ -126,6 +126,6 @@ public sealed class HealthChecksScenario : IScenario
         var model = new HealthChecksModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run, seed);
-        return run.Build(HealthChecksTrace.Of(model));
+        return run.Build(HealthChecksTrace.Build(model));
     }
 }

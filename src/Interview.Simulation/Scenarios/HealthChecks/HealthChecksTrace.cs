@@ -23,7 +23,7 @@ internal sealed class HealthChecksTrace
         _model = model;
     }
 
-    public static Trace Of(HealthChecksModel model)
+    public static Trace Build(HealthChecksModel model)
     {
         var run = new HealthChecksTrace(model);
         run._trace.AtMicroseconds = 0;
@@ -61,7 +61,7 @@ internal sealed class HealthChecksTrace
     {
         _trace.AtMicroseconds = (long)Math.Round(_model.Detection.ToDouble() * 1_000_000);
         var why = _model.StopsByRequests
-            ? $"it has failed {SpokenFigure.Count(_model.Checks.Threshold, "request")}"
+            ? $"it has failed {ProseNumber.Count(_model.Checks.Threshold, "request")}"
             : "too many checks have failed";
         _trace.Add(
             Balancer, TraceEventKind.Local, $"The balancer removes S1: {why}.", new StateChange("S1", "removed"));

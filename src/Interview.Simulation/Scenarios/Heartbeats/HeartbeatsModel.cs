@@ -59,7 +59,7 @@ internal sealed class HeartbeatsModel
     public Explained<Fraction>? BetweenAlarms { get; }
 
     /// <summary>The detection time, formatted for comparison with the time allowed and the pause.</summary>
-    public string DetectionText => SpokenFigure.Rounded(Detection, Target, Pause);
+    public string DetectionText => ProseNumber.Rounded(Detection, Target, Pause);
 
     public bool SuspectsPause => Pause >= Detection;
 
@@ -83,7 +83,7 @@ internal sealed class HeartbeatsModel
             BetweenAlarms is { } heartbeats
                 ? Number.ToFactValue(heartbeats.Value.ToDouble() * Interval, 2)
                 : new WordValue(Never),
-            [.. steps, new("Each takes an interval.", $"x {Figure.Of(Interval)} s")]);
+            [.. steps, new("Each takes an interval.", $"x {Figure.Format(Interval)} s")]);
         run.Fact(
             HeartbeatsScenario.PauseSuspected,
             new YesNoValue(SuspectsPause),
@@ -99,7 +99,7 @@ internal sealed class HeartbeatsModel
         run.Verdict(HeartbeatsScenario.LiveKept, KeepsLive, LiveReason());
     }
 
-    public static string Text(double number) => Figure.Of(number);
+    public static string Text(double number) => Figure.Format(number);
 
     private ImmutableArray<FormulaStep> DetectionSteps() => IsPhi
         ? PhiSilence.Steps
@@ -112,7 +112,7 @@ internal sealed class HeartbeatsModel
         var alarms = BetweenAlarms is not { } between
             ? "No heartbeat is lost, so there is no false alarm."
             : $"With a loss of {Text((double)_loss)}%, {InARow} lost once in "
-                + $"{SpokenTime.Of(between.Value.ToDouble() * Interval)} on average, {(AlarmsTooOften ? "" : "not ")}"
+                + $"{ProseTime.Format(between.Value.ToDouble() * Interval)} on average, {(AlarmsTooOften ? "" : "not ")}"
                 + "more often than once a day.";
         return $"{alarms} A pause of {Text(Pause)} s is {(SuspectsPause ? "suspected" : "not suspected")}: the "
             + $"detector waits {DetectionText} s.";

@@ -132,6 +132,6 @@ public sealed class HeartbeatsScenario : IScenario
         var model = new HeartbeatsModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(HeartbeatsTrace.Of(model));
+        return run.Build(HeartbeatsTrace.Build(model));
     }
 }

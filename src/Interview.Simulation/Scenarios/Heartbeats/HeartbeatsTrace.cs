@@ -27,7 +27,7 @@ internal sealed class HeartbeatsTrace
         _model = model;
     }
 
-    public static Trace Of(HeartbeatsModel model)
+    public static Trace Build(HeartbeatsModel model)
     {
         var run = new HeartbeatsTrace(model);
         run._trace.AtMicroseconds = 0;

@@ -120,17 +120,17 @@ public sealed class HotKeyScenario : IScenario
             .Fact("times-fair", new DecimalValue(hottest.Value * model.Shards, 2), new FormulaStep(
                 "The hottest shard's share divided by the fair share.",
                 $"{Figure.Percent(hottest.Value, 4)} / {Figure.Percent(fair, 4)} = "
-                + Figure.Of(hottest.Value * model.Shards, 2)))
+                + Figure.Format(hottest.Value * model.Shards, 2)))
             .Fact("capacity", new DecimalValue(model.Capacity, 4), new FormulaStep(
                 "Each shard's capacity, based on the configured shard count.",
                 $"{settings.Text(Headroom)} / {settings.Text(Shards)} = {Figure.Percent(model.Capacity, 4)}"))
             .Fact("gathers", new WholeValue(model.Parts), new FormulaStep(
                 "The number of sub-keys for the hot key.", $"{model.Parts}"))
-            .Verdict("within-capacity", model.Holds, Reason(model))
-            .Build(HotKeyTrace.Of(model, seed));
+            .Verdict("within-capacity", model.Holds, Explain(model))
+            .Build(HotKeyTrace.Build(model, seed));
     }
 
-    internal static string Reason(HotKeyModel model) =>
-        $"The hottest shard gets {SpokenFigure.Percent(model.Loads.HottestShare.Value, 2)} of all requests and can "
-        + $"serve {SpokenFigure.Percent(model.Capacity, 2)}{(model.Holds ? "" : ": it's overloaded")}.";
+    internal static string Explain(HotKeyModel model) =>
+        $"The hottest shard gets {ProseNumber.Percent(model.Loads.HottestShare.Value, 2)} of all requests and can "
+        + $"serve {ProseNumber.Percent(model.Capacity, 2)}{(model.Holds ? "" : ": it's overloaded")}.";
 }

@@ -13,7 +13,7 @@ internal static class HotKeyTrace
     private const int Hot = 2;
     private const int Other = 3;
 
-    public static Trace Of(HotKeyModel model, ulong seed)
+    public static Trace Build(HotKeyModel model, ulong seed)
     {
         var random = new Xoshiro256(seed).Split();
         var trace = new TraceBuilder(
@@ -28,7 +28,7 @@ internal static class HotKeyTrace
         }
 
         trace.Add(
-            Hot, model.Holds ? TraceEventKind.Local : TraceEventKind.Violation, HotKeyScenario.Reason(model));
+            Hot, model.Holds ? TraceEventKind.Local : TraceEventKind.Violation, HotKeyScenario.Explain(model));
         return trace.Build();
     }
 
@@ -43,7 +43,7 @@ internal static class HotKeyTrace
     {
         0 => "no other shard",
         1 => "the other shard",
-        _ => $"the other {SpokenFigure.Of(others)} shards",
+        _ => $"the other {ProseNumber.Of(others)} shards",
     };
 
     private static void Ask(TraceBuilder trace, HotKeyModel model, Xoshiro256 random)

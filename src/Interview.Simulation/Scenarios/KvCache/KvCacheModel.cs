@@ -79,11 +79,12 @@ internal sealed class KvCacheModel
 
     private void Admit()
     {
-        var held = CachedTokens;
-        while (_queue is [var next, ..] && _running.Count < _maxRunning && held + next.Tokens + _running.Count < Memory)
+        var cached = CachedTokens;
+        while (_queue is [var next, ..] && _running.Count < _maxRunning
+            && cached + next.Tokens + _running.Count < Memory)
         {
             LongestPause = Math.Max(LongestPause, Steps - next.PausedAt ?? 0);
-            held += next.Tokens;
+            cached += next.Tokens;
             _queue.RemoveAt(0);
             _running.Add(next);
         }

@@ -82,10 +82,10 @@ internal sealed class KvCacheScenario : IScenario
     {
         var model = new KvCacheModel(settings);
         var reason = model.Preempted == 0
-            ? $"The cache holds at most {SpokenFigure.Of(model.States.Max(state => state.Tokens))} of "
-                + $"{SpokenFigure.Of(model.Memory)} tokens."
+            ? $"The cache holds at most {ProseNumber.Of(model.States.Max(state => state.Tokens))} of "
+                + $"{ProseNumber.Of(model.Memory)} tokens."
             : "The cache runs full, "
-                + $"and {SpokenFigure.Count(model.Preempted, "answer")} must stop until there's room again.";
+                + $"and {ProseNumber.Count(model.Preempted, "answer")} must stop until there's room again.";
         return new RunBuilder(this, settings, seed)
             .Fact(Running, new WholeValue(model.States.Max(state => state.Running)))
             .Fact(Preempted, new WholeValue(model.Preempted))
@@ -93,15 +93,15 @@ internal sealed class KvCacheScenario : IScenario
             .Fact(LongestPause, Seconds(model.LongestPause), InSeconds(model.LongestPause))
             .Fact(Done, Seconds(model.Steps), InSeconds(model.Steps))
             .Verdict(NoPause, model.Preempted == 0, reason)
-            .Build(TraceOf(model));
+            .Build(BuildTrace(model));
     }
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * KvCacheModel.SecondsPerStep, 2);
 
     private static FormulaStep InSeconds(int steps) =>
-        new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Of(steps * KvCacheModel.SecondsPerStep)}");
+        new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Format(steps * KvCacheModel.SecondsPerStep)}");
 
-    private static Trace TraceOf(KvCacheModel model)
+    private static Trace BuildTrace(KvCacheModel model)
     {
         const long MicrosecondsPerStep = 20_000;
         var trace =
@@ -110,8 +110,8 @@ internal sealed class KvCacheScenario : IScenario
         trace.Deliver(
             0,
             1,
-            $"The server starts {SpokenFigure.Count(first.Running, "request")}.",
-            $"That takes {SpokenFigure.Of(first.Tokens)} tokens of the cache.",
+            $"The server starts {ProseNumber.Count(first.Running, "request")}.",
+            $"That takes {ProseNumber.Of(first.Tokens)} tokens of the cache.",
             Batched(first));
         if (model.States.Find(state => state.Paused > 0) is { } full)
         {

@@ -11,7 +11,7 @@ internal static class LastItemProgram
 {
     private const string Guarded = "update qty = qty - 1 when qty >= 1; update sold = sold + 1";
 
-    public static ProgramSystem Of(Settings settings)
+    public static ProgramSystem Build(Settings settings)
     {
         var (stock, style) = (settings.Whole(LastItemScenario.Stock), settings.Text(LastItemScenario.Style));
         var program = ProgramText.Parse(

@@ -125,13 +125,13 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
                 $"max(20, {Text(story.WriteOfAMs)} + 5) = {Text(story.HorizonMs)} s"))
             .Verdict("tokens-in-order", !story.AppliesSmallerAfterLarger, Order(story))
             .Verdict("no-lost-write", story.Lost is null, Loss(story))
-            .Build(LeaseAndFenceTrace.Of(story));
+            .Build(LeaseAndFenceTrace.Build(story));
     }
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new LeaseSystem(LeaseStory.Of(settings)).ToModel();
 
-    internal static string Text(long milliseconds) => Figure.Of(milliseconds / 1000m, 3);
+    internal static string Text(long milliseconds) => Figure.Format(milliseconds / 1000m, 3);
 
     private static FactValue Seconds(long milliseconds) => milliseconds % 1000 == 0
         ? new WholeValue((int)(milliseconds / 1000))

@@ -23,7 +23,7 @@ internal sealed class LeaseAndFenceTrace
         _story = story;
     }
 
-    public static Trace Of(LeaseStory story)
+    public static Trace Build(LeaseStory story)
     {
         var run = new LeaseAndFenceTrace(story);
         run.Grant(A, LeaseStory.TokenOfA);
@@ -128,7 +128,7 @@ internal sealed class LeaseAndFenceTrace
     private static string Answer(StorageStep step, string name) => step switch
     {
         { Kind: StorageStepKind.Announce } => "Storage notes the token.",
-        { Kind: StorageStepKind.Read } => $"Storage shows {name} {LeaseWords.ValueOf(step.Before.Value)}.",
+        { Kind: StorageStepKind.Read } => $"Storage shows {name} {LeaseText.ValueOf(step.Before.Value)}.",
         { Applied: true } => $"Storage applies the write of {name}.",
         _ => $"Storage refuses token {step.Token}: it has seen token {step.Before.HighestToken}.",
     };

@@ -43,12 +43,12 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
             Arrive(state),
             state.Faults == 0
                 ? new(lost, "This run allows only one fault.", state, _ => { })
-                : new(lost, Refusal: null, after, telling =>
+                : new(lost, Refusal: null, after, writer =>
                 {
-                    telling.Drop(Storage, Name, $"{char.ToUpperInvariant(lost[0])}{lost[1..]}.");
+                    writer.Drop(Storage, Name, $"{char.ToUpperInvariant(lost[0])}{lost[1..]}.");
                     if (awaits)
                     {
-                        telling.AddEvent(B, "B waits for an answer that does not come.");
+                        writer.AddEvent(B, "B waits for an answer that does not come.");
                     }
                 }),
         ];
@@ -59,7 +59,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         var (accepts, awaits) = (state.Storage.Accepts(Token), Kind != StorageStepKind.Write);
         var name = (Kind, accepts) switch
         {
-            (StorageStepKind.Read, _) => $"storage shows {Name} {LeaseWords.ValueOf(state.Storage.Value)}",
+            (StorageStepKind.Read, _) => $"storage shows {Name} {LeaseText.ValueOf(state.Storage.Value)}",
             (_, false) => $"storage refuses token {Token}: it has seen token {state.Storage.HighestToken}",
             (StorageStepKind.Announce, _) => $"storage notes token {Token}",
             _ => $"storage applies the write of {Name}, token {Token}",
@@ -70,17 +70,17 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
             StorageStepKind.Read => state with { Known = state.Storage.Value, B = HolderStep.Works },
             _ => ApplyWrite(state),
         };
-        return new(name, Refusal: null, next, telling =>
+        return new(name, Refusal: null, next, writer =>
         {
-            telling.Receive(Storage, Name, $"{char.ToUpperInvariant(name[0])}{name[1..]}.");
+            writer.Receive(Storage, Name, $"{char.ToUpperInvariant(name[0])}{name[1..]}.");
             if (awaits)
             {
-                telling.Send(Storage, "answer", "Storage answers B.");
-                telling.Receive(B, "answer", "B gets the answer.");
+                writer.Send(Storage, "answer", "Storage answers B.");
+                writer.Receive(B, "answer", "B gets the answer.");
             }
             else
             {
-                telling.SetData(new LeaseEvent.WriteResult(accepts));
+                writer.SetData(new LeaseEvent.WriteResult(accepts));
             }
         });
     }

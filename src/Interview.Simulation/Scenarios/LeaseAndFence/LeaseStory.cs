@@ -95,8 +95,8 @@ public sealed class LeaseStory
             var applied = kind == StorageStepKind.Write && storage.Accepts(token);
             var known = token == TokenOfB ? knownToB : null;
             var loses = applied && storage.Value is { } old && old != known && old != NameOf(token) ? old : null;
-            var late = applied && storage.Value is not null && storage.HighestToken > token;
-            steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, late, loses));
+            var isStale = applied && storage.Value is not null && storage.HighestToken > token;
+            steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, loses));
             knownToB = kind == StorageStepKind.Read ? storage.Value : knownToB;
             storage = after;
         }

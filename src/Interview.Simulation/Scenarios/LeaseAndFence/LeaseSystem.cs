@@ -37,12 +37,12 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
     public override long? TimeOf(LeaseState before, LeaseState after) => 1000 * after.AtMs;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
-        telling.Send(Locks, "grant", $"The lock service grants the lease to A, token {LeaseStory.TokenOfA}.");
-        telling.Receive(A, "grant", "A has the lease.");
-        telling.Send(B, "wait", "B asks for the lease.");
-        telling.Receive(Locks, "wait", "The lock service lets B wait.");
+        writer.Send(Locks, "grant", $"The lock service grants the lease to A, token {LeaseStory.TokenOfA}.");
+        writer.Receive(A, "grant", "A has the lease.");
+        writer.Send(B, "wait", "B asks for the lease.");
+        writer.Receive(Locks, "wait", "The lock service lets B wait.");
     }
 
     public override IEnumerable<StateChange> Shown(LeaseState state, int lane) => lane switch
@@ -50,13 +50,13 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         Locks =>
         [
             new("holder", state.B == HolderStep.Waits ? "A" : "B"),
-            new("lease of A ends", LeaseWords.Time(_times.EndOfLease(state))),
+            new("lease of A ends", LeaseText.Time(_times.EndOfLease(state))),
         ],
-        A => [new("token", $"{LeaseStory.TokenOfA}"), new("state", LeaseWords.Describe(state.A))],
+        A => [new("token", $"{LeaseStory.TokenOfA}"), new("state", LeaseText.Describe(state.A))],
         B =>
         [
             new("token", state.B == HolderStep.Waits ? "none" : $"{LeaseStory.TokenOfB}"),
-            new("state", LeaseWords.Describe(state.B)),
+            new("state", LeaseText.Describe(state.B)),
             new("has read", state.Known ?? "nothing"),
         ],
         _ =>
@@ -73,8 +73,8 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         var isA = dueA <= story.HorizonMs && (dueA < dueB || (dueA == dueB && state.B == HolderStep.Works));
         var isB = dueB <= story.HorizonMs && !isA;
         var request = LeaseRequest.Of(state)?.Commands(state) ?? [];
-        var ofA = isA && !isInFlight ? ActA(state with { AtMs = dueA }) : LeaseWords.WhyNotA(state, dueA);
-        var ofB = isB && !isInFlight ? ActB(state with { AtMs = dueB }) : LeaseWords.WhyNotB(state, dueB);
+        var ofA = isA && !isInFlight ? ActA(state with { AtMs = dueA }) : LeaseText.WhyNotA(state, dueA);
+        var ofB = isB && !isInFlight ? ActB(state with { AtMs = dueB }) : LeaseText.WhyNotB(state, dueB);
         return [.. request, .. ofA, .. ofB, .. Crash(state, A, state.A), .. Crash(state, B, state.B)];
     }
 
@@ -83,11 +83,11 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         switch (now.A)
         {
             case HolderStep.Works when now.AtMs < story.PausedAtMs:
-                yield return Can("A renews its lease", now with { Renewals = now.Renewals + 1 }, telling =>
+                yield return Can("A renews its lease", now with { Renewals = now.Renewals + 1 }, writer =>
                 {
-                    telling.Send(A, "renewal", "A renews its lease.");
-                    telling.SetData(new LeaseEvent.Renewal());
-                    telling.Receive(Locks, "renewal", "The lock service counts the time to live of A from now.");
+                    writer.Send(A, "renewal", "A renews its lease.");
+                    writer.SetData(new LeaseEvent.Renewal());
+                    writer.Receive(Locks, "renewal", "The lock service counts the time to live of A from now.");
                 });
                 break;
             case HolderStep.Paused:
@@ -118,14 +118,14 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
         yield return now.AtMs < _times.EndOfLease(now) || story.WriteOfAMs == story.PausedAtMs
             ? Write(now, Looks)
-            : Cannot(Looks, now, $"A sees that its lease ended at {LeaseWords.Time(_times.EndOfLease(now))}.");
+            : Cannot(Looks, now, $"A sees that its lease ended at {LeaseText.Time(_times.EndOfLease(now))}.");
     }
 
     private static GuardedCommand<LeaseState> Write(LeaseState now, string name) =>
-        Can(name, now with { A = HolderStep.Written }, telling =>
+        Can(name, now with { A = HolderStep.Written }, writer =>
         {
-            telling.Send(A, "A", $"{name}, token {LeaseStory.TokenOfA}.");
-            telling.SetData(new LeaseEvent.Request(StorageStepKind.Write, LeaseStory.TokenOfA));
+            writer.Send(A, "A", $"{name}, token {LeaseStory.TokenOfA}.");
+            writer.SetData(new LeaseEvent.Request(StorageStepKind.Write, LeaseStory.TokenOfA));
         });
 
     private IEnumerable<GuardedCommand<LeaseState>> ActB(LeaseState now)
@@ -134,25 +134,26 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         {
             var first = story.Announces ? HolderStep.Announces : HolderStep.Reads;
             var name = $"B acquires the lease with token {LeaseStory.TokenOfB}";
-            yield return Can(name, now with { B = first }, telling =>
+            yield return Can(name, now with { B = first }, writer =>
             {
-                telling.AddEvent(Locks, TraceEventKind.Timer, "The lease of A is over.");
-                telling.Send(Locks, "grant", $"The lock service grants the lease to B, token {LeaseStory.TokenOfB}.");
-                telling.Receive(B, "grant", "B has the lease.");
+                writer.AddEvent(Locks, TraceEventKind.Timer, "The lease of A is over.");
+                writer.Send(Locks, "grant", $"The lock service grants the lease to B, token {LeaseStory.TokenOfB}.");
+                writer.Receive(B, "grant", "B has the lease.");
             });
         }
         else
         {
             var (name, next, kind) = now.B switch
             {
-                HolderStep.Announces => ("B shows its token to storage", HolderStep.Announced, StorageStepKind.Announce),
+                HolderStep.Announces =>
+                    ("B shows its token to storage", HolderStep.Announced, StorageStepKind.Announce),
                 HolderStep.Reads => ("B reads from storage", HolderStep.Asked, StorageStepKind.Read),
                 _ => ("B writes to storage", HolderStep.Written, StorageStepKind.Write),
             };
-            yield return Can(name, now with { B = next }, telling =>
+            yield return Can(name, now with { B = next }, writer =>
             {
-                telling.Send(B, "B", $"{name}, token {LeaseStory.TokenOfB}.");
-                telling.SetData(new LeaseEvent.Request(kind, LeaseStory.TokenOfB));
+                writer.Send(B, "B", $"{name}, token {LeaseStory.TokenOfB}.");
+                writer.SetData(new LeaseEvent.Request(kind, LeaseStory.TokenOfB));
             });
         }
     }

@@ -78,19 +78,19 @@ public sealed class LockOrderScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => SystemOf(settings).ToModel("all-end");
+    public IModel Model(Settings settings) => BuildSystem(settings).ToModel("all-end");
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var system = SystemOf(settings);
+        var system = BuildSystem(settings);
         var space = ScheduleSpace.Of(system);
         var deadlocks = space.CountWhere(state => !system.AllEnded(state));
         var aborts = space.CountWhere(state => state.Threads.Any(thread => thread.Restarts > 0));
         var share = Fraction.Of(deadlocks, space.Total);
 
         // In the example run, a lock request is its own step, to show who waits for whom.
-        var run = ProgramRun.InTurn(SystemOf(settings, Counting.Requests));
+        var run = ProgramRun.InTurn(BuildSystem(settings, Counting.Requests));
         return new RunBuilder(this, settings, seed)
             .Fact("executions", new WholeValue((int)space.Total), ExplainCount("executions", $"{space.Total}"))
             .Fact("deadlocks", new WholeValue((int)deadlocks), ExplainCount("executions with a cycle", $"{deadlocks}"))
@@ -112,7 +112,7 @@ public sealed class LockOrderScenario : IPlayableScenario
             .Build(run.Trace);
     }
 
-    private static ProgramSystem SystemOf(Settings settings, Counting counting = Counting.Executions)
+    private static ProgramSystem BuildSystem(Settings settings, Counting counting = Counting.Executions)
     {
         string[] orders = [settings.Text(First), settings.Text(Second)];
         var threads = orders.Select((order, i) =>

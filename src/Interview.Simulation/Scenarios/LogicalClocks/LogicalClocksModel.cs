@@ -91,34 +91,34 @@ internal sealed class LogicalClocksModel
     /// <summary>Builds the script's trace, ending with a violation if the observer infers a wrong order.</summary>
     public Trace Trace()
     {
-        var telling = new TraceWriter(Lanes);
+        var writer = new TraceWriter(Lanes);
         foreach (var index in Script.Execution)
         {
-            telling.SetState(atMicroseconds: null, _ => Stamps(index));
-            Record(telling, index);
+            writer.SetState(atMicroseconds: null, _ => Stamps(index));
+            Record(writer, index);
         }
 
         return Wrong.IsEmpty
-            ? telling.Build()
-            : telling.Build().With(Script.Events[Wrong[0].Second].Process, TraceEventKind.Violation, Mistake(Wrong[0]));
+            ? writer.Build()
+            : writer.Build().With(Script.Events[Wrong[0].Second].Process, TraceEventKind.Violation, Mistake(Wrong[0]));
     }
 
     /// <summary>Adds an event to a trace: first what it receives, and then each message that it sends.</summary>
-    public void Record(TraceWriter telling, int index)
+    public void Record(TraceWriter writer, int index)
     {
         var process = Script.Events[index].Process;
         if (FindReceived(index) is { } received)
         {
-            telling.Receive(process, received.Name, $"{Describe(index)}.");
+            writer.Receive(process, received.Name, $"{Describe(index)}.");
         }
         else if (!Diagram.ListOutgoing(index).Any())
         {
-            telling.AddEvent(process, $"{Describe(index)}.");
+            writer.AddEvent(process, $"{Describe(index)}.");
         }
 
         foreach (var sent in Diagram.ListOutgoing(index))
         {
-            telling.Send(process, sent.Name, $"{FormatActor(index)} sends {sent.Name}.");
+            writer.Send(process, sent.Name, $"{FormatActor(index)} sends {sent.Name}.");
         }
     }
 

@@ -75,12 +75,12 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
         }
 
         var next = state with { Done = state.Done.With(process, state.Done[process] + 1) };
-        return Can(model.Describe(index), next, telling =>
+        return Can(model.Describe(index), next, writer =>
         {
-            model.Record(telling, index);
+            model.Record(writer, index);
             foreach (var sent in _diagram.ListOutgoing(index).Where(message => message.IsSwitchedOff(_settings)))
             {
-                telling.Drop(_diagram.Events[sent.To].Process, sent.Name, $"With these settings, {sent.Name} is lost.");
+                writer.Drop(_diagram.Events[sent.To].Process, sent.Name, $"With these settings, {sent.Name} is lost.");
             }
         });
     }
@@ -88,5 +88,5 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     private GuardedCommand<ScriptState> Lose(ScriptState state, DiagramMessage message) => Can(
         $"{message.Name} is lost",
         state with { Lost = state.Lost | Bit(message) },
-        telling => telling.Drop(_diagram.Events[message.To].Process, message.Name, $"{message.Name} is lost."));
+        writer => writer.Drop(_diagram.Events[message.To].Process, message.Name, $"{message.Name} is lost."));
 }

@@ -15,7 +15,7 @@ internal static class LostUpdateProgram
     private const string Store = "write x = v + 1";
     private const string Done = "count acknowledged";
 
-    public static ProgramSystem Of(Settings settings)
+    public static ProgramSystem Build(Settings settings)
     {
         var steps = Steps(settings.Text(LostUpdateScenario.Style));
         var body = settings.Whole(LostUpdateScenario.Steps) == 2

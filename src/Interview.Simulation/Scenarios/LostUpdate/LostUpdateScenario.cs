@@ -120,26 +120,26 @@ public sealed class LostUpdateScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => LostUpdateProgram.Of(settings).ToModel("value-is-acknowledged");
+    public IModel Model(Settings settings) => LostUpdateProgram.Build(settings).ToModel("value-is-acknowledged");
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var system = LostUpdateProgram.Of(settings);
+        var system = LostUpdateProgram.Build(settings);
         var space = ScheduleSpace.Of(system);
         var random = new Xoshiro256(seed);
         var builder = new RunBuilder(this, settings, seed);
         LostUpdateFacts.AddFacts(builder, space, settings, random);
         var first = space.ShortestWrong();
-        builder.Verdict("value-is-acknowledged", first is null, Reason(space, first));
+        builder.Verdict("value-is-acknowledged", first is null, Explain(space, first));
         var run = first is null
             ? ProgramRun.InTurn(system)
             : ProgramRun.Of(system, settings.Text(View) == All ? space.Draw(random) : first.Turns);
         return builder.Build(run.Trace, run.Choices);
     }
 
-    private static string Reason(ScheduleSpace space, WrongSchedule? first) => first is null
-        ? $"All {SpokenFigure.Of((long)space.Total)} schedules end with the value that was acknowledged."
-        : $"{SpokenFigure.Of((long)space.Wrong)} of {SpokenFigure.Of((long)space.Total)} schedules lose an "
+    private static string Explain(ScheduleSpace space, WrongSchedule? first) => first is null
+        ? $"All {ProseNumber.Of((long)space.Total)} schedules end with the value that was acknowledged."
+        : $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules lose an "
             + $"acknowledged increment; the first of them is {ScheduleText.Print(space.System.Program, first.Turns)}.";
 }

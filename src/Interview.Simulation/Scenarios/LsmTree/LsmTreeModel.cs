@@ -74,7 +74,7 @@ internal sealed class LsmTreeModel
 
     public void AddFacts(RunBuilder run)
     {
-        var amplification = Figure.Of(WriteAmplification);
+        var amplification = Figure.Format(WriteAmplification);
         run.Fact(LsmTreeScenario.WriteAmplification, Number.ToFactValue(WriteAmplification, 1), AmplificationStep());
         run.Fact(LsmTreeScenario.Runs, new WholeValue(Runs), RunsStep());
         AddSpaceAmplification(run);
@@ -82,7 +82,7 @@ internal sealed class LsmTreeModel
             LsmTreeScenario.Needed,
             Number.ToFactValue(Needed, 1),
             new FormulaStep("The service's write rate times the write amplification.", $"{Rate} x {amplification} = "
-                + Figure.Of(Needed)));
+                + Figure.Format(Needed)));
         run.Fact(
             LsmTreeScenario.Stall,
             StallSeconds is { } seconds ? Number.ToFactValue(seconds, 2) : new WordValue("never"),
@@ -91,7 +91,7 @@ internal sealed class LsmTreeModel
             LsmTreeScenario.Sustained,
             Number.ToFactValue(Sustained, 2),
             new FormulaStep("The disk's bandwidth divided by the write amplification.", $"{Disk} / {amplification} = "
-                + Figure.Of(Sustained)));
+                + Figure.Format(Sustained)));
         run.Verdict(LsmTreeScenario.DiskKeepsUp, KeepsUp, Reason);
     }
 
@@ -106,22 +106,22 @@ internal sealed class LsmTreeModel
             IsTiered
                 ? new FormulaStep(
                     "All levels before a merge, and up to T - 1 more copies of the data on the last.",
-                    $"({Ratio}^{Levels} - 1) / {data} + {Ratio} - 1 = {Figure.Of(space)}")
+                    $"({Ratio}^{Levels} - 1) / {data} + {Ratio} - 1 = {Figure.Format(space)}")
                 : new FormulaStep(
                     "All levels before a merge, divided by the data size.",
-                    $"({Ratio}^{Levels} - 1) / {data} = {Figure.Of(space)}"));
+                    $"({Ratio}^{Levels} - 1) / {data} = {Figure.Format(space)}"));
     }
 
-    private static string Seconds(double seconds) => SpokenFigure.Count(
-        seconds < 10 ? SpokenFigure.Rounded(seconds) : SpokenFigure.Of(seconds, 0), "second");
+    private static string Seconds(double seconds) => ProseNumber.Count(
+        seconds < 10 ? ProseNumber.Rounded(seconds) : ProseNumber.Of(seconds, 0), "second");
 
     private FormulaStep AmplificationStep() => IsTiered
         ? new(
             "The flush, and one merge into each level.",
-            $"1 + {Levels} = {Figure.Of(WriteAmplification)}")
+            $"1 + {Levels} = {Figure.Format(WriteAmplification)}")
         : new(
             "The flush, the merges into each level but the last, and those into the last.",
-            $"1 + ({Levels} - 1) x ({Ratio} + 1) / 2 + ({Ratio} - 1) = {Figure.Of(WriteAmplification)}");
+            $"1 + ({Levels} - 1) x ({Ratio} + 1) / 2 + ({Ratio} - 1) = {Figure.Format(WriteAmplification)}");
 
     private FormulaStep RunsStep() => IsTiered
         ? new("Up to T - 1 runs on each level, and as many new files.", $"({Levels} + 1) x ({Ratio} - 1) = {Runs}")
@@ -130,6 +130,6 @@ internal sealed class LsmTreeModel
     private FormulaStep StallStep() => StallSeconds is { } seconds
         ? new(
             "The allowed compaction debt, divided by how fast it grows.",
-            $"{Debt} x 1000 / ({Figure.Of(Needed)} - {Disk}) = {Figure.Of(seconds)}")
-        : new("The disk keeps up.", $"{Figure.Of(Needed)} <= {Disk}");
+            $"{Debt} x 1000 / ({Figure.Format(Needed)} - {Disk}) = {Figure.Format(seconds)}")
+        : new("The disk keeps up.", $"{Figure.Format(Needed)} <= {Disk}");
 }

@@ -108,6 +108,6 @@ public sealed class LsmTreeScenario : IScenario
         var model = new LsmTreeModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(LsmTreeTrace.Of(model));
+        return run.Build(LsmTreeTrace.Build(model));
     }
 }

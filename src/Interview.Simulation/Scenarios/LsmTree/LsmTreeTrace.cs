@@ -12,7 +12,7 @@ internal static class LsmTreeTrace
     private const int NewFiles = 3;
     private const double MicrosecondsInSecond = 1_000_000;
 
-    public static Trace Of(LsmTreeModel model)
+    public static Trace Build(LsmTreeModel model)
     {
         var trace = new TraceBuilder(
         [

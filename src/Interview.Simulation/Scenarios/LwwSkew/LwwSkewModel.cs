@@ -76,7 +76,7 @@ internal sealed class LwwSkewModel
 
     private long ReadingOfB => new PhysicalClock(0).Read(Ticks(Delay));
 
-    public static string FormatSeconds(decimal seconds) => SpokenFigure.Of(seconds, 12);
+    public static string FormatSeconds(decimal seconds) => ProseNumber.Of(seconds, 12);
 
     private (HybridTime A, HybridTime B) HybridStamps()
     {

@@ -105,8 +105,8 @@ public sealed class LwwSkewScenario : IPlayableScenario
             .Fact("loss-window", new DecimalValue((double)model.LossWindow, model.LossWindow.Scale), WindowStep(model))
             .Fact("stamp-a", new WordValue(model.StampA), SourceStep(model, "A", model.StampA))
             .Fact("stamp-b", new WordValue(model.StampB), SourceStep(model, "B", model.StampB))
-            .Verdict("later-survives", model.LaterSurvives, Reason(model))
-            .Build(LwwSkewTrace.Of(model));
+            .Verdict("later-survives", model.LaterSurvives, Explain(model))
+            .Build(LwwSkewTrace.Build(model));
     }
 
     /// <inheritdoc/>
@@ -134,7 +134,7 @@ public sealed class LwwSkewScenario : IPlayableScenario
             $"max(0, {LwwSkewModel.FormatSeconds(model.Skew)}) = {LwwSkewModel.FormatSeconds(model.LossWindow)}")
         : new FormulaStep("B's timestamp is higher no matter when B writes", $"{model.StampB} > {model.StampA}");
 
-    private static string Reason(LwwSkewModel model) =>
+    private static string Explain(LwwSkewModel model) =>
         $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped {model.StampA} and B's "
         + $"{model.StampB}{(model.AreEqual ? "; they are equal, and by the tie rule" : ", so")} "
         + $"{model.Survivor}'s write survives.";

@@ -18,7 +18,7 @@ internal static class LwwSkewTrace
         .. model.HasOwner ? [new Lane("owner", "owner of the key")] : ImmutableArray<Lane>.Empty,
     ];
 
-    public static Trace Of(LwwSkewModel model)
+    public static Trace Build(LwwSkewModel model)
     {
         var written = (long)(model.Delay * MicrosecondsPerSecond);
         var trace = new TraceBuilder(LanesOf(model)) { AtMicroseconds = 0 };

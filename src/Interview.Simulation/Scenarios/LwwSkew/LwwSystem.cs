@@ -56,11 +56,11 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     private GuardedCommand<LwwState> WriteA(LwwState state) => Can(
         $"A writes, stamped {model.StampA}",
         state with { HasWrittenA = true },
-        telling =>
+        writer =>
         {
             TraceWrite(
-                telling, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
-            telling.Send(A, Heard, "A sends B a message that carries its stamp.");
+                writer, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
+            writer.Send(A, Heard, "A sends B a message that carries its stamp.");
         });
 
     private IEnumerable<GuardedCommand<LwwState>> DeliverMessage(LwwState state)
@@ -69,8 +69,8 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         if (state is { HasWrittenA: true, HasHeard: false })
         {
             yield return model.HasHeard
-                ? Can(Name, state with { HasHeard = true }, telling =>
-                    telling.Receive(B, Heard, "B receives the message of A before it writes."))
+                ? Can(Name, state with { HasHeard = true }, writer =>
+                    writer.Receive(B, Heard, "B receives the message of A before it writes."))
                 : Cannot(Name, state, "With these settings, it arrives too late, after B's write.");
         }
     }
@@ -84,24 +84,24 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
                 Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A."),
             { HasHeard: false } when model.HasHeard =>
                 Cannot(name, state, "With these settings, it hears from A first."),
-            _ => Can(name, state with { HasWrittenB = true }, telling => TraceWrite(
-                telling,
+            _ => Can(name, state with { HasWrittenB = true }, writer => TraceWrite(
+                writer,
                 B,
                 $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time.")),
         };
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
-    private void TraceWrite(TraceWriter telling, int node, string byClock)
+    private void TraceWrite(TraceWriter writer, int node, string byClock)
     {
         if (!model.HasOwner)
         {
-            telling.AddEvent(node, byClock);
+            writer.AddEvent(node, byClock);
             return;
         }
 
         var (name, stamp) = node == A ? ("A", model.StampA) : ("B", model.StampB);
-        telling.Call(node, Owner, (
+        writer.Call(node, Owner, (
             $"{name} sends its write to the owner of the key.", $"The owner numbers it: {stamp}.",
             $"The owner answers {name}: {stamp}.", $"{name} stores its write as {stamp}."));
     }
@@ -113,20 +113,20 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         LwwState After(LwwTransfer next) => to == A ? state with { ToA = next } : state with { ToB = next };
         if (transfer == LwwTransfer.Unsent)
         {
-            yield return Can($"{Lanes[from].Id} sends its write to {name}", After(LwwTransfer.Sent), telling =>
-                telling.Send(from, name, $"{Lanes[from].Id} sends its write to {name}."));
+            yield return Can($"{Lanes[from].Id} sends its write to {name}", After(LwwTransfer.Sent), writer =>
+                writer.Send(from, name, $"{Lanes[from].Id} sends its write to {name}."));
         }
         else if (transfer == LwwTransfer.Sent)
         {
             yield return Can(
                 $"{name} receives {write} and keeps that of {model.Survivor}",
                 After(LwwTransfer.Arrived),
-                telling => telling.Receive(to, name, $"{name} receives {write} and keeps that of {model.Survivor}."));
+                writer => writer.Receive(to, name, $"{name} receives {write} and keeps that of {model.Survivor}."));
             var lost = $"{write} is lost on its way to {name}";
             yield return state.Losses == 0
                 ? Cannot(lost, state, "This run can lose only one message.")
-                : Can(lost, After(LwwTransfer.Unsent) with { Losses = 0 }, telling =>
-                    telling.Drop(to, name, Sentence(lost)));
+                : Can(lost, After(LwwTransfer.Unsent) with { Losses = 0 }, writer =>
+                    writer.Drop(to, name, Sentence(lost)));
         }
     }
 }

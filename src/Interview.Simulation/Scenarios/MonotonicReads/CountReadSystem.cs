@@ -90,19 +90,19 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         var own = second - model.LagOf(replica);
         var passesOn = model.Routing == MonotonicReadsScenario.MaxPosition && own < state.Highest;
         var value = passesOn ? second - model.LagOf(1 - replica) : own;
-        yield return Can(name, After(state, value), telling =>
+        yield return Can(name, After(state, value), writer =>
         {
-            Question(telling, replica, passesOn, value);
-            telling.Receive(Client, string.Empty, $"The client sees {value}.");
+            Question(writer, replica, passesOn, value);
+            writer.Receive(Client, string.Empty, $"The client sees {value}.");
         });
 
         var lost = $"{name}, and the answer is lost";
         yield return state.Losses == 0
             ? Cannot(lost, state, "This run can lose only one response.")
-            : Can(lost, state with { Read = state.Read + 1, Losses = 0 }, telling =>
+            : Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
             {
-                Question(telling, replica, passesOn, value);
-                telling.Drop(Client, string.Empty, "The answer does not reach the client.");
+                Question(writer, replica, passesOn, value);
+                writer.Drop(Client, string.Empty, "The answer does not reach the client.");
             });
     }
 
@@ -110,19 +110,19 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         ? $"Reads alternate between the replicas, and it's {Name(1 - replica)}'s turn."
         : "The client is pinned to A.";
 
-    private static void Question(TraceWriter telling, int replica, bool passesOn, int value)
+    private static void Question(TraceWriter writer, int replica, bool passesOn, int value)
     {
         var (asked, other) = (Name(replica), Name(1 - replica));
-        telling.Exchange(Client, replica + 1, $"The client asks {asked}.", passesOn
+        writer.Exchange(Client, replica + 1, $"The client asks {asked}.", passesOn
             ? $"{asked} is behind what the client has seen."
             : $"{asked} looks up the count.");
         var answers = passesOn ? 1 - replica : replica;
         if (passesOn)
         {
-            telling.Exchange(
+            writer.Exchange(
                 replica + 1, answers + 1, $"{asked} passes the read on to {other}.", $"{other} looks up the count.");
         }
 
-        telling.Send(answers + 1, string.Empty, $"{Name(answers)} answers {value}.");
+        writer.Send(answers + 1, string.Empty, $"{Name(answers)} answers {value}.");
     }
 }

@@ -94,7 +94,7 @@ public sealed class MonotonicReadsScenario : IPlayableScenario
                         + $"{MonotonicReadsModel.Reads} reads {(breaches.Length == 1 ? "is" : "are")} behind an "
                         + "earlier one."
                     : $"The reads show {model.Values}: never less than before.")
-            .Build(MonotonicReadsTrace.Of(model));
+            .Build(MonotonicReadsTrace.Build(model));
     }
 
     /// <inheritdoc/>

@@ -9,7 +9,7 @@ internal static class MonotonicReadsTrace
     private const int Client = 0;
     private const long Second = 1_000_000;
 
-    public static Trace Of(MonotonicReadsModel model)
+    public static Trace Build(MonotonicReadsModel model)
     {
         var trace = new TraceBuilder(
             [new Lane("client", "client"), new Lane("A", "replica"), new Lane("B", "replica")]);

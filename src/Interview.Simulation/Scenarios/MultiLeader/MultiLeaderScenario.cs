@@ -100,8 +100,8 @@ public sealed class MultiLeaderScenario : IPlayableScenario
         }
 
         return builder
-            .Verdict("no-silent-loss", policy != "lww", Reason(policy, lost))
-            .Build(MultiLeaderTrace.Of(policy, delay, random.Split()));
+            .Verdict("no-silent-loss", policy != "lww", Explain(policy, lost))
+            .Build(MultiLeaderTrace.Build(policy, delay, random.Split()));
     }
 
     /// <inheritdoc/>
@@ -111,7 +111,7 @@ public sealed class MultiLeaderScenario : IPlayableScenario
         ? "Concurrent writes are combined, and none is discarded."
         : "Every write follows the one before it.";
 
-    private static string Reason(string policy, double lost) => policy == "lww"
+    private static string Explain(string policy, double lost) => policy == "lww"
         ? $"{Figure.Percent(lost, 2)} of the writes are acknowledged and then discarded for a later timestamp that "
             + "their writers never saw."
         : Why(policy);

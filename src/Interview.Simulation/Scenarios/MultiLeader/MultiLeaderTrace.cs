@@ -26,7 +26,7 @@ internal sealed class MultiLeaderTrace
         _gap = 1 + random.Below((int)_delay - 1);
     }
 
-    public static Trace Of(string policy, int delayMs, Xoshiro256 random)
+    public static Trace Build(string policy, int delayMs, Xoshiro256 random)
     {
         var run = new MultiLeaderTrace(delayMs, random);
         if (policy == "home-region")

@@ -78,11 +78,11 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
         return Can(
             name,
             isEggs ? next with { Eggs = CopyStep.UnderWay } : next with { Milk = CopyStep.UnderWay },
-            telling =>
+            writer =>
             {
-                telling.Exchange(client, at, $"{who} asks the {where} to write {item}.", $"The {where} stores {item}.");
-                telling.Exchange(at, client, $"The {where} acknowledges {item}.", $"{who} counts on its write.");
-                telling.Send(at, item, $"The {where} sends {item} to the {Lanes[West + East - at].Id}.");
+                writer.Exchange(client, at, $"{who} asks the {where} to write {item}.", $"The {where} stores {item}.");
+                writer.Exchange(at, client, $"The {where} acknowledges {item}.", $"{who} counts on its write.");
+                writer.Send(at, item, $"The {where} sends {item} to the {Lanes[West + East - at].Id}.");
             });
     }
 
@@ -96,17 +96,17 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
 
         var knew = state.Eggs != CopyStep.None;
         var next = state with { Milk = CopyStep.Everywhere, IsMilkLater = true, KnewOther = knew };
-        return Can(name, knew ? next with { Eggs = CopyStep.Everywhere } : next, telling =>
+        return Can(name, knew ? next with { Eggs = CopyStep.Everywhere } : next, writer =>
         {
-            telling.Exchange(3, East, "C2 asks the east to write milk.", "The east is not the home of the key.");
-            telling.Exchange(East, West, "The east passes milk on to the west.", "The west orders milk last.");
+            writer.Exchange(3, East, "C2 asks the east to write milk.", "The east is not the home of the key.");
+            writer.Exchange(East, West, "The east passes milk on to the west.", "The west orders milk last.");
             if (state.Eggs == CopyStep.UnderWay)
             {
-                telling.Receive(East, "eggs", "The east receives eggs, which come before milk.");
+                writer.Receive(East, "eggs", "The east receives eggs, which come before milk.");
             }
 
-            telling.Exchange(West, East, "The west sends the order of both writes.", "The east stores it.");
-            telling.Exchange(East, 3, "The east acknowledges milk.", "C2 counts on its write.");
+            writer.Exchange(West, East, "The west sends the order of both writes.", "The east stores it.");
+            writer.Exchange(East, 3, "The east acknowledges milk.", "C2 counts on its write.");
         });
     }
 
@@ -117,7 +117,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
         var name = $"the {Lanes[to].Id} receives {item}";
         return state.IsCut
             ? Cannot(name, state, "The link is cut.")
-            : Can(name, next, telling => telling.Receive(
+            : Can(name, next, writer => writer.Receive(
                 to, item, $"The {Lanes[to].Id} receives {item} and holds {ValueAt(next, isWest: to == West)} now."));
     }
 

@@ -17,11 +17,11 @@ internal static class CommitSchedules
     private static CommittedOrders CountOutcomes(Moment now, string relay)
     {
         var ends = new CommittedOrders(0, 0, 0);
-        for (var one = 0; one < now.Numbers.Count; one++)
+        for (var index = 0; index < now.Numbers.Count; index++)
         {
-            if (now.Numbers[one] != Moment.Done)
+            if (now.Numbers[index] != Moment.Done)
             {
-                ends = ends.Plus(CountOutcomes(Step(now, one), relay));
+                ends = ends.Plus(CountOutcomes(Step(now, index), relay));
             }
         }
 

@@ -132,18 +132,18 @@ public sealed class OutboxRelayScenario : IPlayableScenario
             .Fact(Messages, new WholeValue(relays + (settings.IsOn(Crash) ? taken : 0)), new FormulaStep(
                 "One per event, plus duplicates of those that relay A had claimed when it crashed.",
                 $"{relays} + {(settings.IsOn(Crash) ? taken : 0)}"))
-            .Verdict(InOrder, publishing.Wrong == 0, Reason(publishing))
-            .Verdict(NothingSkipped, commits.Skipped == 0, Reason(commits))
-            .Build(OutboxRelayTrace.Of(settings));
+            .Verdict(InOrder, publishing.Wrong == 0, Explain(publishing))
+            .Verdict(NothingSkipped, commits.Skipped == 0, Explain(commits))
+            .Build(OutboxRelayTrace.Build(settings));
     }
 
-    private static string Reason(PublishedOrders publishing) => publishing.Wrong == 0
+    private static string Explain(PublishedOrders publishing) => publishing.Wrong == 0
         ? "One relay publishes all events of a payment, oldest first."
-        : $"In {SpokenFigure.Of(publishing.Wrong)} of {SpokenFigure.Of(publishing.Orders)} orders, a relay overtakes "
+        : $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay overtakes "
             + "another one with a later event.";
 
-    private static string Reason(CommittedOrders commits) => commits.Skipped == 0
-        ? $"In all {SpokenFigure.Of(commits.Orders)} orders, the relay publishes each event that's committed."
-        : $"In {SpokenFigure.Of(commits.Skipped)} of {SpokenFigure.Of(commits.Orders)} orders, an event is committed "
+    private static string Explain(CommittedOrders commits) => commits.Skipped == 0
+        ? $"In all {ProseNumber.Of(commits.Orders)} orders, the relay publishes each event that's committed."
+        : $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is committed "
             + "behind one that's been published.";
 }

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.OutboxRelay;
 /// <summary>Builds the trace of a failing run of the relays, if one exists.</summary>
 internal static class OutboxRelayTrace
 {
-    public static Trace Of(Settings settings)
+    public static Trace Build(Settings settings)
     {
         var (relay, hasCrash) = (settings.Text(OutboxRelayScenario.Relay), settings.IsOn(OutboxRelayScenario.Crash));
         return relay is OutboxRelayScenario.Shared or OutboxRelayScenario.ByKey

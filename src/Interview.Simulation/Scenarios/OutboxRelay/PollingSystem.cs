@@ -52,11 +52,11 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
     {
         var (who, number, next) = (Lanes[lane].Id, state.Numbers[lane], state.Numbers.Max() + 1);
         return number == 0
-            ? Can($"{who} inserts an event", state with { Numbers = state.Numbers.With(lane, next) }, telling =>
-                telling.Exchange(
+            ? Can($"{who} inserts an event", state with { Numbers = state.Numbers.With(lane, next) }, writer =>
+                writer.Exchange(
                     lane, Outbox, $"{who} inserts an event.", $"It gets number {next}, and no one else sees it yet."))
-            : Can($"{who} commits", state with { Committed = state.Committed.Add(number) }, telling =>
-                telling.Exchange(lane, Outbox, $"{who} commits.", $"Event {number} can be seen now."));
+            : Can($"{who} commits", state with { Committed = state.Committed.Add(number) }, writer =>
+                writer.Exchange(lane, Outbox, $"{who} commits.", $"Event {number} can be seen now."));
     }
 
     private GuardedCommand<PollingState> Poll(PollingState state)
@@ -76,10 +76,10 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
         }
 
         var events = $"{(found.Length == 1 ? "event" : "events")} {FormatList(found)}";
-        return Can(Name, state with { Published = [.. state.Published, .. found] }, telling =>
+        return Can(Name, state with { Published = [.. state.Published, .. found] }, writer =>
         {
-            telling.Exchange(Outbox, Outbox + 1, $"The outbox shows {events}.", $"Relay A reads {events}.");
-            telling.Exchange(Outbox + 1, Outbox + 2, $"Relay A publishes {events}.", $"The broker gets {events}.");
+            writer.Exchange(Outbox, Outbox + 1, $"The outbox shows {events}.", $"Relay A reads {events}.");
+            writer.Exchange(Outbox + 1, Outbox + 2, $"Relay A publishes {events}.", $"The broker gets {events}.");
         });
     }
 }

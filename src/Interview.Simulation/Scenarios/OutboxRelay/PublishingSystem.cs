@@ -29,8 +29,8 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
 
     private int Broker => relays + 1;
 
-    public override void Begin(TraceWriter telling) =>
-        telling.AddEvent(Outbox, $"The outbox has {relays} events of a payment.");
+    public override void Begin(TraceWriter writer) =>
+        writer.AddEvent(Outbox, $"The outbox has {relays} events of a payment.");
 
     public override IEnumerable<StateChange> Shown(PublishingState state, int lane) =>
         lane == Outbox ? [new("free", FormatList(Free(state)))]
@@ -58,12 +58,12 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         var (who, name) = ($"Relay {Lanes[relay].Id}", $"relay {Lanes[relay].Id} takes event {number}");
         yield return !isShared && relay > 1
             ? Cannot(name, state, "All events of this payment belong to relay A.")
-            : Can(name, state with { Held = state.Held.With(relay, number) }, telling =>
+            : Can(name, state with { Held = state.Held.With(relay, number) }, writer =>
             {
-                telling.Call(relay, Outbox, (
+                writer.Call(relay, Outbox, (
                     $"{who} asks for the oldest free row.", $"The outbox locks event {number}.",
                     $"The outbox answers with event {number}.", Sentence(name)));
-                telling.Send(relay, $"{relay}", $"{who} publishes event {number}.");
+                writer.Send(relay, $"{relay}", $"{who} publishes event {number}.");
             });
     }
 
@@ -74,7 +74,7 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         yield return Can(
             $"event {number} reaches the broker",
             state with { Arrived = state.Arrived | (1 << relay), Log = state.Log.Add(number) },
-            telling => telling.Receive(Broker, $"{relay}", $"The broker gets event {number}{again}."));
+            writer => writer.Receive(Broker, $"{relay}", $"The broker gets event {number}{again}."));
         var lossy = state.HasLost ? null : state with { HasLost = true };
         yield return Resent($"event {number}", state, lossy, (relay, Broker, $"{relay}"));
         yield return Cannot(
@@ -86,15 +86,15 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         var (who, number) = ($"relay {Lanes[relay].Id}", state.Held[relay]);
         var free = state with { Held = state.Held.With(relay, 0), Arrived = state.Arrived & ~(1 << relay) };
         var (marks, crashes) = ($"{who} marks event {number} as published", $"{who} crashes");
-        yield return Can(marks, free with { Marked = state.Marked | (1 << number) }, telling =>
-            telling.Exchange(relay, Outbox, Sentence(marks), $"The outbox is done with event {number}."));
+        yield return Can(marks, free with { Marked = state.Marked | (1 << number) }, writer =>
+            writer.Exchange(relay, Outbox, Sentence(marks), $"The outbox is done with event {number}."));
         yield return !mayCrash ? Cannot(crashes, state, "With these settings, no relay crashes.")
             : state.HasCrashed ? Cannot(crashes, state, "This run has had one crash, and that's its limit.")
-            : Can(crashes, free with { HasCrashed = true }, telling =>
+            : Can(crashes, free with { HasCrashed = true }, writer =>
             {
-                telling.AddEvent(relay, TraceEventKind.Crash, Sentence($"{crashes} before it marks event {number}"));
-                telling.AddEvent(Outbox, $"The outbox frees event {number}.");
-                telling.AddEvent(relay, TraceEventKind.Restart, Sentence($"{who} restarts"));
+                writer.AddEvent(relay, TraceEventKind.Crash, Sentence($"{crashes} before it marks event {number}"));
+                writer.AddEvent(Outbox, $"The outbox frees event {number}.");
+                writer.AddEvent(relay, TraceEventKind.Restart, Sentence($"{who} restarts"));
             });
     }
 }

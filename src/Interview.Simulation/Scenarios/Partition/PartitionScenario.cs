@@ -108,7 +108,7 @@ public sealed class PartitionScenario : IPlayableScenario
         PartitionFacts.AddFacts(model, run);
         run.Verdict("one-truth", model.ConflictingKeys.IsEmpty, model.WhyOneTruth);
         run.Verdict("progress", model.Progresses, model.WhyProgress);
-        return run.Build(PartitionTrace.Of(model));
+        return run.Build(PartitionTrace.Build(model));
     }
 
     /// <inheritdoc/>

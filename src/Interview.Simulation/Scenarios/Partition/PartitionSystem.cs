@@ -89,39 +89,39 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
         var isSplit = state.Link == LinkState.Split;
         var values = state.Values;
-        for (var one = 0; one < _model.Sides.Length; one++)
+        for (var index = 0; index < _model.Sides.Length; index++)
         {
-            values = !isSplit || one == side ? values.With(GetIndex(one, client), client) : values;
+            values = !isSplit || index == side ? values.With(GetIndex(index, client), client) : values;
         }
 
         var wroteOn = isSplit ? state.WroteOn.With(key, state.WroteOn[key] | (1 << side)) : state.WroteOn;
         return Can(
             name,
             asked with { Values = values, Newest = state.Newest.With(key, client), WroteOn = wroteOn },
-            telling => Copy(telling, client, name, isSplit));
+            writer => Copy(writer, client, name, isSplit));
     }
 
-    private void Copy(TraceWriter telling, int client, string name, bool isSplit)
+    private void Copy(TraceWriter writer, int client, string name, bool isSplit)
     {
-        telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
+        writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
         for (var node = 0; node < _model.Nodes; node++)
         {
             if (node != client)
             {
                 var at = Lanes[node].Id;
-                telling.Send(client, at, $"{Lanes[client].Id} sends the write to {at}.");
+                writer.Send(client, at, $"{Lanes[client].Id} sends the write to {at}.");
                 if (isSplit && _model.SideOf(node) != _model.SideOf(client))
                 {
-                    telling.Drop(node, at, $"The write does not reach {at} across the split.");
+                    writer.Drop(node, at, $"The write does not reach {at} across the split.");
                 }
                 else
                 {
-                    telling.Receive(node, at, $"{at} stores it and agrees.");
+                    writer.Receive(node, at, $"{at} stores it and agrees.");
                 }
             }
         }
 
-        telling.AddEvent(client, TraceEventKind.Return, $"{Lanes[client].Id} acknowledges the write.");
+        writer.AddEvent(client, TraceEventKind.Return, $"{Lanes[client].Id} acknowledges the write.");
     }
 
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
@@ -137,10 +137,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         return Can(
             name,
             asked with { IsStale = state.IsStale || value != state.Newest[_model.KeyOf(client)] },
-            telling =>
+            writer =>
             {
-                telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
-                telling.AddEvent(
+                writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
+                writer.AddEvent(
                     client, TraceEventKind.Return, $"{Lanes[client].Id} answers with the value {Text(value)}.");
             });
     }
@@ -148,10 +148,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Refuse(PartitionState asked, int client, string name)
     {
         var side = _model.SideOf(client);
-        return Can(name, asked with { Refused = asked.Refused | (1 << side) }, telling =>
+        return Can(name, asked with { Refused = asked.Refused | (1 << side) }, writer =>
         {
-            telling.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
-            telling.AddEvent(
+            writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
+            writer.AddEvent(
                 client,
                 TraceEventKind.Return,
                 $"{Lanes[client].Id} refuses: its side has {_model.VotesOf(side)} of {_model.Votes} votes, and "
@@ -185,12 +185,12 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             values = values.With(place, state.Newest[place % _model.Keys]);
         }
 
-        return Can(Name, state with { Link = LinkState.Healed, Values = values }, telling =>
+        return Can(Name, state with { Link = LinkState.Healed, Values = values }, writer =>
         {
-            telling.AddEvent(0, TraceEventKind.Heal, "The network is whole again.");
+            writer.AddEvent(0, TraceEventKind.Heal, "The network is whole again.");
             for (var node = 0; node < _model.Nodes; node++)
             {
-                telling.AddEvent(node, $"{Lanes[node].Id} takes over the newest values.");
+                writer.AddEvent(node, $"{Lanes[node].Id} takes over the newest values.");
             }
         });
     }

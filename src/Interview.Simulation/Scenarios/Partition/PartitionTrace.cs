@@ -31,7 +31,7 @@ internal sealed class PartitionTrace
         ]);
     }
 
-    public static Trace Of(PartitionModel model)
+    public static Trace Build(PartitionModel model)
     {
         var run = new PartitionTrace(model);
         run._trace.Add(

@@ -86,8 +86,8 @@ internal sealed class PaxosModel
 
     public static bool TwoAreChosen(SynodNode node, ClusterState<SynodProcess, SynodMessage> state)
     {
-        var (one, other) = (state.Nodes[node.FirstProposer].Chosen, state.Nodes[node.SecondProposer].Chosen);
-        return one != other && one != SynodProcess.NoValue && other != SynodProcess.NoValue;
+        var (first, second) = (state.Nodes[node.FirstProposer].Chosen, state.Nodes[node.SecondProposer].Chosen);
+        return first != second && first != SynodProcess.NoValue && second != SynodProcess.NoValue;
     }
 
     public static Property<ClusterState<SynodProcess, SynodMessage>> OneValue(SynodNode node) => new(

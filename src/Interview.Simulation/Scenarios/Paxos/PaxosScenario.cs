@@ -94,7 +94,7 @@ public sealed class PaxosScenario : IPlayableScenario
             .Verdict(OneValue, !model.TwoCanBeChosen, ReasonForOne(model))
             .Verdict(Decides, !model.DuelIsEndless, ReasonForDecision(model));
         PaxosFacts.AddTo(run, model);
-        return run.Build(PaxosTrace.Of(model));
+        return run.Build(PaxosTrace.Build(model));
     }
 
     /// <inheritdoc/>

@@ -20,7 +20,7 @@ internal sealed class PaxosTrace
         _run = new(PaxosModel.System(_node));
     }
 
-    public static Trace Of(PaxosModel model)
+    public static Trace Build(PaxosModel model)
     {
         var story = new PaxosTrace(model);
         if (model.DuelIsEndless && !model.TwoCanBeChosen)

@@ -64,7 +64,7 @@ internal sealed record PbsModel(
                     versions == 1
                         ? "All other reads see the version."
                         : $"All but the reads that miss {versions} versions.",
-                    $"1 - {Figure.Of(miss, 6)}^{versions} = {FormatChance(within)}"),
+                    $"1 - {Figure.Format(miss, 6)}^{versions} = {FormatChance(within)}"),
             ]);
     }
 
@@ -78,14 +78,14 @@ internal sealed record PbsModel(
     {
         for (var digits = 2; CanMiss && digits <= MaxDigits; digits++)
         {
-            var text = SpokenFigure.Percent(chance, digits);
+            var text = ProseNumber.Percent(chance, digits);
             if (text != "100%")
             {
                 return text;
             }
         }
 
-        return CanMiss ? "over 99.9999999%" : SpokenFigure.Percent(chance, 2);
+        return CanMiss ? "over 99.9999999%" : ProseNumber.Percent(chance, 2);
     }
 
     public Estimate Sample(int versions, int trials, Xoshiro256 random)

@@ -142,13 +142,13 @@ public sealed class PbsScenario : IScenario
                 model.Spreading is null
                     ? "0"
                     : settings.Whole(Delay) == 0 ? "1, immediately"
-                    : $"1 - exp(-{model.ReadMs} / {settings.Text(Delay)}) = {Figure.Of(model.Reached, 6)}"))
+                    : $"1 - exp(-{model.ReadMs} / {settings.Text(Delay)}) = {Figure.Format(model.Reached, 6)}"))
             .Fact("overlap", new WholeValue(model.System.Overlap.Value), model.System.Overlap.Steps)
-            .Verdict("reads-newest", model.MeetsTarget, Reason(model))
-            .Build(PbsTrace.Of(model, random.Split()));
+            .Verdict("reads-newest", model.MeetsTarget, Explain(model))
+            .Build(PbsTrace.Build(model, random.Split()));
     }
 
-    private static string Reason(PbsModel model)
+    private static string Explain(PbsModel model)
     {
         var (n, w, r) = (model.System.Replicas, model.System.WriteQuorum, model.System.ReadQuorum);
         var wanted = model.Versions == 1 ? "the newest version" : $"one of the {model.Versions} newest versions";
@@ -157,7 +157,7 @@ public sealed class PbsScenario : IScenario
             { System.Overlap.Value: > 0 } => $"W + R = {w + r}, more than N = {n}: every read meets the newest write.",
             { CanMiss: false } => "By the time of the read every replica has the newest write.",
             _ => $"{model.FormatChance(model.ChanceAt(model.ReadMs, model.Versions))} of the reads return {wanted}, "
-                + $"{(model.MeetsTarget ? "and" : "but")} the target is {SpokenFigure.Percent(model.Target, 6)}.",
+                + $"{(model.MeetsTarget ? "and" : "but")} the target is {ProseNumber.Percent(model.Target, 6)}.",
         };
     }
 }

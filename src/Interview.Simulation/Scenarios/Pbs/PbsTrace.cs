@@ -9,7 +9,7 @@ internal static class PbsTrace
 {
     private const int Writer = 0;
 
-    public static Trace Of(PbsModel model, Xoshiro256 random)
+    public static Trace Build(PbsModel model, Xoshiro256 random)
     {
         var replicas = Enumerable.Range(1, model.System.Replicas).ToArray();
         random.Shuffle<int>(replicas);
@@ -41,7 +41,7 @@ internal static class PbsTrace
         {
             trace.Add(
                 Writer, TraceEventKind.Local,
-                $"Before this write, {SpokenFigure.Count(model.Versions - 1, "version")} went to the same replicas.");
+                $"Before this write, {ProseNumber.Count(model.Versions - 1, "version")} went to the same replicas.");
         }
 
         foreach (var replica in written)
@@ -52,14 +52,14 @@ internal static class PbsTrace
 
         trace.Add(
             Writer, TraceEventKind.Local,
-            $"The write is acknowledged: {SpokenFigure.Count(written.Length, "replica")} "
+            $"The write is acknowledged: {ProseNumber.Count(written.Length, "replica")} "
             + $"{(written.Length == 1 ? "has" : "have")} it.");
         trace.Name("is done");
         foreach (var replica in reached)
         {
             trace.Add(
                 replica, TraceEventKind.Local,
-                $"S{replica} gets the new version within {SpokenFigure.Of(model.ReadMs)} ms.",
+                $"S{replica} gets the new version within {ProseNumber.Of(model.ReadMs)} ms.",
                 new StateChange("version", "new"));
         }
     }

@@ -59,7 +59,7 @@ internal static class QuorumFacts
     private static readonly WordValue NoRead = new("no read");
 
     /// <summary>Computes all facts of a run, in definition order.</summary>
-    public static ImmutableArray<Fact> Of(QuorumPlacement placement, ulong seed)
+    public static ImmutableArray<Fact> Compute(QuorumPlacement placement, ulong seed)
     {
         var system = placement.System;
         return
@@ -126,7 +126,7 @@ internal static class QuorumFacts
         var (verdict, sign) = nodes >= quorum ? ("works", ">=") : ("is refused", "<");
         return new FormulaStep(
             $"A {operation} {verdict}: it needs {letter} answers and finds "
-            + $"{SpokenFigure.Count(nodes, "live node")}{helped}.",
+            + $"{ProseNumber.Count(nodes, "live node")}{helped}.",
             $"{nodes} {sign} {quorum} = {letter}");
     }
 }

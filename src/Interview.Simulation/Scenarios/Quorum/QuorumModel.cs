@@ -19,7 +19,7 @@ public static class QuorumModel
     /// <param name="seed">The seed for choosing among read quorums with the same outcome.</param>
     public static QuorumPlacement Place(Settings settings, ulong seed)
     {
-        var system = SystemOf(settings);
+        var system = BuildSystem(settings);
         var live = system.Replicas - settings.Whole(QuorumScenario.Down);
         if (live < system.WriteQuorum && !settings.IsOn(QuorumScenario.Sloppy))
         {
@@ -45,7 +45,7 @@ public static class QuorumModel
             : Placement(system, live, holders, QuorumOutcome.Sees, hasReturned: false, Draw(whileDown, random));
     }
 
-    internal static QuorumSystem SystemOf(Settings settings) => new(
+    internal static QuorumSystem BuildSystem(Settings settings) => new(
         settings.Whole(QuorumScenario.Replicas),
         settings.Whole(QuorumScenario.WriteQuorum),
         settings.Whole(QuorumScenario.ReadQuorum));

@@ -107,8 +107,8 @@ public sealed class QuorumScenario : IPlayableScenario
         var placement = QuorumModel.Place(settings, seed);
         return new ScenarioRun(
             new RunId(Id, Version, settings.Query, seed, []),
-            QuorumFacts.Of(placement, seed),
-            [QuorumVerdict.Of(Invariants[0], placement)],
-            QuorumTrace.Of(placement));
+            QuorumFacts.Compute(placement, seed),
+            [QuorumVerdict.Evaluate(Invariants[0], placement)],
+            QuorumTrace.Build(placement));
     }
 }

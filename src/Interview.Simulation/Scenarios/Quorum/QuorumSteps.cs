@@ -34,12 +34,12 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
     private int Reader => Lanes.Length - 1;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         for (var lane = 1; lane < Reader; lane++)
         {
             var isDown = Has(Initial.Down, lane);
-            telling.AddEvent(
+            writer.AddEvent(
                 lane,
                 isDown ? TraceEventKind.Crash : TraceEventKind.Local,
                 $"{Lanes[lane].Id} {(isDown ? "is down" : lane > _replicas ? "stands by" : "has the old value")}.");
@@ -47,7 +47,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
         for (var lane = 1; lane < Reader; lane++)
         {
-            telling.Send(Writer, $"write {lane}", $"The writer sends the new value to {Lanes[lane].Id}.");
+            writer.Send(Writer, $"write {lane}", $"The writer sends the new value to {Lanes[lane].Id}.");
         }
     }
 
@@ -95,10 +95,10 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     {
         var (node, gone) = (Lanes[lane].Id, state with { Writes = state.Writes & ~(1 << lane) });
         var (name, next) = ($"{node} stores the new value", gone with { Stored = state.Stored | (1 << lane) });
-        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, telling =>
+        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
         {
-            telling.Receive(lane, $"write {lane}", Sentence(name));
-            telling.Exchange(lane, Writer, $"{node} confirms the write.", IsSaved(next)
+            writer.Receive(lane, $"write {lane}", Sentence(name));
+            writer.Exchange(lane, Writer, $"{node} confirms the write.", IsSaved(next)
                 ? $"The write is saved: it needs {_writeQuorum} and has {Count(next.Stored)}."
                 : $"The writer has {Count(next.Stored)} of the {_writeQuorum} confirmations that it needs.");
         });
@@ -110,11 +110,11 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         const string Name = "the reader asks the replicas";
         return !IsSaved(state)
             ? Cannot(Name, state, "The invariant is about reads that begin after the write is saved.")
-            : Can(Name, state with { HasAsked = true, Reads = Span(1, _replicas) }, telling =>
+            : Can(Name, state with { HasAsked = true, Reads = Span(1, _replicas) }, writer =>
             {
                 for (var lane = 1; lane <= _replicas; lane++)
                 {
-                    telling.Send(Reader, $"read {lane}", $"The reader asks {Lanes[lane].Id}.");
+                    writer.Send(Reader, $"read {lane}", $"The reader asks {Lanes[lane].Id}.");
                 }
             });
     }
@@ -124,10 +124,10 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var (node, gone) = (Lanes[lane].Id, state with { Reads = state.Reads & ~(1 << lane) });
         var (name, value) = ($"{node} answers the read", Has(state.Stored, lane) ? "new" : "old");
         var next = gone with { Answers = state.Answers + 1, HasSeen = state.HasSeen || Has(state.Stored, lane) };
-        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, telling =>
+        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
         {
-            telling.Receive(lane, $"read {lane}", $"{node} gets the read.");
-            telling.Exchange(lane, Reader, $"{node} answers with the {value} value.", HasRead(next)
+            writer.Receive(lane, $"read {lane}", $"{node} gets the read.");
+            writer.Exchange(lane, Reader, $"{node} answers with the {value} value.", HasRead(next)
                 ? $"That's enough answers (R = {_readQuorum}), and the newest one counts."
                 : $"The reader has {next.Answers} of the {_readQuorum} answers that it needs.");
         });
@@ -135,7 +135,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     }
 
     private static GuardedCommand<QuorumState> Lost(string name, QuorumState next, int lane, string message) =>
-        Needless(Can(name, next, telling => telling.Drop(lane, message, Sentence(name))));
+        Needless(Can(name, next, writer => writer.Drop(lane, message, Sentence(name))));
 
     private GuardedCommand<QuorumState> Fault(QuorumState state, int lane)
     {

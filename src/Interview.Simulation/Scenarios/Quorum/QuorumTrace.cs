@@ -30,7 +30,7 @@ internal sealed class QuorumTrace
 
     private QuorumSystem System => _placement.System;
 
-    public static Trace Of(QuorumPlacement placement)
+    public static Trace Build(QuorumPlacement placement)
     {
         var run = new QuorumTrace(placement);
         run.Crash();

@@ -5,13 +5,13 @@ namespace Interview.Simulation.Scenarios.Quorum;
 /// <summary>Checks the <c>quorum</c> scenario's invariant, and explains it with the run's numbers.</summary>
 internal static class QuorumVerdict
 {
-    public static InvariantVerdict Of(Invariant invariant, QuorumPlacement placement) =>
-        new(invariant, placement.Outcome != QuorumOutcome.Misses, Reason(placement));
+    public static InvariantVerdict Evaluate(Invariant invariant, QuorumPlacement placement) =>
+        new(invariant, placement.Outcome != QuorumOutcome.Misses, Explain(placement));
 
-    private static string Reason(QuorumPlacement placement) => placement switch
+    private static string Explain(QuorumPlacement placement) => placement switch
     {
         { Outcome: QuorumOutcome.WriteRefused } =>
-            $"Nothing is promised: a write needs {SpokenFigure.Count(placement.System.WriteQuorum, "replica")} "
+            $"Nothing is promised: a write needs {ProseNumber.Count(placement.System.WriteQuorum, "replica")} "
             + $"and finds {placement.Live}, so none is acknowledged.",
         { Outcome: QuorumOutcome.Misses, HaveReturned: false } =>
             $"{Sum(placement)}: {Share(placement.WhileDown!, "among the replicas that are up")}.",
@@ -20,7 +20,7 @@ internal static class QuorumVerdict
             + $"{Share(placement.AfterReturn!, "among all")}.",
         { Outcome: QuorumOutcome.ReadRefused } =>
             $"{Sum(placement)}. Now no read works: it needs "
-            + $"{SpokenFigure.Count(placement.System.ReadQuorum, "replica")} and finds {placement.Live}. Once "
+            + $"{ProseNumber.Count(placement.System.ReadQuorum, "replica")} and finds {placement.Live}. Once "
             + "the others are back, every read set meets the write.",
         _ => $"{Sum(placement)}: every read set meets the write.",
     };
@@ -32,12 +32,12 @@ internal static class QuorumVerdict
         var compared = $"{sum}, {(sum > system.Replicas ? "more" : "not more")} than N = {system.Replicas}";
         return placement.StandIns == 0
             ? $"W + R = {system.WriteQuorum} + {system.ReadQuorum} = {compared}"
-            : $"{SpokenFigure.Count(placement.StandIns, "stand-in")} acknowledged, so {placement.Holders} of the N "
+            : $"{ProseNumber.Count(placement.StandIns, "stand-in")} acknowledged, so {placement.Holders} of the N "
                 + $"replicas {(placement.Holders == 1 ? "holds" : "hold")} the write, and {placement.Holders} + R = "
                 + compared;
     }
 
     private static string Share(ReadSetCount sets, string among) =>
-        $"of {SpokenFigure.Count(sets.Missing + sets.Seeing, "read set")} {among}, "
+        $"of {ProseNumber.Count(sets.Missing + sets.Seeing, "read set")} {among}, "
         + $"{sets.Missing} {(sets.Missing == 1 ? "misses" : "miss")} the write";
 }

@@ -40,7 +40,7 @@ internal sealed class InversionTrace
     }
 
     /// <summary>Builds the trace of a run, with a new-then-old inversion if one is possible.</summary>
-    public static Trace Of(InversionModel model, ulong seed)
+    public static Trace Build(InversionModel model, ulong seed)
     {
         var pairs = model.Inverted.IsEmpty ? GetSafePairs(model) : model.Inverted;
         var (first, second) = pairs[new Xoshiro256(seed).Below(pairs.Length)];

@@ -104,9 +104,9 @@ public sealed class QuorumInversionScenario : IPlayableScenario
     {
         var model = new InversionModel(settings);
         var run = new RunBuilder(this, settings, seed)
-            .Verdict(NoNewThenOld, model.Inverted.IsEmpty, Reason(model));
+            .Verdict(NoNewThenOld, model.Inverted.IsEmpty, Explain(model));
         InversionFacts.AddTo(run, model, seed);
-        return run.Build(InversionTrace.Of(model, seed));
+        return run.Build(InversionTrace.Build(model, seed));
     }
 
     /// <inheritdoc/>
@@ -142,7 +142,7 @@ public sealed class QuorumInversionScenario : IPlayableScenario
         state.Nodes[node.FirstReader] is { Stage: ReaderStage.Done, HasNew: true }
         && state.Nodes[node.SecondReader] is { Stage: ReaderStage.Done, HasNew: false };
 
-    private static string Reason(InversionModel model)
+    private static string Explain(InversionModel model)
     {
         var holding = model.Progress == 1 ? "1 replica has" : $"{model.Progress} replicas have";
         return $"{holding} the write: of {FormatPairs(model.Pairs.Length)}, {model.Inverted.Length} "

@@ -94,12 +94,12 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             Votes = state.Votes.With(server, server),
             UnderWay = others.Aggregate(state.UnderWay, (bits, voter) => bits | Bit(server, voter)),
         };
-        return Can(name, next, telling =>
+        return Can(name, next, writer =>
         {
-            telling.AddEvent(server, TraceEventKind.Timer, Sentence(name));
+            writer.AddEvent(server, TraceEventKind.Timer, Sentence(name));
             foreach (var voter in others)
             {
-                telling.Send(
+                writer.Send(
                     server,
                     Key(server, voter),
                     $"{RaftElectionModel.Name(server)} asks {RaftElectionModel.Name(voter)} for its vote.");
@@ -128,16 +128,16 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             : model.VotesFor(voter, candidate) ? null : "its own log is newer";
         if (refusal is not null)
         {
-            yield return Can($"{to} refuses its vote to {from}: {refusal}", rest, telling =>
-                telling.Receive(voter, Key(candidate, voter), $"{to} refuses its vote to {from}: {refusal}."));
+            yield return Can($"{to} refuses its vote to {from}: {refusal}", rest, writer =>
+                writer.Receive(voter, Key(candidate, voter), $"{to} refuses its vote to {from}: {refusal}."));
         }
         else
         {
             var next = rest with { Votes = state.Votes.With(voter, candidate) };
-            yield return Can($"{to} votes for {from}", next, telling =>
+            yield return Can($"{to} votes for {from}", next, writer =>
             {
-                telling.Receive(voter, Key(candidate, voter), $"{to} votes for {from}.");
-                telling.Exchange(voter, candidate, $"{to} sends its vote.", Leads(next, candidate)
+                writer.Receive(voter, Key(candidate, voter), $"{to} votes for {from}.");
+                writer.Exchange(voter, candidate, $"{to} sends its vote.", Leads(next, candidate)
                     ? $"{from} leads term {_term} with {next.Count(candidate)} of {model.Servers} votes."
                     : $"{from} has {next.Count(candidate)} of {model.Majority} votes.");
             });
@@ -146,7 +146,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         var lost = $"the request of {from} to {to} is lost";
         yield return state.Losses == 0
             ? Cannot(lost, state, "This run can lose only one request.")
-            : Can(lost, rest with { Losses = 0 }, telling =>
-                telling.Drop(voter, Key(candidate, voter), Sentence(lost)));
+            : Can(lost, rest with { Losses = 0 }, writer =>
+                writer.Drop(voter, Key(candidate, voter), Sentence(lost)));
     }
 }

@@ -34,7 +34,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
             if (stand > 0 && lost > 0)
             {
                 chance += stand * lost / orders;
-                terms.Add($"{Figure.Of(stand, 6)} x {lost}/{orders}");
+                terms.Add($"{Figure.Format(stand, 6)} x {lost}/{orders}");
             }
         }
 
@@ -43,10 +43,10 @@ internal sealed class FirstRounds(RaftElectionModel model)
             new(
                 "The number of servers that time out before the first request arrives is binomial, with n trials "
                 + "and probability d/w.",
-                $"n = {_up.Length}, d/w = {Figure.Of(share, 4)}"),
+                $"n = {_up.Length}, d/w = {Figure.Format(share, 4)}"),
             new(
                 "For each number of candidates, the share of orderings in which none gets a majority.",
-                $"{(terms.Count == 0 ? "0" : string.Join(" + ", terms))} = {Figure.Of(chance, 6)}"),
+                $"{(terms.Count == 0 ? "0" : string.Join(" + ", terms))} = {Figure.Format(chance, 6)}"),
         ]);
     }
 

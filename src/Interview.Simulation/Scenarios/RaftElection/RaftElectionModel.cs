@@ -74,8 +74,8 @@ internal sealed record RaftElectionModel(
         get
         {
             ImmutableArray<int> behind = [.. Up.Except(PossibleLeaders)];
-            var result = $"With d = {DelayMs} ms and w = {SpokenFigure.Of(Timeouts.WindowMs, 0)} ms, "
-                + $"{SpokenFigure.RoundedPercent(Split.Value, MaxSplitRate)} of the first rounds have no winner, "
+            var result = $"With d = {DelayMs} ms and w = {ProseNumber.Of(Timeouts.WindowMs, 0)} ms, "
+                + $"{ProseNumber.RoundedPercent(Split.Value, MaxSplitRate)} of the first rounds have no winner, "
                 + $"{(IsQuick ? "under" : "not under")} 1%.";
             return behind.IsEmpty ? result : $"{result} With its log, {Names(behind)} can't win a round.";
         }

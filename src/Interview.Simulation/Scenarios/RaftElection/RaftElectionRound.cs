@@ -47,12 +47,12 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
             timeouts[i] = (model.Up[i], (long)((model.Timeouts.ShortestMs + windowMs) * 1000));
         }
 
-        Array.Sort(timeouts, (one, other) => (one.At, one.Server).CompareTo((other.At, other.Server)));
+        Array.Sort(timeouts, (timeout, other) => (timeout.At, timeout.Server).CompareTo((other.At, other.Server)));
 
         // Every server that times out before the first request arrives also becomes a candidate.
         var closed = timeouts[0].At + (model.DelayMs * 1000L);
         ImmutableArray<(int Server, long At)> standing =
-            [.. timeouts.Where((one, place) => place == 0 || one.At < closed)];
+            [.. timeouts.Where((timeout, place) => place == 0 || timeout.At < closed)];
         var votes = new int[model.Servers];
         for (var voter = 0; voter < votes.Length; voter++)
         {

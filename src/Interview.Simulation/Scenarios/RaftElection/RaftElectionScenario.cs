@@ -105,7 +105,7 @@ public sealed class RaftElectionScenario : IPlayableScenario
         run.Verdict("one-leader", model.OneLeader, model.WhyOneLeader);
         run.Verdict("leader-complete", model.LeaderComplete, model.WhyComplete);
         run.Verdict("quick-election", model.IsQuick, model.WhyQuick);
-        return run.Build(RaftElectionTrace.Of(model, seed));
+        return run.Build(RaftElectionTrace.Build(model, seed));
     }
 
     /// <inheritdoc/>

@@ -23,7 +23,7 @@ internal sealed class RaftElectionTrace
             [.. model.Logs.Select((log, i) => new Lane(RaftElectionModel.Name(i), $"server, log {log}"))]);
     }
 
-    public static Trace Of(RaftElectionModel model, ulong seed)
+    public static Trace Build(RaftElectionModel model, ulong seed)
     {
         var run = new RaftElectionTrace(model, RaftElectionRound.Find(model, seed));
         run.Lose();

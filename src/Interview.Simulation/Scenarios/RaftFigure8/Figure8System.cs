@@ -21,7 +21,7 @@ internal sealed class Figure8System : RaftGroupSystem
     private readonly bool _reaches;
 
     public Figure8System(Settings settings)
-        : base(RaftFigure8Story.OptionsOf(settings), LastTerm)
+        : base(RaftFigure8Story.ReadOptions(settings), LastTerm)
     {
         _copies = settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy;
         _reaches = settings.IsOn(RaftFigure8Scenario.NewEntryReaches);
@@ -72,8 +72,8 @@ internal sealed class Figure8System : RaftGroupSystem
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         return refusal is not null
             ? Cannot(Name, group, refusal)
-            : Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, telling =>
-                telling.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
+            : Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, writer =>
+                writer.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
     }
 
     private GuardedCommand<RaftGroup> Crash(RaftGroup group)

@@ -46,7 +46,7 @@ internal sealed record RaftFigure8Story(
 
     public static RaftFigure8Story Run(Settings settings)
     {
-        var story = new RaftStory(RaftStory.Cluster(OptionsOf(settings))).Crash(4);
+        var story = new RaftStory(RaftStory.Cluster(ReadOptions(settings))).Crash(4);
         story.Fire(0, RaftNode.HeartbeatTimer).Exchange(0, 1);
         if (settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy)
         {
@@ -132,7 +132,7 @@ internal sealed record RaftFigure8Story(
     /// Returns the setup of figure 8 (c), before replication to S3. S2 and S3 elected S1 in term 4. S5 refused because
     /// its log ends in a later term, and S4 wasn't asked.
     /// </summary>
-    public static RaftOptions OptionsOf(Settings settings) => new(Servers)
+    public static RaftOptions ReadOptions(Settings settings) => new(Servers)
     {
         CommitRule = settings.Text(RaftFigure8Scenario.Rule) == RaftFigure8Scenario.AnyTerm
             ? CommitRule.AnyTerm

@@ -21,7 +21,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     private readonly bool _isAcknowledged;
 
     public LeaderCrashSystem(Settings settings)
-        : base(RaftLeaderCrashStory.OptionsOf(settings.IsOn(RaftLeaderCrashScenario.Serial)), LastTerm)
+        : base(RaftLeaderCrashStory.ReadOptions(settings.IsOn(RaftLeaderCrashScenario.Serial)), LastTerm)
     {
         _copies = settings.Whole(RaftLeaderCrashScenario.Copies);
         _isAcknowledged = settings.IsOn(RaftLeaderCrashScenario.Acknowledged)
@@ -50,7 +50,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         leader > 0 ? null
         : !HasCommand(group, 0) ? "It has nothing to copy before the command."
         : follower >= _copies
-            ? $"With these settings, {SpokenFigure.Count(_copies, "server")} can store the command before S1 crashes."
+            ? $"With these settings, {ProseNumber.Count(_copies, "server")} can store the command before S1 crashes."
         : null;
 
     protected override string? WhyNotStand(RaftGroup group, int server) => group.IsUp(0) ? "S1 leads term 2." : null;
@@ -81,7 +81,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         var servers = Calls.Submit(group.Servers, server, command);
         var entry = servers[server].Log.LastIndex;
-        return Can(name, group with { Servers = servers, Asked = server }, telling => telling.Exchange(
+        return Can(name, group with { Servers = servers, Asked = server }, writer => writer.Exchange(
             Client, server, Sentence(name), $"{Name(server)} stores it as entry {entry}."));
     }
 
@@ -96,7 +96,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
             : null;
         return refusal is not null
             ? Cannot(name, group, refusal)
-            : Can(name, group with { IsAnswered = true }, telling => telling.Exchange(
+            : Can(name, group with { IsAnswered = true }, writer => writer.Exchange(
                 leader, Client, $"{Name(leader)} answers that the command is done.", Sentence(name)));
     }
 
@@ -106,7 +106,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         var stored = Enumerable.Range(0, _copies).Count(server => group.Servers[server].Log.LastIndex >= CommandIndex);
         var refusal = !group.IsUp(0) ? "It's down for the rest of this run."
             : stored < _copies
-                ? $"With these settings, {SpokenFigure.Count(_copies, "server")} must store the command first."
+                ? $"With these settings, {ProseNumber.Count(_copies, "server")} must store the command first."
             : _isAcknowledged && !group.IsAnswered ? "With these settings, the client gets its response first."
             : null;
         return refusal is not null

@@ -24,7 +24,7 @@ internal sealed record RaftLeaderCrashStory(
 
     public static RaftLeaderCrashStory Run(int copies, bool acknowledged, bool serial, int candidate)
     {
-        var story = new RaftStory(RaftStory.Cluster(OptionsOf(serial))).Deliver(Client, 0);
+        var story = new RaftStory(RaftStory.Cluster(ReadOptions(serial))).Deliver(Client, 0);
         for (var copy = 1; copy < copies; copy++)
         {
             story.Exchange(0, copy);
@@ -126,7 +126,7 @@ internal sealed record RaftLeaderCrashStory(
     }
 
     /// <summary>Returns the setup: S1 leads term 2, all logs are equal, and the client has sent "add 1".</summary>
-    public static RaftOptions OptionsOf(bool serial) => new(Servers)
+    public static RaftOptions ReadOptions(bool serial) => new(Servers)
     {
         Deduplicate = serial,
         Begin =

@@ -62,8 +62,8 @@ internal sealed class RateLimitModel
         get
         {
             var counters = Counters == 1 ? "One counter lets" : $"{Counters} counters, each with the whole limit, let";
-            return $"{counters} up to {SpokenFigure.Count(BoundMinute, "request")} through in a minute: "
-                + $"{(Holds ? "not more" : "more")} than the limit of {SpokenFigure.Of(Limit)} and {_tolerance}%.";
+            return $"{counters} up to {ProseNumber.Count(BoundMinute, "request")} through in a minute: "
+                + $"{(Holds ? "not more" : "more")} than the limit of {ProseNumber.Of(Limit)} and {_tolerance}%.";
         }
     }
 
@@ -73,17 +73,17 @@ internal sealed class RateLimitModel
     public void AddFacts(RunBuilder run)
     {
         var (span, minute) = (GetMaxAdmitted(_spanSeconds * 1000L), GetMaxAdmitted(MinuteMs));
-        var one = Before + After;
+        var perCounter = Before + After;
         run.Fact(
             RateLimitScenario.Boundary,
-            Number.ToFactValue(Counters * one),
-            new("One counter, request by request.", $"{Before} at 0:59 + {After} at 1:00 = {one}"),
-            All(one));
+            Number.ToFactValue(Counters * perCounter),
+            new("One counter, request by request.", $"{Before} at 0:59 + {After} at 1:00 = {perCounter}"),
+            All(perCounter));
         var even = EvenStream();
         run.Fact(
             RateLimitScenario.Even,
             Number.ToFactValue(Counters * even),
-            new($"One counter, {SpokenFigure.Of(2 * Limit)} requests over 2 s, one by one.", $"{even} pass"),
+            new($"One counter, {ProseNumber.Of(2 * Limit)} requests over 2 s, one by one.", $"{even} pass"),
             All(even));
         run.Fact(RateLimitScenario.Bound, Number.ToFactValue(Counters * span.Value), [.. span.Steps, All(span.Value)]);
         run.Fact(RateLimitScenario.BoundMinute, Number.ToFactValue(BoundMinute), [.. minute.Steps, All(minute.Value)]);
@@ -128,5 +128,6 @@ internal sealed class RateLimitModel
         return (passed, limiter);
     }
 
-    private FormulaStep All(long one) => new("All counters.", $"{Counters} x {one} = {Counters * one}");
+    private FormulaStep All(long perCounter) =>
+        new("All counters.", $"{Counters} x {perCounter} = {Counters * perCounter}");
 }

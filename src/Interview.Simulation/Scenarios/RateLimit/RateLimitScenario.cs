@@ -131,6 +131,6 @@ public sealed class RateLimitScenario : IScenario
         var model = new RateLimitModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(RateLimitTrace.Of(model));
+        return run.Build(RateLimitTrace.Build(model));
     }
 }

@@ -10,7 +10,7 @@ internal static class RateLimitTrace
     private const int Clients = 0;
     private const int MaxShown = 4;
 
-    public static Trace Of(RateLimitModel model)
+    public static Trace Build(RateLimitModel model)
     {
         var shown = Math.Min(MaxShown, model.Counters);
         var trace = new TraceBuilder(
@@ -24,13 +24,13 @@ internal static class RateLimitTrace
         var counters = model.Counters == 1 ? "one counter has" : $"{model.Counters} counters have";
         trace.Add(
             Clients, TraceEventKind.Local,
-            $"Within these two seconds, {counters} let {SpokenFigure.Count(passed, "request")} pass.");
+            $"Within these two seconds, {counters} let {ProseNumber.Count(passed, "request")} pass.");
         if (!model.Holds)
         {
             trace.Add(
                 Clients, TraceEventKind.Violation,
-                $"A minute can bring {SpokenFigure.Of(model.BoundMinute)} requests, and the limit is "
-                + $"{SpokenFigure.Of(model.Limit)}.");
+                $"A minute can bring {ProseNumber.Of(model.BoundMinute)} requests, and the limit is "
+                + $"{ProseNumber.Of(model.Limit)}.");
         }
 
         return trace.Build();
@@ -39,7 +39,7 @@ internal static class RateLimitTrace
     private static void Burst(TraceBuilder trace, RateLimitModel model, int shown, long atMs, string clock, int passed)
     {
         trace.AtMicroseconds = atMs * 1000;
-        var (sentEach, passedEach) = (SpokenFigure.Of(model.Limit), SpokenFigure.Of(passed));
+        var (sentEach, passedEach) = (ProseNumber.Of(model.Limit), ProseNumber.Of(passed));
         for (var counter = 1; counter <= shown; counter++)
         {
             var sent = trace.Add(

@@ -36,7 +36,7 @@ internal static class ReadYourWritesFacts
     public static void AddFacts(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
         var range = Range(model);
-        FactValue first = model.StaleReads is [var one, ..] ? new WholeValue(one) : None;
+        FactValue first = model.StaleReads is [var firstRead, ..] ? new WholeValue(firstRead) : None;
         FactValue last = model.StaleReads is [.., var other] ? new WholeValue(other) : None;
         run.Fact(StaleReads.Name, new WholeValue(model.StaleReads.Length), range)
             .Fact(FirstStale.Name, first, range)
@@ -71,13 +71,13 @@ internal static class ReadYourWritesFacts
         var (mean, window) = (model.Lag, model.Window);
         var chance = mean == 0 ? 0 : Math.Exp(-(double)window / mean);
         var random = new Xoshiro256(seed);
-        var late = Enumerable.Range(0, Trials).Count(_ => -mean * Math.Log(1 - random.NextDouble()) > window);
+        var lateCount = Enumerable.Range(0, Trials).Count(_ => -mean * Math.Log(1 - random.NextDouble()) > window);
         var value = chance.ToString("0.####", CultureInfo.InvariantCulture);
         var formula = mean == 0 ? "no lag, so 0" : $"exp(-{window} / {mean}) = {value}";
         run.Fact(
             LateChance.Name,
             new DecimalValue(chance, 4),
             [new("The chance that an exponential lag is longer than the window: exp(-window / mean).", formula)],
-            new Estimate(late, Trials));
+            new Estimate(lateCount, Trials));
     }
 }

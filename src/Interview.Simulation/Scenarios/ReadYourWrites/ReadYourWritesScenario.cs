@@ -89,14 +89,14 @@ public sealed class ReadYourWritesScenario : IPlayableScenario
         var run = new RunBuilder(this, settings, seed);
         ReadYourWritesFacts.AddFacts(run, model, seed);
         return run
-            .Verdict(OwnWriteSeen, model.Verdict.Holds, Reason(model))
-            .Build(ReadYourWritesTrace.Of(model, seed));
+            .Verdict(OwnWriteSeen, model.Verdict.Holds, Explain(model))
+            .Build(ReadYourWritesTrace.Build(model, seed));
     }
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new ReplicaReadSystem(new ReadYourWritesModel(settings)).ToModel();
 
-    private static string Reason(ReadYourWritesModel model) => model.StaleReads switch
+    private static string Explain(ReadYourWritesModel model) => model.StaleReads switch
     {
         [] => $"All {ReadYourWritesModel.Reads} reads show the write, although the replicas lag {model.Lag} s.",
         [var one] => $"1 of {ReadYourWritesModel.Reads} reads misses the write: the one at second {one}.",

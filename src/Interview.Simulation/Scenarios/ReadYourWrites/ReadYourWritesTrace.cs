@@ -28,7 +28,7 @@ internal sealed class ReadYourWritesTrace
         (_model, _random) = (model, new Xoshiro256(seed));
     }
 
-    public static Trace Of(ReadYourWritesModel model, ulong seed)
+    public static Trace Build(ReadYourWritesModel model, ulong seed)
     {
         var run = new ReadYourWritesTrace(model, seed);
         run.Write();

@@ -29,13 +29,13 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
 
     public override long? TimeOf(ReplicaReadState before, ReplicaReadState after) => before.Second * 1_000_000L;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
-        telling.Exchange(Client, Leader, "The client sends its new profile.", "The leader stores it as write 1.");
-        telling.Exchange(Leader, Client, "The leader acknowledges write 1.", "The client is told so.");
+        writer.Exchange(Client, Leader, "The client sends its new profile.", "The leader stores it as write 1.");
+        writer.Exchange(Leader, Client, "The leader acknowledges write 1.", "The client is told so.");
         for (var replica = 0; replica < Replicas; replica++)
         {
-            telling.Send(Leader, Name(replica), $"The leader sends write 1 to {Name(replica)}.");
+            writer.Send(Leader, Name(replica), $"The leader sends write 1 to {Name(replica)}.");
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
             : Can(
                 name,
                 state with { Copies = state.Copies | (1 << replica) },
-                telling => telling.Receive(replica + 2, Name(replica), $"{Name(replica)} has write 1."));
+                writer => writer.Receive(replica + 2, Name(replica), $"{Name(replica)} has write 1."));
     }
 
     private GuardedCommand<ReplicaReadState> Read(ReplicaReadState state, int replica)
@@ -87,8 +87,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
         var reason = state switch
         {
             _ when state.Down == replica => $"{at} is down.",
-            _ when FindOverdueReplica(state) is { } late =>
-                $"The lag has elapsed: {Name(late)} receives the write first.",
+            _ when FindOverdueReplica(state) is { } overdue =>
+                $"The lag has elapsed: {Name(overdue)} receives the write first.",
             _ when !model.HasToken && model.IsByLeader(state.Second) => "The leader answers this read.",
             _ when model.IsSticky && replica != 0 && state.Down != 0 => "This client is pinned to R1.",
             _ => null,
@@ -100,17 +100,17 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
 
         var (isFresh, passesOn) = (state.Has(replica), model.HasToken && !state.Has(replica));
         var next = state with { Second = state.Second + 1, IsStale = state.IsStale || !(isFresh || passesOn) };
-        return Can(name, next, telling =>
+        return Can(name, next, writer =>
         {
-            telling.Exchange(Client, replica + 2, Sentence(name), passesOn
+            writer.Exchange(Client, replica + 2, Sentence(name), passesOn
                 ? $"{at} is at position 0, behind the token, and asks the leader."
                 : $"{at} looks up the profile.");
             if (passesOn)
             {
-                telling.Exchange(replica + 2, Leader, $"{at} passes the read on.", "The leader looks up the profile.");
+                writer.Exchange(replica + 2, Leader, $"{at} passes the read on.", "The leader looks up the profile.");
             }
 
-            Answer(telling, passesOn ? Leader : replica + 2, isFresh || passesOn);
+            Answer(writer, passesOn ? Leader : replica + 2, isFresh || passesOn);
         });
     }
 
@@ -118,18 +118,18 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
     {
         const string Read = "the client reads from the leader";
         return !model.HasToken && model.IsByLeader(state.Second)
-            ? Can(Read, state with { Second = state.Second + 1 }, telling =>
+            ? Can(Read, state with { Second = state.Second + 1 }, writer =>
             {
-                telling.Exchange(Client, Leader, Sentence(Read), "The leader looks up the profile.");
-                Answer(telling, Leader, isFresh: true);
+                writer.Exchange(Client, Leader, Sentence(Read), "The leader looks up the profile.");
+                Answer(writer, Leader, isFresh: true);
             })
             : Cannot(Read, state, "Replicas answer this read.");
     }
 
-    private void Answer(TraceWriter telling, int lane, bool isFresh)
+    private void Answer(TraceWriter writer, int lane, bool isFresh)
     {
         var profile = isFresh ? "the new profile" : "the old profile";
-        telling.Exchange(
+        writer.Exchange(
             lane,
             Client,
             $"{(lane == Leader ? "The leader" : Lanes[lane].Id)} answers.",
@@ -143,8 +143,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model) : GuardedSyst
         if (until is > 0 and < ReadYourWritesModel.Reads)
         {
             var name = $"the client waits until second {until}";
-            yield return FindOverdueReplica(state) is { } late
-                ? Cannot(name, state, $"The lag has elapsed: {Name(late)} receives the write first.")
+            yield return FindOverdueReplica(state) is { } overdue
+                ? Cannot(name, state, $"The lag has elapsed: {Name(overdue)} receives the write first.")
                 : Can(name, state with { Second = until }, Client, TraceEventKind.Local);
         }
     }

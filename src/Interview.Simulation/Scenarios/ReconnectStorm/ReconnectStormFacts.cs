@@ -14,7 +14,7 @@ internal static class ReconnectStormFacts
         run.Fact(
             ReconnectStormScenario.Attempts,
             Number.ToFactValue(model.Attempts),
-            new FormulaStep("Counted second by second.", SpokenFigure.Of(model.Attempts)));
+            new FormulaStep("Counted second by second.", ProseNumber.Of(model.Attempts)));
         run.Fact(
             ReconnectStormScenario.Offline,
             model.OfflineSeconds is { } seconds ? Number.ToFactValue(seconds) : new WordValue(NeverBack),
@@ -25,30 +25,30 @@ internal static class ReconnectStormFacts
             model.IsDrained
                 ? new FormulaStep(
                     "All phones, at half of the login service's capacity.",
-                    $"{SpokenFigure.Of(model.Clients)} / {SpokenFigure.Of(model.Capacity / 2)}, rounded up = "
-                    + SpokenFigure.Of(model.DelaySeconds))
+                    $"{ProseNumber.Of(model.Clients)} / {ProseNumber.Of(model.Capacity / 2)}, rounded up = "
+                    + ProseNumber.Of(model.DelaySeconds))
                 : new FormulaStep("The server doesn't wait.", "0"));
         run.Verdict(ReconnectStormScenario.BackInAMinute, model.IsBackInAMinute, OfflineReason(model));
         run.Verdict(ReconnectStormScenario.LoginKeepsUp, model.KeepsUp, PeakReason(model));
     }
 
     public static string OfflineReason(ReconnectStormModel model) => model.OfflineSeconds is { } seconds
-        ? $"The last phone is back after {SpokenFigure.Count(seconds, "second")}."
-        : $"After a minute, {SpokenFigure.Count(model.FirstMinute[^1].Left, "phone")} are still offline, and keep each "
+        ? $"The last phone is back after {ProseNumber.Count(seconds, "second")}."
+        : $"After a minute, {ProseNumber.Count(model.FirstMinute[^1].Left, "phone")} are still offline, and keep each "
             + "other out.";
 
     public static string PeakReason(ReconnectStormModel model) =>
-        $"The busiest second has {SpokenFigure.Count(model.Peak, "attempt")}, and the login service can handle "
-        + $"{SpokenFigure.Of(model.Capacity)}.";
+        $"The busiest second has {ProseNumber.Count(model.Peak, "attempt")}, and the login service can handle "
+        + $"{ProseNumber.Of(model.Capacity)}.";
 
     private static FormulaStep PeakStep(ReconnectStormModel model)
     {
-        var (clients, peak) = (SpokenFigure.Of(model.Clients), SpokenFigure.Of(model.Peak));
+        var (clients, peak) = (ProseNumber.Of(model.Clients), ProseNumber.Of(model.Peak));
         return model switch
         {
             { IsDrained: true } => new(
                 "The server disconnects phones at half the login service's capacity.",
-                $"min({clients}, {SpokenFigure.Of(model.Capacity)} / 2) = {peak}"),
+                $"min({clients}, {ProseNumber.Of(model.Capacity)} / 2) = {peak}"),
             { IsSpread: true } => new(
                 "The phones are spread over the first round.",
                 $"{clients} / {model.FirstRound}, rounded up = {peak}"),
@@ -60,8 +60,8 @@ internal static class ReconnectStormFacts
     private static FormulaStep AdmittedStep(ReconnectStormModel model) => model.KeepsUp
         ? new FormulaStep(
             "Each second, all phones that try get in.",
-            $"{SpokenFigure.Of(model.Peak)} <= {SpokenFigure.Of(model.Capacity)}")
+            $"{ProseNumber.Of(model.Peak)} <= {ProseNumber.Of(model.Capacity)}")
         : new FormulaStep(
             "Rejecting a login takes work, too. This is how many succeed in the busiest second.",
-            $"{SpokenFigure.Of(model.CountAdmitted(model.Peak))} of {SpokenFigure.Of(model.Peak)}");
+            $"{ProseNumber.Of(model.CountAdmitted(model.Peak))} of {ProseNumber.Of(model.Peak)}");
 }

@@ -100,6 +100,6 @@ public sealed class ReconnectStormScenario : IScenario
         var model = new ReconnectStormModel(settings);
         var run = new RunBuilder(this, settings, seed);
         ReconnectStormFacts.AddFacts(run, model);
-        return run.Build(ReconnectStormTrace.Of(model));
+        return run.Build(ReconnectStormTrace.Build(model));
     }
 }

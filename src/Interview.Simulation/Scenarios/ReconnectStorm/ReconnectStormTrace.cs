@@ -24,7 +24,7 @@ internal sealed class ReconnectStormTrace
         _model = model;
     }
 
-    public static Trace Of(ReconnectStormModel model)
+    public static Trace Build(ReconnectStormModel model)
     {
         var run = new ReconnectStormTrace(model);
         if (model.IsDrained)
@@ -51,7 +51,7 @@ internal sealed class ReconnectStormTrace
 
     private void Restart()
     {
-        var phones = SpokenFigure.Count(_model.Clients, "phone");
+        var phones = ProseNumber.Count(_model.Clients, "phone");
         _trace.Add(
             Server, TraceEventKind.Crash, $"The chat server restarts, and {phones} lose their connection.",
             new StateChange("connected", "0"));
@@ -82,23 +82,23 @@ internal sealed class ReconnectStormTrace
 
     private void Exchange(LoginRound round)
     {
-        var phones = SpokenFigure.Count(round.Phones, "phone");
+        var phones = ProseNumber.Count(round.Phones, "phone");
         var tries = round.Phones == 1 ? "tries" : "try";
-        var spread = round.Seconds == 1 ? "within a second" : $"over {SpokenFigure.Count(round.Seconds, "second")}";
+        var spread = round.Seconds == 1 ? "within a second" : $"over {ProseNumber.Count(round.Seconds, "second")}";
         _trace.AtMicroseconds = round.Start * Second;
         var asked = _trace.Add(
             Phones, TraceEventKind.Send, $"At second {round.Start}, {phones} {tries} to log in {spread}.");
-        var admitted = round.Admitted == 0 ? "none" : SpokenFigure.Of(round.Admitted);
+        var admitted = round.Admitted == 0 ? "none" : ProseNumber.Of(round.Admitted);
         _trace.Receive(Login, asked, $"The login service lets {admitted} of them in.");
         _trace.AtMicroseconds = round.End * Second;
         var answered = _trace.Add(
             Login, TraceEventKind.Send,
             round.Left == 0
                 ? "The login service turns no one away."
-                : $"The login service turns {SpokenFigure.Of(round.Left)} away.");
+                : $"The login service turns {ProseNumber.Of(round.Left)} away.");
         _trace.Receive(
             Phones, answered,
-            $"{SpokenFigure.Count(round.Left, "phone")} {(round.Left == 1 ? "is" : "are")} still offline.",
-            new StateChange("offline", SpokenFigure.Of(round.Left)));
+            $"{ProseNumber.Count(round.Left, "phone")} {(round.Left == 1 ? "is" : "are")} still offline.",
+            new StateChange("offline", ProseNumber.Of(round.Left)));
     }
 }

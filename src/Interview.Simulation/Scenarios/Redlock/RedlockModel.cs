@@ -30,10 +30,10 @@ internal sealed record RedlockModel(
     public decimal Validity => Numbers.Validity(TtlMs, ElapsedMs).Value;
 
     /// <summary>A description of when the lock expired, such as <c>expired 4,018.5 ms ago</c>.</summary>
-    public string Expired => Validity == 0 ? "has just expired" : $"expired {SpokenFigure.Of(-Validity, 2)} ms ago";
+    public string Expired => Validity == 0 ? "has just expired" : $"expired {ProseNumber.Of(-Validity, 2)} ms ago";
 
     /// <summary>A description of how long client 1's lock stays valid, or of when it expired.</summary>
-    public string TimeLeft => Validity > 0 ? $"{SpokenFigure.Of(Validity, 2)} ms left" : Expired;
+    public string TimeLeft => Validity > 0 ? $"{ProseNumber.Of(Validity, 2)} ms left" : Expired;
 
     public int Live => Servers - Down;
 

@@ -141,22 +141,22 @@ public sealed class RedlockScenario : IPlayableScenario
             .Fact("holders", new WholeValue(model.Holders), new FormulaStep(
                 "Clients with a majority and an unexpired lock.",
                 $"{(model.FirstHolds ? 1 : 0)} + {(model.SecondHolds ? 1 : 0)} = {model.Holders}"))
-            .Verdict("one-holder", model.Holders < 2, Reason(model))
-            .Build(RedlockTrace.Of(model));
+            .Verdict("one-holder", model.Holders < 2, Explain(model))
+            .Build(RedlockTrace.Build(model));
     }
 
     private static FactValue Milliseconds(decimal number) => decimal.IsInteger(number)
         ? new WholeValue((int)number)
         : new DecimalValue((double)number, 2);
 
-    private static string Reason(RedlockModel model)
+    private static string Explain(RedlockModel model)
     {
         var second = $"client 2 is granted {model.SecondGrants.Length} of the {model.Majority} that it needs";
         return model switch
         {
             { FirstHolds: true, SecondHolds: true } =>
                 $"Client 1 has {model.FirstGrants} of {model.Servers} servers and "
-                + $"{SpokenFigure.Rounded((double)model.Validity)} ms left, and {second}, because a server "
+                + $"{ProseNumber.Rounded((double)model.Validity)} ms left, and {second}, because a server "
                 + "forgot the key.",
             { FirstHolds: true } => $"Client 1 holds the lock, and {second}.",
             { FirstGrants: var grants } when grants < model.Majority =>

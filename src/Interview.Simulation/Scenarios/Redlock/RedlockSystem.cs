@@ -32,14 +32,14 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private int AllLive => (1 << (model.Live + 1)) - 2;
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         for (var server = model.Live + 1; server <= model.Servers; server++)
         {
-            telling.AddEvent(server, TraceEventKind.Crash, $"S{server} is down.");
+            writer.AddEvent(server, TraceEventKind.Crash, $"S{server} is down.");
         }
 
-        Ask(telling, 1);
+        Ask(writer, 1);
     }
 
     public override IEnumerable<StateChange> Shown(RedlockState state, int lane)
@@ -77,11 +77,11 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private bool HasFailed(RedlockState state) => IsOver(state) && !Holds(state, 1);
 
-    private void Ask(TraceWriter telling, int client)
+    private void Ask(TraceWriter writer, int client)
     {
         for (var server = 1; server <= model.Live; server++)
         {
-            telling.Send(LaneOf(client), $"{client} {server}", $"Client {client} asks S{server} for the lock.");
+            writer.Send(LaneOf(client), $"{client} {server}", $"Client {client} asks S{server} for the lock.");
         }
     }
 
@@ -116,10 +116,10 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                 : Answer(name, gone, (client, server), isLate: client == 1 && HasFailed(state));
             yield return client == 1 && model.ReachesAll
                 ? Cannot(lost, state, "With these settings, client 1 reaches every server that's up.")
-                : Needless(Can(lost, gone, telling =>
+                : Needless(Can(lost, gone, writer =>
                 {
-                    telling.Drop(server, $"{client} {server}", Sentence(lost));
-                    telling.AddEvent(LaneOf(client), $"Client {client} gets no answer from S{server}.");
+                    writer.Drop(server, $"{client} {server}", Sentence(lost));
+                    writer.AddEvent(LaneOf(client), $"Client {client} gets no answer from S{server}.");
                 }));
         }
     }
@@ -137,13 +137,13 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             Keys = state.Keys.With(server, client),
             Grants = state.Grants.With(client - 1, state.Grants[client - 1] + 1),
         };
-        return Can(name, next, telling =>
+        return Can(name, next, writer =>
         {
-            telling.Receive(server, $"{client} {server}", refusal is null
+            writer.Receive(server, $"{client} {server}", refusal is null
                 ? $"S{server} grants the lock to client {client}."
                 : $"S{server} refuses client {client}: {refusal}.");
             var has = $"Client {client} has {next.Grants[client - 1]} of {model.Servers} servers";
-            telling.Exchange(server, LaneOf(client), $"S{server} answers {(refusal is null ? "yes" : "no")}.",
+            writer.Exchange(server, LaneOf(client), $"S{server} answers {(refusal is null ? "yes" : "no")}.",
                 Holds(next, client) ? $"{has}, and holds the lock."
                 : client == 1 && HasFailed(next) && !_isInTime ? $"{has}, but the lock {model.Expired}."
                 : $"{has}; a majority is {_majority}.");
@@ -162,7 +162,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             return Can(
                 $"S{server} restarts",
                 next,
-                telling => telling.AddEvent(server, TraceEventKind.Restart, $"S{server} restarts {how}."));
+                writer => writer.AddEvent(server, TraceEventKind.Restart, $"S{server} restarts {how}."));
         }
 
         var name = $"S{server} crashes";
@@ -175,10 +175,10 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     {
         var expires = model.ElapsedMs + model.JumpMs >= model.TtlMs;
         var next = state with { HasJumped = true, Keys = expires ? state.Keys.With(server, 0) : state.Keys };
-        return Can($"the clock of S{server} jumps ahead", next, telling => telling.AddEvent(
+        return Can($"the clock of S{server} jumps ahead", next, writer => writer.AddEvent(
             server,
             TraceEventKind.Timer,
-            $"The clock of S{server} jumps {SpokenFigure.Of(model.JumpMs)} ms ahead, "
+            $"The clock of S{server} jumps {ProseNumber.Of(model.JumpMs)} ms ahead, "
             + (expires ? "and the key expires early." : "which isn't enough for the key to expire.")));
     }
 }

@@ -22,7 +22,7 @@ internal sealed class RedlockTrace
 
     private int SecondClient => _model.Servers + 1;
 
-    public static Trace Of(RedlockModel model)
+    public static Trace Build(RedlockModel model)
     {
         var run = new RedlockTrace(model);
         run.First();
@@ -62,13 +62,13 @@ internal sealed class RedlockTrace
             {
                 "without-fsync" => "S1 is back and has lost the writes that were not on disk.",
                 "with-fsync" => "S1 is back and has read every write from its disk.",
-                _ => $"S1 is back and takes no request for {SpokenFigure.Of(_model.TtlMs)} ms.",
+                _ => $"S1 is back and takes no request for {ProseNumber.Of(_model.TtlMs)} ms.",
             });
         }
 
         if (_model.JumpMs > 0 && _model.FirstHolds)
         {
-            var jump = $"The clock of S2 jumps forward by {SpokenFigure.Of(_model.JumpMs)} ms";
+            var jump = $"The clock of S2 jumps forward by {ProseNumber.Of(_model.JumpMs)} ms";
             _trace.Add(2, TraceEventKind.Local, _model.JumpForgets
                 ? $"{jump}, so the key seems to be over and is dropped."
                 : $"{jump}, which is less than what the key has left.");

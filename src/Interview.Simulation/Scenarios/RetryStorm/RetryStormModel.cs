@@ -38,7 +38,7 @@ internal sealed class RetryStormModel
         var failing = _sheds && Load > DipCapacity ? Load - DipCapacity : Load;
         StormLoad = Load + (failing * _retriesPerFailure);
         var sign = StormLoad > Capacity ? ">" : "<=";
-        var power = $"{Figure.Of((double)factor.Value)}^{layers}";
+        var power = $"{Figure.Format((double)factor.Value)}^{layers}";
         StormSteps =
         [
             .. factor.Steps,
@@ -46,7 +46,7 @@ internal sealed class RetryStormModel
                 "Each layer multiplies the load while requests fail. Compare that load with the capacity after the "
                 + "dip.",
                 $"{(failing == Load ? $"{Load} x {power}" : $"{Load} + {failing} x ({power} - 1)")} = "
-                + $"{Figure.Of((double)StormLoad)} {sign} {Capacity}"),
+                + $"{Figure.Format((double)StormLoad)} {sign} {Capacity}"),
         ];
         Steps = [.. Run()];
     }
@@ -79,7 +79,7 @@ internal sealed class RetryStormModel
     };
 
     /// <summary>Formats a number of calls, precisely enough to compare it with the capacity.</summary>
-    public static string FormatCalls(decimal calls) => SpokenFigure.Rounded((double)calls, Capacity, DipCapacity);
+    public static string FormatCalls(decimal calls) => ProseNumber.Rounded((double)calls, Capacity, DipCapacity);
 
     public int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);
 

@@ -152,6 +152,6 @@ public sealed class RetryStormScenario : IScenario
             .Fact(Amplification, Number.ToFactValue((long)calls.Value), calls.Steps)
             .Fact(MeanAttempts, new DecimalValue(mean.Value, 2), mean.Steps)
             .Verdict(Returns, model.Recovers, model.Reason)
-            .Build(RetryStormTrace.Of(model));
+            .Build(RetryStormTrace.Build(model));
     }
 }

@@ -8,7 +8,7 @@ internal static class RetryStormTrace
     private const int Clients = 0;
     private const int Server = 1;
 
-    public static Trace Of(RetryStormModel model)
+    public static Trace Build(RetryStormModel model)
     {
         var trace = new TraceBuilder([new Lane("clients", "client"), new Lane("server", "server")]);
         foreach (var step in model.Steps)

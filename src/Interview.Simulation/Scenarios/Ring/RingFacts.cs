@@ -79,7 +79,7 @@ internal static class RingFacts
     }
 
     public static string Balance(string node, double load) =>
-        $"{node} the change, at most {SpokenFigure.Rounded(load, 1, MaxLoad)} times the fair share.";
+        $"{node} the change, at most {ProseNumber.Rounded(load, 1, MaxLoad)} times the fair share.";
 
     /// <summary>
     /// Estimates the moved share for modulo hashing only. Keys on one ring aren't independent trials.
@@ -150,26 +150,26 @@ internal static class RingFacts
 
     private static void Imbalance(RunBuilder builder, string name, ImmutableArray<int> owners, int nodes)
     {
-        var most = RingPlacement.Counts(owners, nodes).Max();
-        var imbalance = (double)most * nodes / owners.Length;
+        var max = RingPlacement.Counts(owners, nodes).Max();
+        var imbalance = (double)max * nodes / owners.Length;
         builder.Fact(name, new DecimalValue(imbalance, 4), new FormulaStep(
             "The fullest node's keys divided by the mean.",
-            $"{most} / ({owners.Length} / {nodes}) = {Figure.Of(imbalance, 4)}"));
+            $"{max} / ({owners.Length} / {nodes}) = {Figure.Format(imbalance, 4)}"));
     }
 
     private static (string Node, double Load) Heaviest(ImmutableArray<int> owners, int nodes, string when)
     {
         var counts = RingPlacement.Counts(owners, nodes);
-        var most = counts.Max();
-        return ($"n{counts.IndexOf(most)} has {SpokenFigure.Of(most)} of the "
-            + $"{SpokenFigure.Of(owners.Length)} sample keys {when}",
-            (double)most * nodes / owners.Length);
+        var max = counts.Max();
+        return ($"n{counts.IndexOf(max)} has {ProseNumber.Of(max)} of the "
+            + $"{ProseNumber.Of(owners.Length)} sample keys {when}",
+            (double)max * nodes / owners.Length);
     }
 
     private static FormulaStep ListCounts(string what, ImmutableArray<int> counts)
     {
         var named = counts.Index().Where(item => item.Item > 0).Select(item => $"n{item.Index} {item.Item}").ToArray();
-        var more = named.Length > 10 ? $" and {SpokenFigure.Count(named.Length - 10, "more node")}" : string.Empty;
+        var more = named.Length > 10 ? $" and {ProseNumber.Count(named.Length - 10, "more node")}" : string.Empty;
         return new($"{what} each node.", $"{string.Join(", ", named.Take(10))}{more}");
     }
 }

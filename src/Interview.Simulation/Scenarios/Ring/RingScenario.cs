@@ -87,11 +87,11 @@ public sealed class RingScenario : IScenario
         return builder
             .Verdict("only-needed", movement.Needless == 0, OnlyNeeded(movement))
             .Verdict("balanced", load <= RingFacts.MaxLoad, RingFacts.Balance(worst, load))
-            .Build(RingTrace.Of(placement, movement, seed));
+            .Build(RingTrace.Build(placement, movement, seed));
     }
 
     private static string OnlyNeeded(KeyMovement movement) => movement.Needless == 0
-        ? $"All {SpokenFigure.Of(movement.Moved)} sample keys that move go to the added node or leave the removed one."
-        : $"{SpokenFigure.Of(movement.Needless)} of {SpokenFigure.Of(movement.Keys)} sample keys move between nodes "
+        ? $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the removed one."
+        : $"{ProseNumber.Of(movement.Needless)} of {ProseNumber.Of(movement.Keys)} sample keys move between nodes "
             + "that were there before and after.";
 }

@@ -11,7 +11,7 @@ internal static class RingTrace
 {
     private const int KeysShown = 5;
 
-    public static Trace Of(RingPlacement placement, KeyMovement movement, ulong seed)
+    public static Trace Build(RingPlacement placement, KeyMovement movement, ulong seed)
     {
         var keys = Choose(placement, movement, new Xoshiro256(seed));
         int[] nodes =
@@ -67,14 +67,14 @@ internal static class RingTrace
         trace.Add(
             0,
             TraceEventKind.Local,
-            $"In all, {SpokenFigure.Of(movement.Moved)} of {SpokenFigure.Of(movement.Keys)} keys have moved; a few are "
+            $"In all, {ProseNumber.Of(movement.Moved)} of {ProseNumber.Of(movement.Keys)} keys have moved; a few are "
             + "shown.");
         if (movement.Needless > 0)
         {
             trace.Add(
                 0,
                 TraceEventKind.Violation,
-                $"{SpokenFigure.Of(movement.Needless)} of them have moved between nodes that were there before and "
+                $"{ProseNumber.Of(movement.Needless)} of them have moved between nodes that were there before and "
                 + "after.");
         }
 

@@ -32,7 +32,7 @@ internal sealed class RollingDeployModel
 
     public string Gap => Table.Unseen == 0
         ? "Every pod finds the numbers that it looks for."
-        : $"{SpokenFigure.Count(Table.Unseen, "customer")} {(Table.Unseen == 1 ? "seems" : "seem")} to have no number, "
+        : $"{ProseNumber.Count(Table.Unseen, "customer")} {(Table.Unseen == 1 ? "seems" : "seem")} to have no number, "
             + "because it's in the other column.";
 
     public string Failure => Table.Failed == 0

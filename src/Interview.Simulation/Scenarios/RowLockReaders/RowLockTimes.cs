@@ -24,7 +24,7 @@ internal sealed class RowLockTimes
         var writer = settings.Whole(RowLockReadersScenario.Writer);
         var reader = settings.Whole(RowLockReadersScenario.Reader);
         Statement = settings.Text(RowLockReadersScenario.Statement);
-        System = SystemOf(Statement, settings.Text(RowLockReadersScenario.Isolation));
+        System = BuildSystem(Statement, settings.Text(RowLockReadersScenario.Isolation));
         (Turn Turn, int At)[] turns =
         [
             (Writer, writer), (Writer, writer + UpdateAfter), (Writer, writer + CommitAfter), (Reader, reader),
@@ -87,7 +87,7 @@ internal sealed class RowLockTimes
         return false;
     }
 
-    private static ProgramSystem SystemOf(string statement, string isolation)
+    private static ProgramSystem BuildSystem(string statement, string isolation)
     {
         var level = isolation == RowLockReadersScenario.RepeatableRead ? "snapshot" : "read-committed";
         var work = statement switch

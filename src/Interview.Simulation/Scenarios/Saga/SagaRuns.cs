@@ -18,7 +18,7 @@ internal sealed class SagaRuns
 
     public SagaRuns(Settings settings, ulong seed)
     {
-        _options = OptionsOf(settings);
+        _options = ReadOptions(settings);
         var smooth = Run(_options with { FailureChance = 0 }, seed);
         SagaProcess[] ended = [.. smooth.States];
         Forward = ended.OfType<SagaService>().Count(service => service.Effect != SagaEffect.Nothing);
@@ -51,7 +51,7 @@ internal sealed class SagaRuns
     public bool IsMisled { get; }
 
     /// <summary>A phrase that counts a failed saga's uncompensated steps, such as <c>2 steps stay</c>.</summary>
-    public string InForce => $"{SpokenFigure.Count(Compensations, "step")} {(Compensations == 1 ? "stays" : "stay")}";
+    public string InForce => $"{ProseNumber.Count(Compensations, "step")} {(Compensations == 1 ? "stays" : "stay")}";
 
     /// <summary>Whether even the worst run ends fully committed or fully compensated.</summary>
     public bool IsClean { get; }
@@ -59,7 +59,7 @@ internal sealed class SagaRuns
     /// <summary>How the worst run ends.</summary>
     public string Outcome { get; }
 
-    public static SagaOptions OptionsOf(Settings settings) => new(settings.Whole(SagaScenario.Steps))
+    public static SagaOptions ReadOptions(Settings settings) => new(settings.Whole(SagaScenario.Steps))
     {
         FailingStep = settings.Whole(SagaScenario.Failing),
         FailureChance = (double)settings.Number(SagaScenario.FailureRate),
@@ -73,7 +73,7 @@ internal sealed class SagaRuns
     public Trace Trace()
     {
         var last = _options.FailingStep == 0 ? _options.Steps : _options.FailingStep;
-        return TraceExcerpt.Of(
+        return TraceExcerpt.Build(
             _trace,
             (happened, arrival) => !IsHidden(happened) && !IsHidden(arrival) && happened.Kind switch
             {

@@ -15,8 +15,8 @@ internal static class SchemaChangeFacts
             Number.ToFactValue(worst.Waiting),
             new FormulaStep(
                 "All requests that arrive during the attempt with the longest queue.",
-                $"{SpokenFigure.Of(worst.Rate)} a second from {Seconds(worst.StartMs)} to {Seconds(worst.EndMs)} = "
-                + SpokenFigure.Of(worst.Waiting)));
+                $"{ProseNumber.Of(worst.Rate)} a second from {Seconds(worst.StartMs)} to {Seconds(worst.EndMs)} = "
+                + ProseNumber.Of(worst.Waiting)));
         run.Fact(
             SchemaChangeScenario.LongestWait,
             Number.ToFactValue(model.Longest, 1),
@@ -24,7 +24,7 @@ internal static class SchemaChangeFacts
         run.Fact(
             SchemaChangeScenario.Delayed,
             Number.ToFactValue(model.Delayed),
-            new FormulaStep("The queued requests, summed over all attempts.", SpokenFigure.Of(model.Delayed)));
+            new FormulaStep("The queued requests, summed over all attempts.", ProseNumber.Of(model.Delayed)));
         run.Fact(
             SchemaChangeScenario.Tries,
             Number.ToFactValue(model.Changes * model.Tries.Length),
@@ -40,16 +40,16 @@ internal static class SchemaChangeFacts
             model.NoConnectionAfter is { } seconds ? Number.ToFactValue(seconds, 2) : new WordValue(Never),
             new FormulaStep(
                 "Each request that waits keeps a connection.",
-                $"{SpokenFigure.Of(model.Connections)} connections, {SpokenFigure.Of(worst.Rate)} requests a second"));
-        run.Verdict(SchemaChangeScenario.NoLongWait, model.Holds, Reason(model));
+                $"{ProseNumber.Of(model.Connections)} connections, {ProseNumber.Of(worst.Rate)} requests a second"));
+        run.Verdict(SchemaChangeScenario.NoLongWait, model.Holds, Explain(model));
     }
 
-    public static string Reason(SchemaChangeModel model) => model.Longest.Numerator.IsZero
+    public static string Explain(SchemaChangeModel model) => model.Longest.Numerator.IsZero
         ? "No request has to wait."
         : $"The longest wait is {FormatDuration(model.Longest)}, and the limit is 1 second.";
 
     private static string FormatDuration(Fraction seconds) =>
-        seconds.Numerator == seconds.Denominator ? "1 second" : $"{SpokenFigure.Of(seconds.ToDouble(), 2)} seconds";
+        seconds.Numerator == seconds.Denominator ? "1 second" : $"{ProseNumber.Of(seconds.ToDouble(), 2)} seconds";
 
-    private static string Seconds(long milliseconds) => $"{SpokenFigure.Of(milliseconds / 1000.0, 3)} s";
+    private static string Seconds(long milliseconds) => $"{ProseNumber.Of(milliseconds / 1000.0, 3)} s";
 }

@@ -36,10 +36,10 @@ internal sealed class SchemaChangeModel
     public int WorkMs { get; }
 
     /// <summary>The attempts for one change. Only the last acquires the lock.</summary>
-    public ImmutableArray<MigrationTry> Tries { get; }
+    public ImmutableArray<MigrationAttempt> Tries { get; }
 
     /// <summary>The attempt that blocks the most requests.</summary>
-    public MigrationTry Worst { get; }
+    public MigrationAttempt Worst { get; }
 
     /// <summary>The longest time that a request waits, in seconds.</summary>
     public Fraction Longest { get; }
@@ -61,15 +61,15 @@ internal sealed class SchemaChangeModel
 
     public bool Holds => Longest.Numerator <= Longest.Denominator;
 
-    private IEnumerable<MigrationTry> TriesWith(int intervalMs)
+    private IEnumerable<MigrationAttempt> TriesWith(int intervalMs)
     {
         var start = 0L;
         while (TimeoutMs > 0 && ReportMs - start > TimeoutMs)
         {
-            yield return new MigrationTry(start, start + TimeoutMs, GetsLock: false, _rate);
+            yield return new MigrationAttempt(start, start + TimeoutMs, GetsLock: false, _rate);
             start += intervalMs;
         }
 
-        yield return new MigrationTry(start, Math.Max(start, ReportMs) + WorkMs, GetsLock: true, _rate);
+        yield return new MigrationAttempt(start, Math.Max(start, ReportMs) + WorkMs, GetsLock: true, _rate);
     }
 }

@@ -118,6 +118,6 @@ public sealed class SchemaChangeScenario : IScenario
         var model = new SchemaChangeModel(settings);
         var run = new RunBuilder(this, settings, seed);
         SchemaChangeFacts.AddFacts(run, model);
-        return run.Build(SchemaChangeTrace.Of(model));
+        return run.Build(SchemaChangeTrace.Build(model));
     }
 }

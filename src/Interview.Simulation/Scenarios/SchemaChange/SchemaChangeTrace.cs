@@ -37,7 +37,7 @@ internal sealed class SchemaChangeTrace
         }
     }
 
-    public static Trace Of(SchemaChangeModel model)
+    public static Trace Build(SchemaChangeModel model)
     {
         var run = new SchemaChangeTrace(model);
 
@@ -50,40 +50,40 @@ internal sealed class SchemaChangeTrace
 
         if (!model.Holds)
         {
-            run._trace.Add(App, TraceEventKind.Violation, SchemaChangeFacts.Reason(model));
+            run._trace.Add(App, TraceEventKind.Violation, SchemaChangeFacts.Explain(model));
         }
 
         return run._trace.Build();
     }
 
-    private void Plan(MigrationTry one)
+    private void Plan(MigrationAttempt attempt)
     {
-        _steps.Add((one.StartMs * Millisecond, () => Start(one)));
-        for (var place = 0; place < Math.Min(MaxUngroupedRequests, one.Waiting); place++)
+        _steps.Add((attempt.StartMs * Millisecond, () => Start(attempt)));
+        for (var place = 0; place < Math.Min(MaxUngroupedRequests, attempt.Waiting); place++)
         {
             var number = place + 1;
-            _steps.Add((one.ArrivesAtMicroseconds(place), () => Request(number)));
+            _steps.Add((attempt.ArrivesAtMicroseconds(place), () => Request(number)));
         }
 
-        if (one.Waiting > _model.Connections)
+        if (attempt.Waiting > _model.Connections)
         {
-            _steps.Add((one.ArrivesAtMicroseconds(_model.Connections), RunOutOfConnections));
+            _steps.Add((attempt.ArrivesAtMicroseconds(_model.Connections), RunOutOfConnections));
         }
 
-        if (one.Waiting > MaxUngroupedRequests)
+        if (attempt.Waiting > MaxUngroupedRequests)
         {
-            _steps.Add((one.ArrivesAtMicroseconds(one.Waiting - 1), () => RequestMore(one.Waiting)));
+            _steps.Add((attempt.ArrivesAtMicroseconds(attempt.Waiting - 1), () => RequestMore(attempt.Waiting)));
         }
 
-        _steps.Add((one.EndMs * Millisecond, () => End(one)));
+        _steps.Add((attempt.EndMs * Millisecond, () => End(attempt)));
     }
 
     private void EndReport() =>
         Exchange(Report, Table, "The report is done.", "The table is free for the next request in line.");
 
-    private void Start(MigrationTry one) => Exchange(
+    private void Start(MigrationAttempt attempt) => Exchange(
         Migration, Table, "The migration runs ALTER TABLE. It needs the table for itself.",
-        one.StartMs < _model.ReportMs
+        attempt.StartMs < _model.ReportMs
             ? "The report is still reading, so ALTER TABLE waits."
             : "No one else is using it, so ALTER TABLE gets its lock.");
 
@@ -93,32 +93,34 @@ internal sealed class SchemaChangeTrace
 
     private void RunOutOfConnections() => _trace.Add(
         App, TraceEventKind.Local,
-        $"All {SpokenFigure.Of(_model.Connections)} connections are in use, and the next request finds none.");
+        $"All {ProseNumber.Of(_model.Connections)} connections are in use, and the next request finds none.");
 
     private void RequestMore(long waiting) => Exchange(
-        App, Table, $"{SpokenFigure.Count(waiting - MaxUngroupedRequests, "more request")} lined up.",
-        $"Now {SpokenFigure.Of(waiting)} requests are waiting.", new StateChange("waiting", SpokenFigure.Of(waiting)));
+        App, Table, $"{ProseNumber.Count(waiting - MaxUngroupedRequests, "more request")} lined up.",
+        $"Now {ProseNumber.Of(waiting)} requests are waiting.", new StateChange("waiting", ProseNumber.Of(waiting)));
 
-    private void End(MigrationTry one)
+    private void End(MigrationAttempt attempt)
     {
-        if (one.GetsLock)
+        if (attempt.GetsLock)
         {
             var how = _model.WorkMs == 0
                 ? "The table is changed within milliseconds."
-                : $"The table has been rewritten. That took {SpokenFigure.Count(_model.WorkMs / 1000, "second")}.";
+                : $"The table has been rewritten. That took {ProseNumber.Count(_model.WorkMs / 1000, "second")}.";
             Exchange(Table, Migration, how, "The migration is done, and releases its lock.");
         }
         else
         {
             Exchange(
-                Table, Migration, $"The lock timeout is over, after {SpokenFigure.Of(_model.TimeoutMs)} ms.",
+                Table, Migration, $"The lock timeout is over, after {ProseNumber.Of(_model.TimeoutMs)} ms.",
                 "The migration gives up, and tries again later.");
         }
 
-        if (one.Waiting > 0)
+        if (attempt.Waiting > 0)
         {
             var answered = _trace.Add(
-                Table, TraceEventKind.Send, $"The line moves: {SpokenFigure.Count(one.Waiting, "request")} in one go.");
+                Table,
+                TraceEventKind.Send,
+                $"The line moves: {ProseNumber.Count(attempt.Waiting, "request")} in one go.");
             _trace.Receive(App, answered, "The app has all its answers.", new StateChange("waiting", "0"));
         }
     }

@@ -69,8 +69,8 @@ internal sealed class ShuffleShardingScenario : IScenario
     {
         var shards = new TenantShards(settings);
         var holds = 20 * shards.Failing.Numerator <= shards.Failing.Denominator;
-        var reason = $"Requests fail for {SpokenFigure.Of((long)shards.Failing.Numerator)} in "
-            + $"{SpokenFigure.Of((long)shards.Failing.Denominator)} of the other tenants, and 1 in 20 is allowed.";
+        var reason = $"Requests fail for {ProseNumber.Of((long)shards.Failing.Numerator)} in "
+            + $"{ProseNumber.Of((long)shards.Failing.Denominator)} of the other tenants, and 1 in 20 is allowed.";
         return new RunBuilder(this, settings, seed)
             .Fact(Shards, Number.ToFactValue(shards.Shards))
             .Fact(
@@ -91,10 +91,10 @@ internal sealed class ShuffleShardingScenario : IScenario
                         : "Without retries, one dead server means errors.",
                     $"{shards.Failing}"))
             .Verdict(FewFail, holds, reason)
-            .Build(TraceOf(shards, holds, reason));
+            .Build(BuildTrace(shards, holds, reason));
     }
 
-    private static Trace TraceOf(TenantShards shards, bool holds, string reason)
+    private static Trace BuildTrace(TenantShards shards, bool holds, string reason)
     {
         var trace = new TraceBuilder(
         [

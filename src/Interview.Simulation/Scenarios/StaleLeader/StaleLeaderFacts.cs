@@ -38,8 +38,8 @@ internal static class StaleLeaderFacts
             model.UsesLease
                 ? Text(
                     $"{model.ReadAt} ms * {model.Rate} = {model.LocalTime:0.###} ms against {model.Lease} ms of lease")
-                : $"read at {SpokenFigure.Of(model.ReadAt)} ms, new value from "
-                    + $"{SpokenFigure.Of(model.CommittedAt)} ms on");
+                : $"read at {ProseNumber.Of(model.ReadAt)} ms, new value from "
+                    + $"{ProseNumber.Of(model.CommittedAt)} ms on");
         run
             .Fact(Answer.Name, new WordValue(model.Answer), step)
             .Fact(IsStale.Name, new YesNoValue(model.IsStale), step)

@@ -68,13 +68,13 @@ public sealed record StaleLeaderModel(
     /// <summary>A sentence that explains the read's result, and whether it's correct.</summary>
     public string Why => (Answer, NewIsCommitted) switch
     {
-        (NoAnswer, _) => $"S1 gives no answer at {SpokenFigure.Of(ReadAt)} ms: {WhyNot}.",
+        (NoAnswer, _) => $"S1 gives no answer at {ProseNumber.Of(ReadAt)} ms: {WhyNot}.",
         (OldValue, true) =>
-            $"S1 answers with the old value at {SpokenFigure.Of(ReadAt)} ms, although the new one was acknowledged at "
-            + $"{SpokenFigure.Of(CommittedAt)} ms.",
+            $"S1 answers with the old value at {ProseNumber.Of(ReadAt)} ms, although the new one was acknowledged at "
+            + $"{ProseNumber.Of(CommittedAt)} ms.",
         (OldValue, false) =>
-            $"The old value is right at {SpokenFigure.Of(ReadAt)} ms: nothing newer was acknowledged by then.",
-        _ => $"The isolation ended at {SpokenFigure.Of(HealsAt)} ms, S1 has stepped down, and the new leader answers.",
+            $"The old value is right at {ProseNumber.Of(ReadAt)} ms: nothing newer was acknowledged by then.",
+        _ => $"The isolation ended at {ProseNumber.Of(HealsAt)} ms, S1 has stepped down, and the new leader answers.",
     };
 
     /// <summary>A phrase that explains why the old leader can't serve the read.</summary>

@@ -102,7 +102,7 @@ public sealed class StaleLeaderScenario : IPlayableScenario
         var run = new RunBuilder(this, settings, seed);
         StaleLeaderFacts.AddFacts(model, run);
         run.Verdict("linearizable-reads", !model.IsStale, model.Why);
-        return run.Build(StaleLeaderTrace.Of(model));
+        return run.Build(StaleLeaderTrace.Build(model));
     }
 
     /// <inheritdoc/>

@@ -13,32 +13,32 @@ internal sealed partial class StaleLeaderSystem
         var name = Lanes[leader].Id;
         return state.UnderWay switch
         {
-            StaleLeaderMessage.VoteRequest => Can("S3 votes for S2", rest with { NewLeads = true }, telling =>
+            StaleLeaderMessage.VoteRequest => Can("S3 votes for S2", rest with { NewLeads = true }, writer =>
             {
-                telling.Receive(Third, "message", "S3 gets the request and votes for S2.");
-                telling.Exchange(Third, New, "S3 sends its vote.", "S2 leads term 2 with 2 of 3 votes.");
+                writer.Receive(Third, "message", "S3 gets the request and votes for S2.");
+                writer.Exchange(Third, New, "S3 sends its vote.", "S2 leads term 2 with 2 of 3 votes.");
             }),
             StaleLeaderMessage.Write => Can(
                 $"{name} stores the new value with a majority",
                 rest with { IsStored = true, UnderWay = StaleLeaderMessage.Acknowledgement },
-                telling => Store(telling, state, leader)),
-            _ => Can("the writer learns that its write is done", rest with { IsAcknowledged = true }, telling =>
+                writer => Store(writer, state, leader)),
+            _ => Can("the writer learns that its write is done", rest with { IsAcknowledged = true }, writer =>
             {
-                telling.Receive(Writer, "message", "The writer gets the acknowledgement.");
-                telling.AddEvent(Writer, TraceEventKind.Return, "The write is done.");
+                writer.Receive(Writer, "message", "The writer gets the acknowledgement.");
+                writer.AddEvent(Writer, TraceEventKind.Return, "The write is done.");
             }),
         };
     }
 
-    private void Store(TraceWriter telling, StaleLeaderState state, int leader)
+    private void Store(TraceWriter writer, StaleLeaderState state, int leader)
     {
         var name = Lanes[leader].Id;
-        telling.Receive(leader, "message", $"{name} stores the new value.");
+        writer.Receive(leader, "message", $"{name} stores the new value.");
         foreach (var other in (int[])[Old, New, Third])
         {
             if (other != leader && !(other == Old && state.IsCut))
             {
-                telling.Exchange(
+                writer.Exchange(
                     leader,
                     other,
                     $"{name} sends the new value to {Lanes[other].Id}.",
@@ -46,7 +46,7 @@ internal sealed partial class StaleLeaderSystem
             }
         }
 
-        telling.Send(leader, "message", $"{name} has a majority and acknowledges the write.");
+        writer.Send(leader, "message", $"{name} has a majority and acknowledges the write.");
     }
 
     private static GuardedCommand<StaleLeaderState> Lose(StaleLeaderState state)
@@ -60,7 +60,7 @@ internal sealed partial class StaleLeaderSystem
         var name = $"{what} is lost";
         return state.Losses == 0
             ? Cannot(name, state, "This run can lose only one message.")
-            : Can(name, state with { UnderWay = StaleLeaderMessage.None, Losses = 0 }, telling =>
-                telling.Drop(lane, "message", Sentence(name)));
+            : Can(name, state with { UnderWay = StaleLeaderMessage.None, Losses = 0 }, writer =>
+                writer.Drop(lane, "message", Sentence(name)));
     }
 }

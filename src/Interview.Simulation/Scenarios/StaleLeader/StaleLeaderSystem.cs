@@ -96,10 +96,10 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
     ];
 
     private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now) => now.IsCut
-        ? Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, telling =>
+        ? Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, writer =>
         {
-            telling.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
-            telling.Send(New, "message", "S2 asks S3 for its vote in term 2.");
+            writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
+            writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
         })
         : Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
 
@@ -107,12 +107,12 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
     {
         const string Name = "S1 hears the others again";
         return now.IsCut
-            ? Can(Name, now with { IsCut = false }, telling =>
+            ? Can(Name, now with { IsCut = false }, writer =>
             {
-                telling.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
+                writer.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
                 if (now.NewLeads)
                 {
-                    telling.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
+                    writer.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
                 }
             })
             : Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
@@ -129,10 +129,10 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
         return Can(
             $"the writer sends the new value to {leader}",
             now with { UnderWay = StaleLeaderMessage.Write },
-            telling =>
+            writer =>
             {
-                telling.AddEvent(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
-                telling.Send(Writer, "message", $"The writer sends the new value to {leader}.");
+                writer.AddEvent(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
+                writer.Send(Writer, "message", $"The writer sends the new value to {leader}.");
             });
     }
 
@@ -147,19 +147,19 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model) : Guarde
             _ => isFresh ? StaleLeaderModel.NewValue : StaleLeaderModel.OldValue,
         };
         var isStale = answer == StaleLeaderModel.OldValue && now.IsAcknowledged;
-        return Can("the reader asks S1", now with { Answer = answer, IsStale = isStale }, telling =>
+        return Can("the reader asks S1", now with { Answer = answer, IsStale = isStale }, writer =>
         {
-            telling.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
-            telling.Exchange(Reader, Old, "The reader asks S1 for the value.", LeadsAsOld(now)
+            writer.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
+            writer.Exchange(Reader, Old, "The reader asks S1 for the value.", LeadsAsOld(now)
                 ? "S1 believes that it leads."
                 : "S1 knows that it no longer leads, and asks S2.");
             if (answer == StaleLeaderModel.NoAnswer)
             {
-                telling.AddEvent(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
+                writer.AddEvent(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
             }
             else
             {
-                telling.Exchange(Old, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.");
+                writer.Exchange(Old, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.");
             }
         });
     }

@@ -20,7 +20,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         new Lane("writer", "client"), new Lane("reader", "client"),
     ]);
 
-    public static Trace Of(StaleLeaderModel model)
+    public static Trace Build(StaleLeaderModel model)
     {
         var run = new StaleLeaderTrace(model);
 
@@ -58,7 +58,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 
     private void Heal()
     {
-        _trace.Add(Old, TraceEventKind.Heal, $"After {SpokenFigure.Of(model.HealsAt)} ms S1 hears the others again.");
+        _trace.Add(Old, TraceEventKind.Heal, $"After {ProseNumber.Of(model.HealsAt)} ms S1 hears the others again.");
         var sent = _trace.Add(New, TraceEventKind.Send, "S2 sends S1 a heartbeat of term 2.");
         _trace.Receive(
             Old, sent, "S1 learns of term 2 and steps down.", new StateChange("role", "follower"));
@@ -102,7 +102,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
                 Reader,
                 TraceEventKind.Violation,
                 "The read returns the old value, although the new one was acknowledged at "
-                + $"{SpokenFigure.Of(model.CommittedAt)} ms, "
+                + $"{ProseNumber.Of(model.CommittedAt)} ms, "
                 + "before the read began.");
         }
         else

@@ -28,14 +28,14 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         new(
             StampedeScenario.OneRecompute,
             state => state.Computing <= 1,
-            state => $"The value is computed {SpokenFigure.Of(state.Computing)} times for one expiry."),
+            state => $"The value is computed {ProseNumber.Of(state.Computing)} times for one expiry."),
         .. IsEarly ? [] : (Promise<ExpiryState>[])
         [
             new(
                 StampedeScenario.StoreSurvives,
                 state => Load(state) <= model.Store,
-                state => $"The store computes {SpokenFigure.Of(Load(state))} values at the same time; it can "
-                + $"compute {SpokenFigure.Of(model.Store)}."),
+                state => $"The store computes {ProseNumber.Of(Load(state))} values at the same time; it can "
+                + $"compute {ProseNumber.Of(model.Store)}."),
         ],
     ];
 
@@ -47,9 +47,9 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     public override IEnumerable<StateChange> Shown(ExpiryState state, int lane) => lane switch
     {
-        Clients => [new("requests", SpokenFigure.Of(state.Requests))],
+        Clients => [new("requests", ProseNumber.Of(state.Requests))],
         Cache => [new("value", state.IsFresh ? "fresh" : state.IsExpired ? "expired" : "there")],
-        _ => [new("computing", state.IsFresh ? "0" : SpokenFigure.Of(Load(state)))],
+        _ => [new("computing", state.IsFresh ? "0" : ProseNumber.Of(Load(state)))],
     };
 
     public override IEnumerable<GuardedCommand<ExpiryState>> Commands(ExpiryState state)
@@ -107,7 +107,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     private static GuardedCommand<ExpiryState> Compute(ExpiryState state, string request, ExpiryState next)
     {
         var name = $"{request} {(state.IsExpired ? "finds no value and computes it" : "refreshes the value early")}";
-        return Can(name, next, telling => telling.Exchange(
+        return Can(name, next, writer => writer.Exchange(
             Clients, Store, Sentence(name), "The store begins to compute the value."));
     }
 
@@ -119,7 +119,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
             (_, StampedeScenario.StaleWhileRefresh) => $"{request} gets the stale value",
             _ => $"{request} waits for the computation in flight",
         };
-        return Can(name, next, telling => telling.Exchange(
+        return Can(name, next, writer => writer.Exchange(
             Clients, Cache, Sentence(name), "The cache need not compute anything."));
     }
 
@@ -130,7 +130,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         return Can(
             Name,
             state with { HasOthers = true, Computing = Math.Max(state.Computing, computing) },
-            telling => telling.Exchange(Clients, Store, Sentence(Name), "The store computes what they ask for."));
+            writer => writer.Exchange(Clients, Store, Sentence(Name), "The store computes what they ask for."));
     }
 
     private static GuardedCommand<ExpiryState> Fill(ExpiryState state)
@@ -138,7 +138,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         const string Name = "the store answers with the value";
         return state.Computing == 0
             ? Cannot(Name, state, "No request is computing the value.")
-            : Can(Name, state with { IsFresh = true }, telling => telling.Exchange(
+            : Can(Name, state with { IsFresh = true }, writer => writer.Exchange(
                 Store, Cache, Sentence(Name), "The cache holds the value again."));
     }
 }

@@ -27,21 +27,21 @@ internal static class PeakOverlap
         }
 
         var (others, chances) = (keys - 1, new List<double>());
-        var least = (int)(others * chance);
-        var exactly = Binomial.Exactly(others, least, chance);
-        for (var count = least; count <= others && exactly > Negligible; count++)
+        var min = (int)(others * chance);
+        var exactly = Binomial.Exactly(others, min, chance);
+        for (var count = min; count <= others && exactly > Negligible; count++)
         {
             chances.Add(exactly);
             exactly *= (others - count) * chance / ((count + 1) * (1 - chance));
         }
 
-        var (most, beyond) = (chances.Count, 0.0);
-        while (most > 0 && keys * (beyond + chances[most - 1]) <= TailProbability)
+        var (max, beyond) = (chances.Count, 0.0);
+        while (max > 0 && keys * (beyond + chances[max - 1]) <= TailProbability)
         {
-            most--;
-            beyond += chances[most];
+            max--;
+            beyond += chances[max];
         }
 
-        return least + most;
+        return min + max;
     }
 }

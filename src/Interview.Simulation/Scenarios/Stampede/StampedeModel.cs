@@ -85,7 +85,7 @@ internal sealed class StampedeModel
             new DecimalValue(_early.EarlyShare, 4),
             new FormulaStep(
                 "At least one request refreshes the value before it expires.",
-                $"1 - product of (1 - exp(-t / (beta x delta))) over the requests = {Figure.Of(_early.EarlyShare)}"));
+                $"1 - product of (1 - exp(-t / (beta x delta))) over the requests = {Figure.Format(_early.EarlyShare)}"));
         run.Fact(StampedeScenario.Spread, Number.ToFactValue(_spread.Seconds.Value, 2), _spread.Seconds.Steps);
         run.Fact(
             StampedeScenario.Expiries,
@@ -98,7 +98,7 @@ internal sealed class StampedeModel
                 _spread.Seconds.Value == 0
                     ? "All keys expire together, and each is recomputed this many times."
                     : "The p99 number of overlapping keys, times the recomputations per key.",
-                $"{Figure.Of(KeysAtOnce)} x {Figure.Of(Recomputes)} = {Figure.Of(StoreLoad)}"));
+                $"{Figure.Format(KeysAtOnce)} x {Figure.Format(Recomputes)} = {Figure.Format(StoreLoad)}"));
         run.Verdict(StampedeScenario.OneRecompute, IsComputedOnce, OneReason());
         run.Verdict(StampedeScenario.StoreSurvives, Survives, StoreReason());
     }
@@ -119,7 +119,7 @@ internal sealed class StampedeModel
     }
 
     /// <summary>Formats a computation count, precisely enough to compare it with 1 and the store's capacity.</summary>
-    public string FormatCount(double values) => SpokenFigure.Rounded(values, 1, Store);
+    public string FormatCount(double values) => ProseNumber.Rounded(values, 1, Store);
 
     private FactValue Waiting() => Policy switch
     {
@@ -135,7 +135,7 @@ internal sealed class StampedeModel
         [
             .. Misses.Steps,
             new("They wait only if no request has refreshed in time, at most until the expired value is computed.",
-                $"at most (1 - {Figure.Of(_early.EarlyShare)}) x {Misses.Value}"),
+                $"at most (1 - {Figure.Format(_early.EarlyShare)}) x {Misses.Value}"),
         ],
         _ => [.. Misses.Steps, new("Each of them waits until the value is cached.", $"{Misses.Value}")],
     };
@@ -146,15 +146,15 @@ internal sealed class StampedeModel
         StampedeScenario.XFetch =>
         [
             new("Other refreshes can start while the first is running. Sum over which request is first.",
-                $"sum of P(first) x (1 + refreshes in the {RecomputeMs} ms after it) = {Figure.Of(Recomputes)}"),
+                $"sum of P(first) x (1 + refreshes in the {RecomputeMs} ms after it) = {Figure.Format(Recomputes)}"),
         ],
         _ => [new("One request computes the value, and the policy stops the others from doing so.", "1")],
     };
 
     /// <summary>The formatted number of requests that arrive during a recomputation.</summary>
-    private string MissesText => SpokenFigure.Of(Misses.Value);
+    private string MissesText => ProseNumber.Of(Misses.Value);
 
-    private string Milliseconds => $"{SpokenFigure.Of(RecomputeMs)} ms";
+    private string Milliseconds => $"{ProseNumber.Of(RecomputeMs)} ms";
 
     private string OneReason() => Policy switch
     {
@@ -166,23 +166,23 @@ internal sealed class StampedeModel
             + $"{FormatCount(Recomputes)} recomputations on average instead of {MissesText}.",
         StampedeScenario.SingleFlight =>
             $"One request computes the value, and in these {Milliseconds}, "
-            + $"{SpokenFigure.Count(Misses.Value - 1, "other request")} must wait for it.",
+            + $"{ProseNumber.Count(Misses.Value - 1, "other request")} must wait for it.",
         StampedeScenario.StaleWhileRefresh =>
             $"One request refreshes the value, and in these {Milliseconds}, "
-            + $"{SpokenFigure.Count(Misses.Value, "request")} can use the stale one.",
+            + $"{ProseNumber.Count(Misses.Value, "request")} can use the stale one.",
         _ => $"No second request comes in the {Milliseconds} that the value takes to compute.",
     };
 
     private string StoreReason()
     {
         var keys = Keys == 1 ? "1 key expires"
-            : _spread.PerSecond.Value is { } rate ? $"{SpokenFigure.Of(Keys)} keys expire over "
-                + $"{SpokenFigure.Rounded(_spread.Seconds.Value)} s, {SpokenFigure.Rounded(rate)} each second"
-            : $"{SpokenFigure.Of(Keys)} keys expire at the same moment";
-        var most = _spread.Seconds.Value == 0 || Keys == 1 ? "" : "up to ";
-        var each = SpokenFigure.Count(IsComputedOnce ? "1" : FormatCount(Recomputes), "recomputation");
-        return $"{keys}, with {each} each: the store computes {most}{SpokenFigure.Count(FormatCount(StoreLoad), "value")} "
+            : _spread.PerSecond.Value is { } rate ? $"{ProseNumber.Of(Keys)} keys expire over "
+                + $"{ProseNumber.Rounded(_spread.Seconds.Value)} s, {ProseNumber.Rounded(rate)} each second"
+            : $"{ProseNumber.Of(Keys)} keys expire at the same moment";
+        var qualifier = _spread.Seconds.Value == 0 || Keys == 1 ? "" : "up to ";
+        var each = ProseNumber.Count(IsComputedOnce ? "1" : FormatCount(Recomputes), "recomputation");
+        return $"{keys}, with {each} each: the store computes {qualifier}{ProseNumber.Count(FormatCount(StoreLoad), "value")} "
             + $"at the same time, {(Survives ? "not more" : "more")} than the "
-            + $"{SpokenFigure.Of(Store)} it can.";
+            + $"{ProseNumber.Of(Store)} it can.";
     }
 }

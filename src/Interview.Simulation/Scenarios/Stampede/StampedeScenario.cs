@@ -142,7 +142,7 @@ public sealed class StampedeScenario : IPlayableScenario
         var model = new StampedeModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run, seed);
-        return run.Build(StampedeTrace.Of(model, seed));
+        return run.Build(StampedeTrace.Build(model, seed));
     }
 
     /// <inheritdoc/>

@@ -22,7 +22,7 @@ internal sealed class StampedeTrace
         _model = model;
     }
 
-    public static Trace Of(StampedeModel model, ulong seed)
+    public static Trace Build(StampedeModel model, ulong seed)
     {
         var run = new StampedeTrace(model);
         if (model.Policy == StampedeScenario.XFetch)
@@ -39,7 +39,7 @@ internal sealed class StampedeTrace
             run._trace.Add(
                 Store, TraceEventKind.Violation,
                 $"With all keys, the store computes {model.FormatCount(model.StoreLoad)} values at the worst moment; it can "
-                + $"compute {SpokenFigure.Of(model.Store)}.");
+                + $"compute {ProseNumber.Of(model.Store)}.");
         }
 
         return run._trace.Build();
@@ -61,7 +61,7 @@ internal sealed class StampedeTrace
         {
             _trace.Add(
                 Cache, TraceEventKind.Violation,
-                $"The value has been computed {SpokenFigure.Of(computing)} times for one expiry.");
+                $"The value has been computed {ProseNumber.Of(computing)} times for one expiry.");
         }
 
         Fill();
@@ -74,7 +74,7 @@ internal sealed class StampedeTrace
         {
             _trace.Add(
                 Clients, TraceEventKind.Local,
-                $"There is no value for {SpokenFigure.Count(hidden, "more request")} either: each computes it too.");
+                $"There is no value for {ProseNumber.Count(hidden, "more request")} either: each computes it too.");
         }
 
         if (others > 0)
@@ -84,7 +84,7 @@ internal sealed class StampedeTrace
                 : "must wait for it";
             _trace.Add(
                 Clients, TraceEventKind.Local,
-                $"Meanwhile, {SpokenFigure.Count(others, "more request")} {how}.");
+                $"Meanwhile, {ProseNumber.Count(others, "more request")} {how}.");
         }
     }
 
@@ -97,7 +97,7 @@ internal sealed class StampedeTrace
         {
             _trace.AtMicroseconds = (long)Math.Round((first - left) * 1_000_000);
             var why = left > 0
-                ? $"refreshes {SpokenFigure.Rounded(left)} s before the expiry"
+                ? $"refreshes {ProseNumber.Rounded(left)} s before the expiry"
                 : "finds the value expired";
             Compute("A request", why);
         }
@@ -106,7 +106,7 @@ internal sealed class StampedeTrace
         {
             _trace.Add(
                 Clients, TraceEventKind.Local,
-                $"The store computes it for {SpokenFigure.Count(refreshes.Length - Shown, "more request")} meanwhile.");
+                $"The store computes it for {ProseNumber.Count(refreshes.Length - Shown, "more request")} meanwhile.");
         }
 
         _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
@@ -115,7 +115,7 @@ internal sealed class StampedeTrace
             _trace.Add(
                 Cache, TraceEventKind.Violation,
                 refreshes.Length > 1
-                    ? $"The value has been computed {SpokenFigure.Of(refreshes.Length)} times for one expiry."
+                    ? $"The value has been computed {ProseNumber.Of(refreshes.Length)} times for one expiry."
                     : "This time the value is computed once, but on average more often.");
         }
 
@@ -126,7 +126,7 @@ internal sealed class StampedeTrace
     {
         var asked = _trace.Add(Clients, TraceEventKind.Send, $"{who} {why} and asks the store.");
         _trace.Receive(
-            Store, asked, $"The store begins to compute the value: {SpokenFigure.Of(_model.RecomputeMs)} ms.");
+            Store, asked, $"The store begins to compute the value: {ProseNumber.Of(_model.RecomputeMs)} ms.");
     }
 
     private void Fill()

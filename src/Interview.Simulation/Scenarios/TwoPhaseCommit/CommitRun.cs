@@ -22,7 +22,7 @@ internal sealed class CommitRun
 
     public CommitRun(Settings settings, ulong seed)
     {
-        Options = OptionsOf(settings);
+        Options = ReadOptions(settings);
         _point = settings.Text(TwoPhaseCommitScenario.Crash);
         var run = new TimedRun<CommitProcess, CommitMessage>(
             new CommitNode(Options), new TimedOptions(Options.Processes), seed, TimedRecordings.Trace);
@@ -63,7 +63,8 @@ internal sealed class CommitRun
 
     private long RecoveredAt => _crashed + DownMicroseconds;
 
-    public static CommitOptions OptionsOf(Settings settings) => new(settings.Whole(TwoPhaseCommitScenario.Participants))
+    public static CommitOptions ReadOptions(
+        Settings settings) => new(settings.Whole(TwoPhaseCommitScenario.Participants))
     {
         Coordinators = settings.IsOn(TwoPhaseCommitScenario.Replicated) ? Replicas : 1,
         PeersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers),
@@ -81,7 +82,7 @@ internal sealed class CommitRun
     {
         int? asker = null;
         long? asked = null;
-        return TraceExcerpt.Of(_trace, (happened, arrival) =>
+        return TraceExcerpt.Build(_trace, (happened, arrival) =>
         {
             if (happened.Kind == TraceEventKind.Send && arrival is null or { Changes.IsEmpty: true })
             {

@@ -68,5 +68,5 @@ internal sealed partial class CommitSystem
     private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
         With(state, i, CommitMail.Decision) with { Told = state.Told | (1 << i) },
-        telling => telling.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));
+        writer => writer.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));
 }

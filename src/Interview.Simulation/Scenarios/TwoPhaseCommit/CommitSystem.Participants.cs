@@ -12,17 +12,17 @@ internal sealed partial class CommitSystem
         switch (state.Mail[i])
         {
             case CommitMail.None when state is { IsDown: false, Decision: CommitPart.Working }:
-                yield return Can($"C asks {name} for its vote", With(state, i, CommitMail.Question), telling =>
-                    telling.Send(Coordinator, name, $"C asks {name} for its vote."));
+                yield return Can($"C asks {name} for its vote", With(state, i, CommitMail.Question), writer =>
+                    writer.Send(Coordinator, name, $"C asks {name} for its vote."));
                 break;
             case CommitMail.Question:
                 yield return Can(
                     $"{name} votes yes",
                     With(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, CommitPart.InDoubt) },
-                    telling =>
+                    writer =>
                     {
-                        telling.Receive(i + 1, name, $"{name} is asked, and keeps its locks.");
-                        telling.Send(i + 1, name, $"{name} votes yes.");
+                        writer.Receive(i + 1, name, $"{name} is asked, and keeps its locks.");
+                        writer.Send(i + 1, name, $"{name} votes yes.");
                     });
                 break;
             case CommitMail.Vote:
@@ -32,7 +32,7 @@ internal sealed partial class CommitSystem
                 yield return Can(
                     $"{name} learns the decision",
                     With(state, i, CommitMail.Answered) with { Parts = state.Parts.With(i, state.Decision) },
-                    telling => telling.Receive(i + 1, name, $"{name} learns the decision: {Word(state.Decision)}."));
+                    writer => writer.Receive(i + 1, name, $"{name} learns the decision: {Word(state.Decision)}."));
                 break;
         }
 
@@ -51,12 +51,12 @@ internal sealed partial class CommitSystem
     {
         var name = Name(i);
         return state.IsDown
-            ? Can($"the vote of {name} finds C down", With(state, i, CommitMail.Answered), telling =>
-                telling.Drop(Coordinator, name, $"The vote of {name} finds C down."))
+            ? Can($"the vote of {name} finds C down", With(state, i, CommitMail.Answered), writer =>
+                writer.Drop(Coordinator, name, $"The vote of {name} finds C down."))
             : Can(
                 $"C receives the vote of {name}",
                 With(state, i, CommitMail.Answered) with { Votes = state.Votes | (1 << i) },
-                telling => telling.Receive(Coordinator, name, $"C receives the vote of {name}."));
+                writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
     }
 
     private static CommitState With(CommitState state, int i, CommitMail mail) =>
@@ -96,12 +96,12 @@ internal sealed partial class CommitSystem
 
         var peer = helper.MaxBy(value => state.Parts[value]);
         var learnt = state.Parts[peer] == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
-        return Can(name, state with { Parts = state.Parts.With(i, learnt).With(peer, learnt) }, telling =>
+        return Can(name, state with { Parts = state.Parts.With(i, learnt).With(peer, learnt) }, writer =>
         {
-            telling.Exchange(i + 1, peer + 1, $"{Name(i)} asks {Name(peer)}.", state.Parts[peer] == CommitPart.Working
+            writer.Exchange(i + 1, peer + 1, $"{Name(i)} asks {Name(peer)}.", state.Parts[peer] == CommitPart.Working
                 ? $"{Name(peer)} has not voted, and aborts."
                 : $"{Name(peer)} knows the decision.");
-            telling.Exchange(
+            writer.Exchange(
                 peer + 1, i + 1, $"{Name(peer)} answers: {Word(learnt)}.", $"{Name(i)} has {Word(learnt)} too.");
         });
     }

@@ -12,13 +12,13 @@ internal static class ThreePhaseOutcome
     private const long SettleMicroseconds = 5_000_000;
 
     /// <summary>Returns the outcome if the coordinator crashes permanently.</summary>
-    public static string RunCrash(Settings settings) => Of(settings, (at, _) => ScheduledFault.Crash(at, 0));
+    public static string RunCrash(Settings settings) => Compute(settings, (at, _) => ScheduledFault.Crash(at, 0));
 
     /// <summary>Returns the outcome if the coordinator and first participant are partitioned from the rest.</summary>
-    public static string RunPartition(Settings settings) => Of(
+    public static string RunPartition(Settings settings) => Compute(
         settings, (at, processes) => ScheduledFault.Partition(at, Partitions.Split(processes, 0, 1)));
 
-    private static string Of(Settings settings, Func<long, int, ScheduledFault> fault)
+    private static string Compute(Settings settings, Func<long, int, ScheduledFault> fault)
     {
         var participants = settings.Whole(TwoPhaseCommitScenario.Participants);
         var point = settings.Text(TwoPhaseCommitScenario.Crash);

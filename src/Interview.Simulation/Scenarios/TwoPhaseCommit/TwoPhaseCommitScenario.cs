@@ -136,7 +136,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
                     : run.Waiting > 0
                         ? $"{run.Waiting} of {run.Options.Participants} {(run.Waiting == 1 ? "waits" : "wait")} in "
                             + "doubt for 5 s, until it is back."
-                        : $"{SpokenFigure.Of(blocked)} ms after the crash, no participant is in doubt.")
+                        : $"{ProseNumber.Of(blocked)} ms after the crash, no participant is in doubt.")
             .Build(run.Trace());
     }
 }

@@ -26,7 +26,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
 
         _trace.Add(
             Server, TraceEventKind.Local,
-            $"The clock is set back by {SpokenFigure.Count(model.SetBackMs, "millisecond")}.", Clock(start));
+            $"The clock is set back by {ProseNumber.Count(model.SetBackMs, "millisecond")}.", Clock(start));
         _trace.Name("sets its clock back");
         if (model.Scheme == UniqueIdsScenario.Clock)
         {

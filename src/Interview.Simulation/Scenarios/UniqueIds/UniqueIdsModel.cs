@@ -63,15 +63,15 @@ internal sealed class UniqueIdsModel
     {
         UniqueIdsScenario.Clock when SetBackMs == 0 => "The clock never shows a time again, so each ID is new.",
         UniqueIdsScenario.Clock =>
-            $"The clock shows {SpokenFigure.Count(SetBackMs, "millisecond")} a second time, so "
-            + $"{SpokenFigure.Count(Text(Duplicates), "ID")} {(Text(Duplicates) == "1" ? "is" : "are")} created twice.",
+            $"The clock shows {ProseNumber.Count(SetBackMs, "millisecond")} a second time, so "
+            + $"{ProseNumber.Count(Text(Duplicates), "ID")} {(Text(Duplicates) == "1" ? "is" : "are")} created twice.",
         UniqueIdsScenario.ClockChecked => "The server uses no millisecond twice, so each ID is new.",
         UniqueIdsScenario.SameNumber =>
             $"Both servers have the number 1, so {Text(Duplicates)} IDs are created on one and then on the other.",
         UniqueIdsScenario.Random =>
-            $"Among {SpokenFigure.Count(Ids, "ID")}, the odds that two are the same are {OddsText}.",
+            $"Among {ProseNumber.Count(Ids, "ID")}, the odds that two are the same are {OddsText}.",
         UniqueIdsScenario.Blocks => "No number is in two blocks, so each ID is new.",
-        _ => $"Each region counts from 1, so {Text(Duplicates)} of {SpokenFigure.Count(Ids, "ID")} had been created "
+        _ => $"Each region counts from 1, so {Text(Duplicates)} of {ProseNumber.Count(Ids, "ID")} had been created "
             + "before.",
     };
 
@@ -168,23 +168,23 @@ internal sealed class UniqueIdsModel
     {
         UniqueIdsScenario.Clock => new(
             "The IDs created in each millisecond that the clock repeats.",
-            $"{SetBackMs} x {Rate} = {Figure.Of(Duplicates)}"),
+            $"{SetBackMs} x {Rate} = {Figure.Format(Duplicates)}"),
         UniqueIdsScenario.SameNumber => new(
-            "All IDs from the second server.", $"{RunMs} x {Rate} = {Figure.Of(Duplicates)}"),
+            "All IDs from the second server.", $"{RunMs} x {Rate} = {Figure.Format(Duplicates)}"),
         UniqueIdsScenario.Random => new(
             "All pairs, times the odds that the two are equal.",
-            $"{Ids} x ({Ids} - 1) / 2^({Bits} + 1) = {Figure.Of(Duplicates)}"),
+            $"{Ids} x ({Ids} - 1) / 2^({Bits} + 1) = {Figure.Format(Duplicates)}"),
         UniqueIdsScenario.RegionCounter => new(
             "All IDs except those from the region with the highest counter.",
-            $"{Ids} - {LargestCount} = {Figure.Of(Duplicates)}"),
+            $"{Ids} - {LargestCount} = {Figure.Format(Duplicates)}"),
         _ => new("Nothing is reused.", "0"),
     };
 
     private FormulaStep OddsStep() => Scheme == UniqueIdsScenario.Random
         ? new(
             "Each ID has to differ from all before it.",
-            $"1 - product of (1 - i / 2^{Bits}) for i from 0 to {Ids - 1} = {Figure.Of(Odds)}")
-        : new("No randomness is involved.", Figure.Of(Odds));
+            $"1 - product of (1 - i / 2^{Bits}) for i from 0 to {Ids - 1} = {Figure.Format(Odds)}")
+        : new("No randomness is involved.", Figure.Format(Odds));
 
     private FormulaStep OutOfOrderStep() => Scheme switch
     {

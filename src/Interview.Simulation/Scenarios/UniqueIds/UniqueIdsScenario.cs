@@ -131,6 +131,6 @@ public sealed class UniqueIdsScenario : IScenario
         var model = new UniqueIdsModel(settings);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
-        return run.Build(UniqueIdsTrace.Of(model));
+        return run.Build(UniqueIdsTrace.Build(model));
     }
 }

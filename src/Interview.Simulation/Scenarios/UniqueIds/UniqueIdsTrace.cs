@@ -8,7 +8,7 @@ internal static class UniqueIdsTrace
     private const int Database = 0;
     private const int First = 1;
 
-    public static Trace Of(UniqueIdsModel model)
+    public static Trace Build(UniqueIdsModel model)
     {
         var trace = model.Scheme switch
         {
@@ -71,19 +71,19 @@ internal static class UniqueIdsTrace
             new Lane("database", "database"),
             .. Enumerable.Range(1, model.Servers).Select(value => new Lane($"{name} {value}", name)),
         ]);
-        for (var one = 0; one < Math.Min(model.Servers, model.Ids); one++)
+        for (var index = 0; index < Math.Min(model.Servers, model.Ids); index++)
         {
-            var who = isBlocks ? $"Server {one + 1}" : $"Region {one + 1}";
-            var id = isBlocks ? (one * model.Block) + 1 : 1;
+            var who = isBlocks ? $"Server {index + 1}" : $"Region {index + 1}";
+            var id = isBlocks ? (index * model.Block) + 1 : 1;
             if (isBlocks)
             {
-                Grant(trace, First + one, who, id, model.Block);
+                Grant(trace, First + index, who, id, model.Block);
             }
 
-            var isTaken = one > 0 && !isBlocks;
+            var isTaken = index > 0 && !isBlocks;
             Save(
-                trace, First + one, $"{who} saves an order with the ID {UniqueIdsModel.Text(id)}.",
-                isTaken ? "Another order already has this ID." : "The database stores it.", isTaken ? one : 0);
+                trace, First + index, $"{who} saves an order with the ID {UniqueIdsModel.Text(id)}.",
+                isTaken ? "Another order already has this ID." : "The database stores it.", isTaken ? index : 0);
         }
 
         if (model.Ids > model.Servers)

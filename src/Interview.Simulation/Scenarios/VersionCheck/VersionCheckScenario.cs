@@ -100,7 +100,7 @@ public sealed class VersionCheckScenario : IPlayableScenario
         var all = settings.Whole(Writers);
         var rounds = new LockstepRounds(all, RetriesOf(settings), settings.Text(Resend) != Blind);
         var writers = Math.Min(all, MaxScheduledWriters);
-        var system = SystemOf(
+        var system = BuildSystem(
             writers, triesAgain: settings.Text(Arrival) == Lockstep && rounds.Successes == all);
         return system.ToModel(
             system.InTheEnd("based-on-newest", state => state.Values[0] == state.Counters[0]),
@@ -112,7 +112,7 @@ public sealed class VersionCheckScenario : IPlayableScenario
     {
         var writers = settings.Whole(Writers);
         var rounds = new LockstepRounds(writers, RetriesOf(settings), settings.Text(Resend) != Blind);
-        var space = writers <= MaxScheduledWriters ? ScheduleSpace.Of(SystemOf(writers)) : null;
+        var space = writers <= MaxScheduledWriters ? ScheduleSpace.Of(BuildSystem(writers)) : null;
         var isLockstep = settings.Text(Arrival) == Lockstep;
         var builder = new RunBuilder(this, settings, seed);
         VersionCheckFacts.AddFacts(builder, space, rounds, settings.Whole(Think));
@@ -126,14 +126,14 @@ public sealed class VersionCheckScenario : IPlayableScenario
         if (isLockstep || space is null)
         {
             var attempts = isLockstep ? rounds : rounds with { Retries = 0, ReadsAgain = true };
-            return builder.Build(VersionCheckTrace.Of(attempts, settings.Whole(Think)));
+            return builder.Build(VersionCheckTrace.Build(attempts, settings.Whole(Think)));
         }
 
         var run = ProgramRun.Of(space.System, space.ShortestWrong()!.Turns);
         return builder.Build(run.Trace, run.Choices);
     }
 
-    internal static ProgramSystem SystemOf(int writers, bool triesAgain = false) => new(
+    internal static ProgramSystem BuildSystem(int writers, bool triesAgain = false) => new(
         ProgramText.Parse(
             FormattableString.Invariant(
                 $"shared version = 0\ncounter stored\npromise stored = {writers} and version = stored"),
@@ -156,6 +156,6 @@ public sealed class VersionCheckScenario : IPlayableScenario
     private static string ExplainSchedules(ScheduleSpace? space, int writers) => space is null
         ? FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored between ")
             + "its read and its write, and none retries."
-        : $"In {SpokenFigure.Of((long)space.Wrong)} of {SpokenFigure.Of((long)space.Total)} schedules some writer "
+        : $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules some writer "
             + "fails at its first attempt, and none retries.";
 }

@@ -10,7 +10,7 @@ internal static class VersionCheckTrace
 {
     private const int Shown = 4;
 
-    public static Trace Of(LockstepRounds rounds, int thinkMs)
+    public static Trace Build(LockstepRounds rounds, int thinkMs)
     {
         var shown = Math.Min(rounds.Writers, Shown);
         var store = shown;

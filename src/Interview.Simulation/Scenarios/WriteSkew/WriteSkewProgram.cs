@@ -11,7 +11,7 @@ namespace Interview.Simulation.Scenarios.WriteSkew;
 /// </remarks>
 internal static class WriteSkewProgram
 {
-    public static ProgramSystem Of(Settings settings)
+    public static ProgramSystem Build(Settings settings)
     {
         var (level, repair) = (settings.Text(WriteSkewScenario.Level), settings.Text(WriteSkewScenario.Repair));
         var names = "abc"[..settings.Whole(WriteSkewScenario.Doctors)];

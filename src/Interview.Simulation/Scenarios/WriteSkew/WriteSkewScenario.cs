@@ -100,14 +100,14 @@ public sealed class WriteSkewScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => WriteSkewProgram.Of(settings).ToModel("one-on-call");
+    public IModel Model(Settings settings) => WriteSkewProgram.Build(settings).ToModel("one-on-call");
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var system = WriteSkewProgram.Of(settings);
+        var system = WriteSkewProgram.Build(settings);
         var space = ScheduleSpace.Of(system);
-        var (share, all) = (Fraction.Of(space.Wrong, space.Total), SpokenFigure.Of((long)space.Total));
+        var (share, all) = (Fraction.Of(space.Wrong, space.Total), ProseNumber.Of((long)space.Total));
         var aborted = space.CountWhere(state => state.Threads.Any(thread => thread.End == ThreadEnd.Refused));
         var run = space.ShortestWrong() is { } wrong
             ? ProgramRun.Of(system, wrong.Turns)
@@ -130,9 +130,9 @@ public sealed class WriteSkewScenario : IPlayableScenario
                 "one-on-call",
                 space.Wrong.IsZero,
                 space.Wrong.IsZero
-                    ? $"In all {all} schedules a doctor stays; in {SpokenFigure.Of((long)aborted)} a transaction is "
+                    ? $"In all {all} schedules a doctor stays; in {ProseNumber.Of((long)aborted)} a transaction is "
                         + "refused."
-                    : $"In {SpokenFigure.Of((long)space.Wrong)} of {all} schedules all leave: each counted before the "
+                    : $"In {ProseNumber.Of((long)space.Wrong)} of {all} schedules all leave: each counted before the "
                         + "others left.")
             .Build(run.Trace, run.Choices);
     }

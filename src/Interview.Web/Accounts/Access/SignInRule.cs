@@ -6,5 +6,5 @@ namespace Interview.Web.Accounts.Access;
 internal sealed record SignInRule(bool IsOn)
 {
     /// <summary>Reads the setting.</summary>
-    public static SignInRule Of(IConfiguration configuration) => new(configuration.IsEnabled("Site:RequireSignIn"));
+    public static SignInRule Read(IConfiguration configuration) => new(configuration.IsEnabled("Site:RequireSignIn"));
 }

@@ -48,7 +48,7 @@ internal sealed class SignUpRule
     /// <summary>Reads the setting.</summary>
     /// <param name="sendsEmails">Whether the site can confirm an address.</param>
     /// <exception cref="SettingException">It's invalid, or doesn't fit the other settings.</exception>
-    public static SignUpRule Of(IConfiguration configuration, bool sendsEmails)
+    public static SignUpRule Read(IConfiguration configuration, bool sendsEmails)
     {
         var text = string.IsNullOrWhiteSpace(configuration[Key]) ? Open : configuration[Key]!;
         var rule = new SignUpRule(

@@ -82,9 +82,9 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
 
         try
         {
-            using var late = new CancellationTokenSource(SendTimeout);
+            using var timeout = new CancellationTokenSource(SendTimeout);
             using var mail = BuildMessage(due.Id, email);
-            await delivery!.Send(mail, late.Token);
+            await delivery!.Send(mail, timeout.Token);
             return (EmailState.Sent, true);
         }
         catch (Exception reason)

@@ -16,7 +16,7 @@ internal sealed record EmailSettings(
 {
     /// <summary>Reads the <c>Mail</c> section. Returns null if no server is configured.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
-    public static EmailSettings? Of(IConfiguration configuration)
+    public static EmailSettings? Read(IConfiguration configuration)
     {
         var mail = configuration.GetSection("Mail");
         if (mail["Host"] is not { Length: > 0 } host)

@@ -32,7 +32,7 @@ public abstract class AccountForm : DeferredComponent
     private NavigationManager Navigation { get; set; } = null!;
 
     [Inject]
-    private AccountSignIn Signing { get; set; } = null!;
+    private AccountSignIn SignInManager { get; set; } = null!;
 
     [Inject]
     private AccountRateLimiter Limits { get; set; } = null!;
@@ -44,14 +44,15 @@ public abstract class AccountForm : DeferredComponent
     protected void RedirectTo(string address) => Navigation.NavigateTo(address);
 
     /// <summary>After a valid first factor, continues to the second factor or the return URL.</summary>
-    protected void Continue() => RedirectTo(Signing.NextStep is { } step ? step + ReturnUrlQuery : Next);
+    protected void Continue() => RedirectTo(SignInManager.NextStep is { } step ? step + ReturnUrlQuery : Next);
 
     /// <summary>Continues unless the sign-in wasn't allowed.</summary>
     protected void Continue(SignInResult result)
     {
         if (result.IsNotAllowed)
         {
-            RedirectTo($"/account/sign-in?refused={Signing.RefusalReason}&returnUrl={Uri.EscapeDataString(Next)}");
+            RedirectTo(
+                $"/account/sign-in?refused={SignInManager.RefusalReason}&returnUrl={Uri.EscapeDataString(Next)}");
         }
         else
         {

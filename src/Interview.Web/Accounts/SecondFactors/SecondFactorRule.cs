@@ -14,7 +14,7 @@ namespace Interview.Web.Accounts.SecondFactors;
 internal sealed record SecondFactorRule(bool IsOn)
 {
     /// <summary>Reads the setting.</summary>
-    public static SecondFactorRule Of(IConfiguration configuration) =>
+    public static SecondFactorRule Read(IConfiguration configuration) =>
         new(configuration.IsEnabled("Site:RequireSecondFactor"));
 
     /// <summary>Determines whether a cookie satisfies the rule. A visitor's cookie always does.</summary>

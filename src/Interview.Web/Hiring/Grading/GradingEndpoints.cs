@@ -83,12 +83,12 @@ internal static class GradingEndpoints
         public string? Comment { get; init; }
 
         /// <summary>The grade, or null if the input is invalid.</summary>
-        public ReviewMark? ToGrade()
+        public RubricGrade? ToGrade()
         {
             var found = Found.Select(point => FormText.ParseInt(point.Text)).ToList();
             var comment = FormText.NormalizeLines(Comment);
             return FormText.ParseInt(Place) is { } place && !found.Contains(null)
-                ? new ReviewMark(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null }
+                ? new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null }
                 : null;
         }
     }

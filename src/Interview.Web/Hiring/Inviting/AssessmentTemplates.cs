@@ -17,7 +17,7 @@ internal sealed partial class AssessmentTemplates
     public AssessmentTemplates(ContentSource content, QuestionBank bank, ILogger<AssessmentTemplates> log)
     {
         var files = content.Folders.Reverse().Select(folder => Path.Combine(folder, "sets")).Where(Directory.Exists)
-            .SelectMany(folder => ContentFolders.VisibleFiles(folder, "*.md", SearchOption.TopDirectoryOnly))
+            .SelectMany(folder => ContentFolders.ListVisibleFiles(folder, "*.md", SearchOption.TopDirectoryOnly))
             .DistinctBy(Path.GetFileName, StringComparer.Ordinal);
         var sets = new List<AssessmentTemplate>();
         foreach (var file in files)

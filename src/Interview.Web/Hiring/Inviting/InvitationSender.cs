@@ -14,7 +14,7 @@ namespace Interview.Web.Hiring.Inviting;
 internal sealed class InvitationSender(
     EmailOutbox outbox,
     SiteUrl site,
-    RepeatableInvitations repeatable,
+    IdempotentInvitations repeatable,
     InvitationCopies copies,
     Candidates candidates,
     QuestionSets sets,
@@ -59,7 +59,7 @@ internal sealed class InvitationSender(
         return answer;
     }
 
-    /// <inheritdoc cref="RepeatableInvitations.InviteFirst"/>
+    /// <inheritdoc cref="IdempotentInvitations.InviteFirst"/>
     public async Task<TeamResult<InvitationAnswer>> InviteFirst(
         Guid user,
         Organization team,

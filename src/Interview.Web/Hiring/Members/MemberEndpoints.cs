@@ -13,8 +13,8 @@ internal static class MemberEndpoints
         team.MapPost("/members/{member:guid}/role", ChangeRole);
         team.MapPost("/members/{member:guid}/assessments", GrantAssessments);
         team.MapPost("/members/{member:guid}/remove", Remove);
-        team.MapPost("/members/{member:guid}/leftovers/withdraw", WithdrawLeftovers);
-        team.MapPost("/members/{member:guid}/leftovers/keep", KeepLeftovers);
+        team.MapPost("/members/{member:guid}/leftovers/withdraw", WithdrawOrphanedGrants);
+        team.MapPost("/members/{member:guid}/leftovers/keep", KeepOrphanedGrants);
         team.MapPost("/members/invitations/{invitation:guid}/withdraw", WithdrawInvitation);
         team.MapPost("/members/rules", SetRule);
         team.MapPost("/members/rules/{rule:guid}/remove", RemoveRule);
@@ -53,13 +53,13 @@ internal static class MemberEndpoints
         return outcome.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{organization}/members");
     }
 
-    private static async Task<IResult> WithdrawLeftovers(
-        Guid organization, Guid member, [FromForm] string? _, Leftovers leftovers, HttpContext context) =>
+    private static async Task<IResult> WithdrawOrphanedGrants(
+        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants leftovers, HttpContext context) =>
         (await leftovers.Withdraw(context.GetMemberId(), organization, member))
             .RedirectOrNotFound($"/teams/{organization}/members");
 
-    private static async Task<IResult> KeepLeftovers(
-        Guid organization, Guid member, [FromForm] string? _, Leftovers leftovers, HttpContext context) =>
+    private static async Task<IResult> KeepOrphanedGrants(
+        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants leftovers, HttpContext context) =>
         (await leftovers.Keep(context.GetMemberId(), organization, member))
             .RedirectOrNotFound($"/teams/{organization}/members");
 

@@ -17,7 +17,7 @@ public sealed partial class MembersPage
 {
     private IReadOnlyList<MemberInvitation> _invitations = [];
     private IReadOnlyList<Assessment> _assessments = [];
-    private IReadOnlyList<Leftover> _leftovers = [];
+    private IReadOnlyList<OrphanedGrant> _orphanedGrants = [];
     private IReadOnlyList<JoinRule> _rules = [];
     private IReadOnlyList<CompanySignIn> _offers = [];
     private TeamRole _role = TeamRole.Curator;
@@ -41,7 +41,7 @@ public sealed partial class MembersPage
     private JoinRules Joining { get; set; } = null!;
 
     [Inject]
-    private Leftovers Leftovers { get; set; } = null!;
+    private OrphanedGrants OrphanedGrants { get; set; } = null!;
 
     [Inject]
     private InvitationCopies Copies { get; set; } = null!;
@@ -57,7 +57,7 @@ public sealed partial class MembersPage
     {
         _invitations = await Teams.ListInvitations(User, Id) ?? [];
         _assessments = await Assessments.ListForTeam(User, Id) ?? [];
-        _leftovers = await Leftovers.ListForTeam(User, Id) ?? [];
+        _orphanedGrants = await OrphanedGrants.ListForTeam(User, Id) ?? [];
         _rules = await Joining.ListForTeam(User, Id) ?? [];
         _offers = await Joining.ListEligibleCompanies(User, Id) ?? [];
     }

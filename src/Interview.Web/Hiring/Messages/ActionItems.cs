@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.Messages;
 /// A member's pending work. The team home page and emails use the same text, which never names a candidate.
 /// </summary>
 internal sealed class ActionItems(
-    Assessments assessments, BlindGrading marking, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
+    Assessments assessments, BlindGrading grading, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
 {
     /// <summary>Lists answers to grade, items to approve or change, decisions to send, and estimates.</summary>
     public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, CancellationToken cancel = default)
@@ -21,8 +21,8 @@ internal sealed class ActionItems(
         var all = unsent is { Count: > 0 } ? await assessments.ListForTeam(user, team, cancel) ?? [] : [];
         return
         [
-            .. (await marking.ListPending(user, team, cancel) ?? []).Select(marks => new ActionItem(
-                News.MarksDue,
+            .. (await grading.ListPending(user, team, cancel) ?? []).Select(marks => new ActionItem(
+                NoticeKinds.MarksDue,
                 marks.Assessment,
                 $"Grade {FormatCount(marks.Answers, "answer")}",
                 marks.Title,
@@ -32,13 +32,13 @@ internal sealed class ActionItems(
                let count = unsent?.GetValueOrDefault(assessment.Id) ?? 0
                where count > 0
                select new ActionItem(
-                   News.None,
+                   NoticeKinds.None,
                    assessment.Id,
                    $"Send {FormatCount(count, "decision")}",
                    assessment.Terms.Title,
                    $"{start}/assessments/{assessment.Id}/decisions"),
             .. (await estimates.ListPending(user, team, cancel) ?? []).Select(pending => new ActionItem(
-                News.None,
+                NoticeKinds.None,
                 pending.Assessment,
                 "Estimate the passing score",
                 pending.Title,
@@ -59,7 +59,7 @@ internal sealed class ActionItems(
         return new ActionItem(
             review.Kind,
             review.Id,
-            review.Kind == News.ApprovalDue ? $"Review a {what}" : $"A reviewer wants changes to your {what}",
+            review.Kind == NoticeKinds.ApprovalDue ? $"Review a {what}" : $"A reviewer wants changes to your {what}",
             review.Title,
             review.IsSet ? $"{start}/sets/{review.Id}" : $"{start}/items/{review.Id:N}");
     }
@@ -71,16 +71,16 @@ internal sealed class ActionItems(
 /// <param name="Text">What to do.</param>
 /// <param name="Title">The title of the subject.</param>
 /// <param name="Address">The URL of the page for the action.</param>
-public sealed record ActionItem(News Kind, Guid Subject, string Text, string Title, string Address)
+public sealed record ActionItem(NoticeKinds Kind, Guid Subject, string Text, string Title, string Address)
 {
     /// <summary>The label of the button that opens the item.</summary>
     public string Button { get; init; } = Kind switch
     {
-        News.MarksDue => "Start grading",
-        News.ApprovalDue => "Start the review",
-        News.ChangesWanted => "See their comments",
-        News.Finished => "See the results",
-        News.DeletionAsked => "See the requests",
+        NoticeKinds.MarksDue => "Start grading",
+        NoticeKinds.ApprovalDue => "Start the review",
+        NoticeKinds.ChangesWanted => "See their comments",
+        NoticeKinds.Finished => "See the results",
+        NoticeKinds.DeletionAsked => "See the requests",
         _ => "Write to candidates",
     };
 }

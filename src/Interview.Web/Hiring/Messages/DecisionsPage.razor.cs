@@ -65,7 +65,7 @@ public sealed partial class DecisionsPage
     private async Task Send()
     {
         var letters = _list!.Candidates.Where(IsChosen)
-            .GroupBy(candidate => candidate.Decision, candidate => candidate.Id, BuildLetter)
+            .GroupBy(candidate => candidate.Decision, candidate => candidate.Id, BuildMailing)
             .ToList();
         if (letters.Count == 0)
         {
@@ -99,7 +99,7 @@ public sealed partial class DecisionsPage
         Navigation.NavigateTo($"{Address}/decisions?told={sentCount}");
     }
 
-    private DecisionLetter BuildLetter(Decision decision, IEnumerable<Guid> candidates) =>
+    private DecisionMailing BuildMailing(Decision decision, IEnumerable<Guid> candidates) =>
         new(decision, GetMessage(decision), [.. candidates])
         {
             SavesAsTemplate = Input!.KeepsMessages,

@@ -30,7 +30,7 @@ internal sealed class ResultActionItems(AssessmentReports reports)
     private static IEnumerable<ActionItem> ListForAssessment(
         Assessment assessment, AssessmentStanding standing, string address)
     {
-        var open = standing.Ranking.Count(candidate => CandidateNextStep.Of(candidate).View == RankingView.Decide);
+        var open = standing.Ranking.Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
         if (open == 0)
         {
             yield break;
@@ -47,6 +47,6 @@ internal sealed class ResultActionItems(AssessmentReports reports)
             $"Decide on {ActionItems.FormatCount(open, "candidate")}", "See the ranking", "?show=decide");
 
         ActionItem CreateItem(string text, string button, string page) =>
-            new(News.None, assessment.Id, text, assessment.Terms.Title, address + page) { Button = button };
+            new(NoticeKinds.None, assessment.Id, text, assessment.Terms.Title, address + page) { Button = button };
     }
 }

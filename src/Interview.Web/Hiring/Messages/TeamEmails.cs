@@ -92,7 +92,7 @@ internal sealed class TeamEmails(
         var asked = (await requests.ListOpen(digest.User, digest.Organization, cancel) ?? [])
             .GroupBy(request => request.Assessment)
             .Select(same => new ActionItem(
-                News.DeletionAsked,
+                NoticeKinds.DeletionAsked,
                 same.Key,
                 $"{ActionItems.FormatCount(same.Count(), "candidate")} asked you to delete their data",
                 same.First().Title,
@@ -102,10 +102,10 @@ internal sealed class TeamEmails(
 
     private static string? DescribeStatus(Notice notice) => notice.Kind switch
     {
-        News.Finished => $"{ActionItems.FormatCount(notice.Count, "candidate")} finished",
-        News.Withdrew => $"{ActionItems.FormatCount(notice.Count, "candidate")} withdrew",
-        News.Undelivered => $"{ActionItems.FormatCount(notice.Count, "invitation")} couldn't be delivered",
-        News.Expired => $"{ActionItems.FormatCount(notice.Count, "invitation")} expired",
+        NoticeKinds.Finished => $"{ActionItems.FormatCount(notice.Count, "candidate")} finished",
+        NoticeKinds.Withdrew => $"{ActionItems.FormatCount(notice.Count, "candidate")} withdrew",
+        NoticeKinds.Undelivered => $"{ActionItems.FormatCount(notice.Count, "invitation")} couldn't be delivered",
+        NoticeKinds.Expired => $"{ActionItems.FormatCount(notice.Count, "invitation")} expired",
         _ => null,
     };
 

@@ -73,7 +73,7 @@ internal static class CandidateFileText
             : null),
     ];
 
-    private static Line[] DescribeAnswer(FiledAnswer answer) =>
+    private static Line[] DescribeAnswer(CandidateFileAnswer answer) =>
     [
         ("Question", answer.Question?.Text ?? RedactedMessage),
         ("Answer", answer.Answer ?? "None"),
@@ -89,7 +89,7 @@ internal static class CandidateFileText
         .. answer.Marks.Select((mark, place) => ($"Reviewer {place + 1}", (string?)DescribeGrade(mark))),
     ];
 
-    private static string DescribeGrade(FiledMark mark) => string.Join('\n', (string[])
+    private static string DescribeGrade(CandidateFileGrade mark) => string.Join('\n', (string[])
     [
         $"Found {mark.Found} of the rubric's {mark.MaxPoints} points.",
         .. mark.Points.Select(point => $"• {point}"),
@@ -119,9 +119,9 @@ internal static class CandidateFileText
 
     private static string DescribeDisclosure(AuditEntry act) => (act.Act, act.Detail) switch
     {
-        (TeamAct.SharedReport, var days) =>
+        (TeamAction.SharedReport, var days) =>
             $"A link to names and scores was created for {days} {(days == "1" ? "day" : "days")}",
-        (TeamAct.DownloadedFile, _) => "This file was downloaded",
+        (TeamAction.DownloadedFile, _) => "This file was downloaded",
         (_, nameof(Download.Table)) => "The points were downloaded without names",
         (_, nameof(Download.Log)) => "The audit log was downloaded",
         _ => "Names and scores were downloaded",

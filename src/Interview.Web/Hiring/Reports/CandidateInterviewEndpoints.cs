@@ -103,7 +103,7 @@ internal static class CandidateInterviewEndpoints
             return TypedResults.NotFound();
         }
 
-        var given = FormText.ParseEnum<OpenerMark>(mark);
+        var given = FormText.ParseEnum<OpenerGrade>(mark);
         var outcome = await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, given);
         return outcome.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
     }

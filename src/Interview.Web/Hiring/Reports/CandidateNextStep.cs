@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Reports;
 public sealed record CandidateNextStep(RankingView View, string Label)
 {
     /// <summary>Returns a candidate's next step, as shown to team members.</summary>
-    public static CandidateNextStep Of(RankedCandidate candidate) => candidate switch
+    public static CandidateNextStep Choose(RankedCandidate candidate) => candidate switch
     {
         { Decision: not Decision.Open } or { HasWithdrawn: true } => CreateExternal(candidate),
         { ReopenedMinutes: not null } => new CandidateNextStep(RankingView.All, "Reopened"),

@@ -92,9 +92,10 @@ public sealed partial class CandidatePage
 
     private async Task LoadInterviews()
     {
-        foreach (var held in await Interviews.ListForCandidate(User, Id, CandidateId) ?? [])
+        foreach (var interview in await Interviews.ListForCandidate(User, Id, CandidateId) ?? [])
         {
-            _interviews.Add(new ReportedInterview(held, await Reader.Build(held.Session, Context.RequestAborted)));
+            _interviews.Add(
+                new ReportedInterview(interview, await Reader.Build(interview.Session, Context.RequestAborted)));
         }
     }
 }

@@ -13,11 +13,11 @@ internal static class CorrectionText
             .Select(change => change.Totals.After - change.Totals.Before).ToLookup(step => step > 0);
         return steps.Count == 0 ? "No score changes." : string.Join(' ', steps.OrderBy(way => !way.Key).Select(way =>
         {
-            var least = PluralText.FormatPoints(way.Min(Math.Abs), "0.##");
-            var most = PluralText.FormatPoints(way.Max(Math.Abs), "0.##");
+            var min = PluralText.FormatPoints(way.Min(Math.Abs), "0.##");
+            var max = PluralText.FormatPoints(way.Max(Math.Abs), "0.##");
             var verb = way.Key ? "rise" : "fall";
             return $"{PluralText.Format(way.Count(), $"score {verb}s", $"scores {verb}")} by "
-                + $"{(least == most ? "" : "up to ")}{most}.";
+                + $"{(min == max ? "" : "up to ")}{max}.";
         }));
     }
 

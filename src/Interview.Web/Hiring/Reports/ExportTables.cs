@@ -17,7 +17,7 @@ internal sealed class ExportTables(
         if (await reports.GetRanking(user, organization, assessment, cancel) is not { } ranking
             || await attempts.ListForAssessment(user, organization, assessment, cancel) is not { } times
             || await reports.GetStatistics(user, organization, assessment, cancel) is not { } statistics
-            || await interviews.ListForAssessment(user, organization, assessment, cancel) is not { } held)
+            || await interviews.ListForAssessment(user, organization, assessment, cancel) is not { } allInterviews)
         {
             return null;
         }
@@ -27,7 +27,7 @@ internal sealed class ExportTables(
             BuildCandidatesTable(ranking, times),
             BuildQuestionsTable(statistics.Items),
             BuildOptionsTable(statistics.Items),
-            BuildInterviewsTable(InterviewResult.List(bank, ranking, held)),
+            BuildInterviewsTable(InterviewResult.List(bank, ranking, allInterviews)),
         ];
     }
 

@@ -23,11 +23,11 @@ public sealed record InterviewResult(
     public static ImmutableArray<InterviewResult> List(
         QuestionBank bank, IEnumerable<RankedCandidate> ranking, IEnumerable<CandidateInterview> interviews)
     {
-        var held = interviews.Where(interview => interview.Session.IsEnded)
+        var finished = interviews.Where(interview => interview.Session.IsEnded)
             .ToLookup(interview => interview.Candidate, interview => interview.Session);
         var results =
             from candidate in ranking
-            from session in held[candidate.Id]
+            from session in finished[candidate.Id]
             let mock = bank.FindMock(session)
             where mock is not null
             select new InterviewResult(candidate, mock.Title, GetStartTime(session), ComputeStageScores(mock, session));

@@ -19,9 +19,9 @@ internal sealed class LegacyGradesInput
     public required IFormCollection Form { get; init; }
 
     /// <summary>The grades. Empty if the member is only reading, and null if the input is invalid.</summary>
-    public List<ReviewMark>? ToGrades()
+    public List<RubricGrade>? ToGrades()
     {
-        var marks = new List<ReviewMark>();
+        var marks = new List<RubricGrade>();
         foreach (var text in Reads == "on" ? [] : Places.Select(formValue => formValue.Text))
         {
             var found = Form[$"found-{text}"].Select(FormText.ParseInt).ToList();
@@ -30,7 +30,7 @@ internal sealed class LegacyGradesInput
                 return null;
             }
 
-            marks.Add(new ReviewMark(place, [.. found.OfType<int>()]));
+            marks.Add(new RubricGrade(place, [.. found.OfType<int>()]));
         }
 
         return marks;

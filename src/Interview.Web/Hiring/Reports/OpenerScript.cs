@@ -37,7 +37,7 @@ internal sealed partial record OpenerScript(
     public string? Response => FindResponse(Item);
 
     /// <summary>Creates the follow-up for an answer. It's deterministic, so the report and the room agree.</summary>
-    public static OpenerScript Of(AttemptItem item, QuestionBank bank) => item.Question switch
+    public static OpenerScript Build(AttemptItem item, QuestionBank bank) => item.Question switch
     {
         OpenQuestion open => CreateForWrittenAnswer(item, open, bank),
         DrillQuestion drill => new(item, "a drill", "Replay it, and ask", BuildDrillPrompt(drill), [drill.Explanation]),
@@ -62,10 +62,10 @@ internal sealed partial record OpenerScript(
     };
 
     /// <summary>The display label for a grade.</summary>
-    public static string GetGradeLabel(OpenerMark mark) => mark switch
+    public static string GetGradeLabel(OpenerGrade mark) => mark switch
     {
-        OpenerMark.Explained => "Explained it",
-        OpenerMark.Partly => "Partly",
+        OpenerGrade.Explained => "Explained it",
+        OpenerGrade.Partly => "Partly",
         _ => "Couldn't explain it",
     };
 

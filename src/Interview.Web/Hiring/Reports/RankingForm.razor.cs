@@ -61,7 +61,7 @@ public sealed partial class RankingForm
         _rows =
         [
             .. from candidate in Standing.Ranking
-               let step = CandidateNextStep.Of(candidate)
+               let step = CandidateNextStep.Choose(candidate)
                let attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count()
                let note = attempts > 1 ? $" ({attempts} attempts)" : ""
                select new RankingRow(candidate, step with { Label = step.Label + note }),

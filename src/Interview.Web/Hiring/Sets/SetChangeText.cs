@@ -12,7 +12,7 @@ internal static class SetChangeText
         SectionChange section => Describe(section),
         OrderChange { Section: { } title } => $"{title}: the questions were reordered.",
         OrderChange => "The sections were reordered.",
-        ApartChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
+        ExclusionChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
             + $"{string.Join(", ", apart.Questions.Select(id => labels.Describe(new FixedPart(id))))}.",
         _ => "",
     };

@@ -63,6 +63,6 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         var theirs = now.Title == sent.Title.Trim() ? now with { Title = sent.Title } : now;
         IsMerged |= !SetMerge.AreEqual(theirs, sent);
         (Refused, _basis) = (refused, now);
-        Draft = SetMerge.Of(sent, Draft, theirs).Draft;
+        Draft = SetMerge.Compute(sent, Draft, theirs).Draft;
     }
 }

@@ -5,7 +5,7 @@ internal static class WebhookServices
 {
     public static IServiceCollection AddWebhooks(this IServiceCollection services) =>
         services
-            .AddSingleton(provider => WebhookUrlPolicy.Of(provider.GetRequiredService<IConfiguration>()))
+            .AddSingleton(provider => WebhookUrlPolicy.Read(provider.GetRequiredService<IConfiguration>()))
             .AddSingleton<WebhookClient>()
             .AddHostedService<WebhookSender>();
 }

@@ -28,7 +28,7 @@ internal sealed class WebhookUrlPolicy(bool allowsPrivate)
     private static readonly IPNetwork Nat64 = IPNetwork.Parse("64:ff9b::/96");
 
     /// <summary>Reads <c>Webhooks:AllowPrivateNetworks</c>.</summary>
-    public static WebhookUrlPolicy Of(IConfiguration configuration) =>
+    public static WebhookUrlPolicy Read(IConfiguration configuration) =>
         new(configuration.IsEnabled("Webhooks:AllowPrivateNetworks"));
 
     /// <summary>Parses a URL that a member entered. Returns null if nothing can be sent to it.</summary>

@@ -46,7 +46,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     public TimeSpan GetElapsedTime(MockEvent mockEvent)
     {
         var earlier = Session with { Events = [.. Session.Events.TakeWhile(before => before != mockEvent)] };
-        return MockTimes.Of(earlier, mockEvent.At).Total;
+        return MockTimes.Compute(earlier, mockEvent.At).Total;
     }
 
     /// <summary>Formats the time, such as <c>12:05</c>, and says if it was over the limit.</summary>

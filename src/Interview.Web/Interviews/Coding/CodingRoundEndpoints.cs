@@ -62,7 +62,7 @@ internal static class CodingRoundEndpoints
 
     /// <summary>Picks an exercise that's new to the learner and fits their level and the time available.</summary>
     private static CodeQuestion PickExercise(
-        QuestionBank bank, IReadOnlyDictionary<string, ExerciseStanding> tried, InterviewLevel level, int minutes) =>
+        QuestionBank bank, IReadOnlyDictionary<string, ExerciseStatus> tried, InterviewLevel level, int minutes) =>
         bank.Exercises.MinBy(exercise => (
             tried.GetValueOrDefault(exercise.Id)?.IsSolved,
             exercise.Level > DifficultyLevels.GetMax(level) || exercise.Minutes >= minutes,
@@ -85,7 +85,7 @@ internal static class CodingRoundEndpoints
 
         // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
-        await documents.Write(user, id, MockPaper.Code, text, FormText.ParseInt(number));
+        await documents.Write(user, id, MockDocument.Code, text, FormText.ParseInt(number));
         return await rounds.Submit(user, id, text, context.RequestAborted) is { } problem
             ? TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
             : TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));

@@ -40,19 +40,19 @@ internal static class PartnerEmails
     private static (string Subject, string Text, string Button) GetContent(MatchNotification letter, string when) =>
         (letter.News, Who: PartnerLabels.DescribeEngineer(letter.PartnerLevel)) switch
         {
-            (MatchNews.Proposed, _) when letter.Match.Moves > 0 => (
+            (MatchEmailKind.Proposed, _) when letter.Match.Moves > 0 => (
                 $"Can you do {when} instead?",
                 "Your partner can't make the earlier time, so that one is off. They suggest this one.",
                 "Answer"),
-            (MatchNews.Proposed, var who) when letter.Match.Kind == MatchOrigin.Asked =>
+            (MatchEmailKind.Proposed, var who) when letter.Match.Kind == MatchOrigin.Asked =>
                 ($"Could you practice on {when}?", $"{who} is free on {when}. Could you make it?", "Answer"),
-            (MatchNews.Proposed, var who) =>
+            (MatchEmailKind.Proposed, var who) =>
                 ($"A partner for {when}", $"{who} is also free on {when}. Are you in?", "Answer"),
-            (MatchNews.Agreed, _) => (
+            (MatchEmailKind.Agreed, _) => (
                 $"You're on for {when}",
                 "You both said yes. The room opens 10 minutes early.",
                 "See the plan, and add it to your calendar"),
-            (MatchNews.StillGood, _) => (
+            (MatchEmailKind.StillGood, _) => (
                 $"Still good for {when}?",
                 letter.MustConfirm
                     ? "Confirm at least two hours before the start, or we'll cancel it."

@@ -11,7 +11,7 @@ internal static class PartnerServices
 {
     public static IServiceCollection AddPartners(this IServiceCollection services, IConfiguration configuration)
     {
-        var settings = PartnerSettings.Of(configuration);
+        var settings = PartnerSettings.Read(configuration);
         return services
             .AddSingleton(settings)
             .AddSingleton(provider => new PartnerOptions(

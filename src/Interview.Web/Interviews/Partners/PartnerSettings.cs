@@ -12,7 +12,7 @@ internal sealed record PartnerSettings(PartnerScope Scope, string? MeetingLink)
 
     /// <summary>Reads the settings.</summary>
     /// <exception cref="SettingException">One of them can't be used.</exception>
-    public static PartnerSettings Of(IConfiguration configuration)
+    public static PartnerSettings Read(IConfiguration configuration)
     {
         var name = configuration["Site:Partners"] is { Length: > 0 } text ? text : nameof(PartnerScope.Off);
         if (!Enum.TryParse<PartnerScope>(name, ignoreCase: true, out var scope) || !Enum.IsDefined(scope))

@@ -32,7 +32,7 @@ internal sealed class MockReportBuilder(
         return BuildGradedReport(round, papers!) with
         {
             Verdict = session.IsStarted && RoundGrader.CanGrade(session)
-                ? RoundVerdict.Of(round, new ReviewLog(session.Events))
+                ? RoundVerdict.Compute(round, new ReviewLog(session.Events))
                 : null,
             Round = round,
             IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
@@ -43,10 +43,10 @@ internal sealed class MockReportBuilder(
         };
     }
 
-    private InterviewReport BuildGradedReport(Round round, IReadOnlyDictionary<MockPaper, PaperText> papers)
+    private InterviewReport BuildGradedReport(Round round, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
         var (mock, session) = (round.Mock, round.Session);
-        var times = MockTimes.Of(session, time.GetUtcNow());
+        var times = MockTimes.Compute(session, time.GetUtcNow());
         var suggestions = RoundGrader.CanGrade(session) ? null : SuggestPoints(round);
         var events = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
@@ -64,7 +64,7 @@ internal sealed class MockReportBuilder(
                     [.. ListCurveballs(round, number)],
                     [.. ListBrokenClaims(events[number])])),
             ],
-            papers);
+            documents);
 
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
             place,
@@ -78,7 +78,7 @@ internal sealed class MockReportBuilder(
     /// <summary>Suggests to the graders which rubric points were made in each stage.</summary>
     private List<ImmutableArray<PointSuggestion>> SuggestPoints(Round round)
     {
-        var texts = round.Written.Select(paper => paper.Text)
+        var texts = round.Written.Select(document => document.Text)
             .Concat(round.Lines.Where(line => line.IsCandidates).Select(line => line.Words));
         var listener = new AnswerListener(bank, string.Join('\n', texts));
         return [.. round.Mock.Stages.Select((_, stage) => listener.Suggest(round.Mock, stage))];

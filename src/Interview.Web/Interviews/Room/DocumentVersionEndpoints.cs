@@ -19,7 +19,7 @@ internal static class DocumentVersionEndpoints
 
     private static async Task<IResult> List(
         Guid id,
-        MockPaper paper,
+        MockDocument paper,
         MockSessions sessions,
         MockDocuments documents,
         TimeProvider time,
@@ -38,7 +38,7 @@ internal static class DocumentVersionEndpoints
     }
 
     private static async Task<IResult> Restore(
-        Guid id, MockPaper paper, [FromForm] string? version, MockDocuments documents, HttpContext context)
+        Guid id, MockDocument paper, [FromForm] string? version, MockDocuments documents, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user || FormText.ParseInt(version) is not { } number)
         {

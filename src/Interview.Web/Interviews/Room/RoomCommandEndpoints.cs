@@ -86,17 +86,18 @@ internal static class RoomCommandEndpoints
     }
 
     /// <summary>Saves the results posted with the form, then returns the documents.</summary>
-    private static async Task<IReadOnlyDictionary<MockPaper, PaperText>> SaveAndLoadDocuments(
+    private static async Task<IReadOnlyDictionary<MockDocument, DocumentText>> SaveAndLoadDocuments(
         MockDocuments documents, Guid user, MockSession session, RoomCommand move, CancellationToken cancel)
     {
         var papers = await documents.Load(session, cancel: cancel);
         var results = move.Results?.ReplaceLineEndings("\n");
-        if (session.IsEnded || results is null || results == (papers.GetValueOrDefault(MockPaper.Results)?.Text ?? ""))
+        if (session.IsEnded || results is null
+            || results == (papers.GetValueOrDefault(MockDocument.Results)?.Text ?? ""))
         {
             return papers;
         }
 
-        var saved = await documents.Write(user, session.Id, MockPaper.Results, results, basedOn: null, cancel);
+        var saved = await documents.Write(user, session.Id, MockDocument.Results, results, basedOn: null, cancel);
         return saved.Outcome == MockOutcome.Succeeded ? await documents.Load(session, cancel: cancel) : papers;
     }
 
@@ -110,7 +111,7 @@ internal static class RoomCommandEndpoints
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
         Round? round,
         RoomCommand move,
-        IReadOnlyDictionary<MockPaper, PaperText> papers,
+        IReadOnlyDictionary<MockDocument, DocumentText> documents,
         QuestionBank bank,
         TimeProvider time,
         CancellationToken cancel)
@@ -122,7 +123,7 @@ internal static class RoomCommandEndpoints
         }
 
         // A partner's script depends on the grades, not on the documents.
-        var known = round.Session.Role == MockRole.Candidate ? papers : null;
+        var known = round.Session.Role == MockRole.Candidate ? documents : null;
         var handler = FindScriptHandler(round, move, time) ?? FindDesignHandler(round, move, bank, cancel);
         return handler is null ? FindClockHandler(move.Act) : now => handler(Round.Of(bank, now, known)!);
     }
@@ -133,7 +134,7 @@ internal static class RoomCommandEndpoints
         {
             (MockRole.Interviewer, "end") => InterviewerPrompter.Finish,
             (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted => round =>
-                InterviewerPrompter.ListSuggestedLines(round, MockTimes.Of(round.Session, time.GetUtcNow()).Total)
+                InterviewerPrompter.ListSuggestedLines(round, MockTimes.Compute(round.Session, time.GetUtcNow()).Total)
                     .FirstOrDefault(line => line.Key == move.Place) is { } line
                     ? move.Act == "said" ? line.Events : line.Skipped
                     : [],

@@ -104,7 +104,7 @@ internal static class RoomEndpoints
 
     private static async Task<IResult> SaveDocument(
         Guid id,
-        MockPaper paper,
+        MockDocument paper,
         [FromForm(Name = "text")] string? typed,
         [FromForm] string? number,
         MockDocuments documents,
@@ -128,9 +128,9 @@ internal static class RoomEndpoints
     }
 
     private static async Task<IResult> SaveDraft(
-        Guid id, MockPaper paper, DraftChange change, MockDocuments documents, HttpContext context)
+        Guid id, MockDocument paper, DraftChange change, MockDocuments documents, HttpContext context)
     {
-        var field = paper == MockPaper.Code ? "code" : "text";
+        var field = paper == MockDocument.Code ? "code" : "text";
         var text = string.Concat(change.GetValues(field));
         if (text.Length > MockDocuments.MaxLength)
         {

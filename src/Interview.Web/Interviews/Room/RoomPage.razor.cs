@@ -36,7 +36,7 @@ public sealed partial class RoomPage
     private MockInterview? _mock;
     private MatchView? _match;
     private MockTimes _times = null!;
-    private IReadOnlyDictionary<MockPaper, PaperText> _papers = null!;
+    private IReadOnlyDictionary<MockDocument, DocumentText> _documents = null!;
 
     private string Url => RoomEndpoints.GetUrl(Id);
 
@@ -47,8 +47,8 @@ public sealed partial class RoomPage
         if (_session is { } session)
         {
             _mock = Bank.FindMock(session);
-            _times = MockTimes.Of(session, Time.GetUtcNow());
-            _papers = await Documents.Load(session, cancel: Context.RequestAborted);
+            _times = MockTimes.Compute(session, Time.GetUtcNow());
+            _documents = await Documents.Load(session, cancel: Context.RequestAborted);
             _match = session.Match is { } match ? await Matches.Find(Context.User.GetVisitorId()!.Value, match) : null;
         }
     }
@@ -58,5 +58,6 @@ public sealed partial class RoomPage
         : session is { IsApplicant: true, Host.Team: var team } ? $"{team}: {mock.Title}"
         : mock.Title;
 
-    private PaperText GetDocument(MockPaper paper) => _papers.GetValueOrDefault(paper) ?? new PaperText("", 0);
+    private DocumentText GetDocument(MockDocument kind) =>
+        _documents.GetValueOrDefault(kind) ?? new DocumentText("", 0);
 }

@@ -21,7 +21,7 @@ internal sealed record AudioClip(byte[] Wav)
     public TimeSpan Length => TimeSpan.FromSeconds((double)(Wav.Length - HeaderBytes) / BytesPerSecond);
 
     /// <summary>Creates a clip from a WAV file, or returns null if it has another format or no samples.</summary>
-    public static AudioClip? Of(byte[] wav) =>
+    public static AudioClip? Parse(byte[] wav) =>
         wav.Length > HeaderBytes
         && wav.AsSpan().StartsWith("RIFF"u8)
         && wav.AsSpan(8).StartsWith(Format)

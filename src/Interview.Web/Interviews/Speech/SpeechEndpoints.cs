@@ -14,7 +14,7 @@ internal static class SpeechEndpoints
     public static IServiceCollection AddSpeech(this IServiceCollection services, IConfiguration configuration)
     {
         // Validate at startup.
-        var settings = SpeechSettings.Of(configuration);
+        var settings = SpeechSettings.Load(configuration);
         return services
             .AddSingleton(all => new SpeechClient(settings, all.GetRequiredService<ILogger<SpeechClient>>()))
             .AddSingleton<SpeechRateLimiter>();
@@ -44,7 +44,7 @@ internal static class SpeechEndpoints
 
         var wav = new byte[length];
         await context.Request.Body.ReadExactlyAsync(wav, cancel);
-        if (AudioClip.Of(wav) is not { } utterance)
+        if (AudioClip.Parse(wav) is not { } utterance)
         {
             return CreateErrorResult(StatusCodes.Status415UnsupportedMediaType);
         }

@@ -21,7 +21,8 @@ internal sealed record SpeechSettings(
 
     /// <summary>Reads the <c>Interviewer</c> section. Returns null if no speech model is configured.</summary>
     /// <exception cref="SettingException">A value cannot be used.</exception>
-    public static SpeechSettings? Of(IConfiguration configuration) => SettingException.Wrap(() => Parse(configuration));
+    public static SpeechSettings? Load(IConfiguration configuration) =>
+        SettingException.Wrap(() => Parse(configuration));
 
     private static SpeechSettings? Parse(IConfiguration configuration)
     {

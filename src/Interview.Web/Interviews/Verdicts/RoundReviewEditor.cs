@@ -111,7 +111,7 @@ internal sealed class RoundReviewEditor(
                 return [];
             }
 
-            var verdict = RoundVerdict.Of(round!, BuildLogWith(round!, changes));
+            var verdict = RoundVerdict.Compute(round!, BuildLogWith(round!, changes));
             return verdict.IsReviewed
                 ? [.. changes, ReviewLog.CreateEvent(verdict.ToResult(isPlanned ?? log.Result?.IsPlanned ?? true))]
                 : changes;

@@ -11,7 +11,7 @@ namespace Interview.Web.Library.Bookmarks;
 /// <param name="Rows">The items of this page with their notes; an entry is null if its item is gone.</param>
 /// <param name="Page">The page, from 1.</param>
 internal sealed record BookmarkList(
-    ImmutableArray<KeptItem> Items,
+    ImmutableArray<SavedItem> Items,
     BookmarkFilter View,
     ImmutableArray<(string Id, SearchEntry? Entry, string? Note)> Rows,
     int Page)
@@ -21,7 +21,7 @@ internal sealed record BookmarkList(
 
     /// <summary>Loads a page of the list.</summary>
     public static async Task<BookmarkList> Load(
-        KeptItems kept, Func<string, SearchEntry?> named, Guid user, string? show, int page)
+        SavedItemStore kept, Func<string, SearchEntry?> named, Guid user, string? show, int page)
     {
         var all = (await kept.ListForUser(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
         var view = ParseFilter(null, show);
@@ -54,7 +54,7 @@ internal sealed record BookmarkList(
     public static string ToQueryValue(BookmarkFilter view) => view.ToString().ToLowerInvariant();
 
     /// <summary>Whether an item matches a filter. The item is null if nothing is saved for it.</summary>
-    public static bool Matches(BookmarkFilter view, KeptItem? item) => view switch
+    public static bool Matches(BookmarkFilter view, SavedItem? item) => view switch
     {
         BookmarkFilter.Bookmarks => item is { IsBookmarked: true },
         BookmarkFilter.Notes => item is { HasNote: true },

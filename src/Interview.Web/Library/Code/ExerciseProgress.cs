@@ -8,7 +8,7 @@ namespace Interview.Web.Library.Code;
 
 /// <summary>The exercises from easy to hard, with a learner's progress.</summary>
 internal sealed partial class ExerciseProgress(
-    QuestionBank bank, IReadOnlyDictionary<string, ExerciseStanding> standings)
+    QuestionBank bank, IReadOnlyDictionary<string, ExerciseStatus> standings)
 {
     public ImmutableArray<CodeQuestion> All { get; } =
     [
@@ -18,7 +18,7 @@ internal sealed partial class ExerciseProgress(
 
     /// <summary>Loads a visitor's progress. A visitor without an ID has attempted nothing.</summary>
     public static async Task<ExerciseProgress> Load(QuestionBank bank, CodeAttempts attempts, Guid? user) => new(
-        bank, user is { } id ? await attempts.GetStandings(id) : ImmutableDictionary<string, ExerciseStanding>.Empty);
+        bank, user is { } id ? await attempts.GetStandings(id) : ImmutableDictionary<string, ExerciseStatus>.Empty);
 
     /// <summary>Whether it's about processes that share only services, rather than threads that share memory.</summary>
     public static bool IsDistributed(CodeQuestion exercise) =>
@@ -31,7 +31,7 @@ internal sealed partial class ExerciseProgress(
     /// <summary>The first paragraph of the task, which sets the scene.</summary>
     public static string GetIntroHtml(CodeQuestion exercise) => exercise.Prompt.Html.Split("</p>")[0] + "</p>";
 
-    public ExerciseStanding? FindStatus(CodeQuestion exercise) => standings.GetValueOrDefault(exercise.Id);
+    public ExerciseStatus? FindStatus(CodeQuestion exercise) => standings.GetValueOrDefault(exercise.Id);
 
     public bool IsSolved(CodeQuestion exercise) => FindStatus(exercise)?.IsSolved == true;
 

@@ -23,7 +23,7 @@ internal sealed partial record DocOutline(
     /// <summary>Gets the URL of a section of the manual.</summary>
     public static string GetUrl(string slug, string heading) => $"/docs/{slug}#{GetAnchor(heading)}";
 
-    public static DocOutline Of(Document document)
+    public static DocOutline Build(Document document)
     {
         var sections = new List<(string Place, string Heading)>();
         ImmutableArray<DocumentPart> parts =

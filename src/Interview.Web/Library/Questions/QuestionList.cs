@@ -26,12 +26,12 @@ public sealed record QuestionList(
     /// <param name="find">Finds the matches, ignoring the filters on the learner's progress.</param>
     /// <param name="status">Returns the learner's statuses for a question ID.</param>
     /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
-    internal static QuestionList Of(
+    internal static QuestionList Build(
         SearchQuery query,
         QuestionBank bank,
         Func<SearchQuery, SearchMatches> find,
         Func<string, ImmutableArray<QuestionStatus>> status,
-        IReadOnlyDictionary<string, KeptItem> kept)
+        IReadOnlyDictionary<string, SavedItem> kept)
     {
         var found = find(query);
         var fitting = found.Entries.Select(CreateRow).ToImmutableArray();

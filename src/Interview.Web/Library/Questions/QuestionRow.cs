@@ -16,5 +16,5 @@ public sealed record QuestionRow(
     string Topic,
     string Kind,
     ImmutableArray<QuestionStatus> Statuses,
-    KeptItem? Kept,
+    SavedItem? Kept,
     Func<ImmutableArray<ExcerptSegment>> GetExcerpt);

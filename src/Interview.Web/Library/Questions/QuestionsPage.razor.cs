@@ -31,7 +31,7 @@ public sealed partial class QuestionsPage(QuestionBank bank)
         _query = SearchQuery.Parse(bank, SearchCategory.Questions, Context.Request.QueryString.ToString());
         _own = await Own.GetForLearner(Context.User.GetVisitorId());
         _isEarly = _query.Text.Length > 0 && !IsMine && !Search.IsReady;
-        _list = QuestionList.Of(
+        _list = QuestionList.Build(
             _isEarly ? _query with { Text = "" } : _query,
             bank,
             asked => IsMine ? _own.Find(asked) : Search.Find(asked, _own),

@@ -23,7 +23,7 @@ internal static class ChallengeEndpoints
         ScenarioGallery gallery,
         WidgetFrameCache frames,
         ComputationScheduler scheduler,
-        KeptItems kept,
+        SavedItemStore kept,
         VisitorAccounts visitors,
         HttpContext context)
     {

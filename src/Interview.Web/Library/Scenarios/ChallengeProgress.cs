@@ -9,7 +9,8 @@ internal static class ChallengeProgress
     public static string GetItemId(ScenarioStory story, Challenge challenge) =>
         $"challenge/{story.Slug}/{challenge.Id}";
 
-    public static IEnumerable<Challenge> ListSolved(ScenarioStory? story, IReadOnlyDictionary<string, KeptItem> kept) =>
+    public static IEnumerable<Challenge> ListSolved(
+        ScenarioStory? story, IReadOnlyDictionary<string, SavedItem> kept) =>
         story?.Challenges.Where(challenge => kept.GetValueOrDefault(GetItemId(story, challenge)) is { IsRead: true })
         ?? [];
 }

@@ -43,7 +43,7 @@ internal sealed record GalleryQuery
     /// <param name="all">All scenarios.</param>
     /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
     public ImmutableArray<ScenarioEntry> Filter(
-        ImmutableArray<ScenarioEntry> all, IReadOnlyDictionary<string, KeptItem> kept)
+        ImmutableArray<ScenarioEntry> all, IReadOnlyDictionary<string, SavedItem> kept)
     {
         var found = Text.Length == 0
             ? all

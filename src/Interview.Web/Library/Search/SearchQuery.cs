@@ -122,7 +122,7 @@ public sealed record SearchQuery
     /// <summary>Whether an entry passes the filters on what the reader has done.</summary>
     public bool MatchesProgress(
         IReadOnlyDictionary<string, SkillRecord> skills,
-        IReadOnlyDictionary<string, KeptItem> kept,
+        IReadOnlyDictionary<string, SavedItem> kept,
         IReadOnlySet<string> due,
         SearchEntry entry) =>
         (Status is null || (entry.Question is { } question

@@ -43,15 +43,16 @@ internal sealed class SpokenQuestions(QuestionBank bank)
         Topics.ContainsKey(question) || Stages.ContainsKey(question) || OwnQuestions.IsOwn(question);
 
     /// <summary>The activities that answers imply: what was answered aloud, and which designs were completed.</summary>
-    public IEnumerable<Deed> ListActivities(IReadOnlyList<DayAnswer> answers)
+    public IEnumerable<StudyAction> ListActivities(IReadOnlyList<DayAnswer> answers)
     {
         var spokenAnswers = answers.Where(answer => IsSpoken(answer.Question)).ToList();
         var designs = spokenAnswers.Where(answer => Stages.ContainsKey(answer.Question))
             .DistinctBy(answer => answer.Question, StringComparer.Ordinal)
             .GroupBy(answer => Stages[answer.Question].Item1)
             .Where(design => design.Count() == design.Key.Stages.Length)
-            .Select(design => new Deed(design.Last().Day, DeedKind.Guided, design.Key.Slug));
+            .Select(design => new StudyAction(design.Last().Day, StudyActionKind.Guided, design.Key.Slug));
         return designs.Concat(spokenAnswers.Select(answer =>
-            new Deed(answer.Day, DeedKind.Said, Topics.GetValueOrDefault(answer.Question, answer.Question))));
+            new StudyAction(
+                answer.Day, StudyActionKind.Said, Topics.GetValueOrDefault(answer.Question, answer.Question))));
     }
 }

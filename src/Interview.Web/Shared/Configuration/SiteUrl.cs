@@ -11,7 +11,7 @@ internal sealed record SiteUrl(Uri? Address)
     /// <exception cref="SettingException">
     /// The URL is invalid, or missing although a mail server is configured.
     /// </exception>
-    public static SiteUrl Of(IConfiguration configuration)
+    public static SiteUrl Read(IConfiguration configuration)
     {
         var text = configuration["Site:Address"];
         if (string.IsNullOrEmpty(text))

@@ -23,7 +23,7 @@ internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, 
     public string? SingleKeys => IgnoresSingleKeys ? KeysOff : null;
 
     /// <summary>Reads the settings from the cookie, or returns the system defaults if there is none.</summary>
-    public static Appearance Of(HttpContext context) =>
+    public static Appearance Read(HttpContext context) =>
         context.Request.Cookies[Cookie.Name!]?.Split(' ') is [var theme, var motion, var zone, .. var more]
             ? new Appearance(
                 Enum.TryParse<Theme>(theme, out var chosen) ? chosen : default,

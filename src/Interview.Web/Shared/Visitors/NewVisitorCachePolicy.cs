@@ -67,7 +67,7 @@ internal sealed class NewVisitorCachePolicy(
     /// <summary>Combines everything that a cached page depends on besides its URL.</summary>
     private string BuildVaryKey(HttpContext http)
     {
-        var look = Appearance.Of(http);
+        var look = Appearance.Read(http);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{content.Current.Id} {VisitorLocale.Culture.Name} {look.ThemeName} {look.MotionName} {look.SingleKeys} "

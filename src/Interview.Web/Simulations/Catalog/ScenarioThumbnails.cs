@@ -18,6 +18,6 @@ internal sealed class ScenarioThumbnails(QuestionBank bank, SituationRunCache ru
     {
         var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
         var settings = Settings.Read(scenario, story?.Situations[0].Settings ?? "").Settings;
-        return StagedRun.Of(scenario, story, settings, runs.GetRun(scenario, settings)).Still;
+        return StagedRun.Build(scenario, story, settings, runs.GetRun(scenario, settings)).Still;
     }
 }

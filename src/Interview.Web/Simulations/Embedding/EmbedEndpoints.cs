@@ -81,8 +81,8 @@ internal static class EmbedEndpoints
                 SnakeCaseOptions);
 
         int GetCappedSize(string key, int usual) =>
-            int.TryParse(request.Query[key], NumberStyles.None, CultureInfo.InvariantCulture, out var most) && most > 0
-                ? Math.Min(most, usual)
+            int.TryParse(request.Query[key], NumberStyles.None, CultureInfo.InvariantCulture, out var max) && max > 0
+                ? Math.Min(max, usual)
                 : usual;
     }
 

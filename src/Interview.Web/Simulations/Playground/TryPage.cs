@@ -136,8 +136,8 @@ public abstract class TryPage<TResult> : DeferredComponent
         }
 
         Text = text;
-        using var late = new CancellationTokenSource(TryLimits.TotalTimeout, Time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, Context.RequestAborted);
+        using var timeout = new CancellationTokenSource(TryLimits.TotalTimeout, Time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Context.RequestAborted);
         try
         {
             var check = new Computation<(TResult?, string?)>(cancel => (Check(text, cancel), BuildLink(text)))

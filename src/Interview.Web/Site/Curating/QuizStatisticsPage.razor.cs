@@ -13,7 +13,7 @@ namespace Interview.Web.Site.Curating;
 public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs, NavigationManager navigation)
 {
     private Interview.Questions.Quiz? _quiz;
-    private TestStatistics _figures = TestStatistics.Of([], []);
+    private TestStatistics _statistics = TestStatistics.Of([], []);
     private ImmutableArray<QuizItemAnalysis> _items = [];
 
     /// <summary>The quiz's slug.</summary>
@@ -34,13 +34,13 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
         }
 
         var scores = await runs.ListScores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
-        _figures = TestStatistics.Of([.. _quiz.Questions.Select(_ => 1.0)], scores);
-        _items = [.. _quiz.Questions.Zip(_figures.Items, (question, item) => new QuizItemAnalysis(question, item))];
+        _statistics = TestStatistics.Of([.. _quiz.Questions.Select(_ => 1.0)], scores);
+        _items = [.. _quiz.Questions.Zip(_statistics.Items, (question, item) => new QuizItemAnalysis(question, item))];
     }
 
     private static string Format(double? value) => value is { } known ? Numbers.Format(known, "0.#") : "–";
 
     /// <summary>A statistic from only a few people is noise.</summary>
     private double? HideIfSmallSample(double? value) =>
-        _figures.Count < ItemStatistics.LeastForDiscrimination ? null : value;
+        _statistics.Count < ItemStatistics.LeastForDiscrimination ? null : value;
 }

@@ -24,7 +24,7 @@ internal sealed class OperatingReport(
         ? [new("AI interviewer", [new("Model", name), new("On this node", model.Status.Summary)])]
         : [];
 
-    private SiteStatisticGroup BuildDatabaseGroup(DatabaseFigures figures)
+    private SiteStatisticGroup BuildDatabaseGroup(DatabaseStatistics figures)
     {
         var options = configuration.GetDatabaseOptions();
         return new SiteStatisticGroup(
@@ -42,7 +42,7 @@ internal sealed class OperatingReport(
             ]);
     }
 
-    private static SiteStatisticGroup BuildUsageGroup(DatabaseFigures figures) => new(
+    private static SiteStatisticGroup BuildUsageGroup(DatabaseStatistics figures) => new(
         "Usage",
         [
             new("Answers in the last hour", Numbers.FormatCount(figures.AnswersOfHour)),
@@ -52,7 +52,7 @@ internal sealed class OperatingReport(
             new("Visitors without an account", Numbers.FormatCount(figures.Visitors)),
         ]);
 
-    private SiteStatisticGroup BuildDeliveryGroup(DatabaseFigures figures) => new(
+    private SiteStatisticGroup BuildDeliveryGroup(DatabaseStatistics figures) => new(
         "Emails and webhooks",
         [
             new("Emails waiting", outbox.IsConfigured ? Numbers.FormatCount(figures.WaitingEmails) : "no mail server"),

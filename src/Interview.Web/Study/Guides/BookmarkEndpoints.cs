@@ -22,7 +22,7 @@ internal static class BookmarkEndpoints
         [FromForm] string? returnUrl,
         BankSearch bank,
         OwnQuestionSearch own,
-        KeptItems kept,
+        SavedItemStore kept,
         DayReader days,
         PlanLogWriter notes,
         VisitorAccounts visitors,
@@ -59,7 +59,7 @@ internal static class BookmarkEndpoints
             .Select(item => item[SearchEntry.GuidePrefix.Length..]).ToList();
         if (topics.Count > 0 && await days.Load(user) is { Plan: not null } day)
         {
-            await notes.RecordActivity(day, DeedKind.Read, topics);
+            await notes.RecordActivity(day, StudyActionKind.Read, topics);
         }
     }
 }

@@ -21,7 +21,7 @@ internal sealed record GuideList(BookmarkFilter View, ImmutableArray<Chapter> Ch
     /// <param name="view">The active filter.</param>
     /// <param name="matches">The search results, best first, or null to list the guides by chapter.</param>
     /// <param name="reader">The reader's progress.</param>
-    public static GuideList Of(
+    public static GuideList Build(
         ImmutableArray<Chapter> all, BookmarkFilter view, IEnumerable<SearchEntry>? matches, GuideProgress reader)
     {
         var chapters = matches is null ? all : all.Take(1).Select(chapter => chapter with { Sections = [.. Rank()] });

@@ -9,7 +9,7 @@ namespace Interview.Web.Study.Guides;
 /// <param name="SavedItems">The visitor's bookmarks and read status, keyed by item.</param>
 /// <param name="Skills">The visitor's record for each answered question, keyed by question ID.</param>
 internal sealed record GuideProgress(
-    IReadOnlyDictionary<string, KeptItem> SavedItems, IReadOnlyDictionary<string, SkillRecord> Skills)
+    IReadOnlyDictionary<string, SavedItem> SavedItems, IReadOnlyDictionary<string, SkillRecord> Skills)
 {
     /// <summary>Loads the current visitor's reading progress.</summary>
     public static async Task<GuideProgress> Load(VisitorProgress progress) =>

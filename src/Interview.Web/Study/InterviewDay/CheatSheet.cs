@@ -26,9 +26,10 @@ internal sealed record CheatSheet(
     private const int MaxMistakes = 5;
 
     /// <summary>Builds a learner's cheat sheet, or a generic one if there's no daily plan.</summary>
-    public static CheatSheet Of(DailyPlan? day, QuestionBank bank, DayText words)
+    public static CheatSheet Build(DailyPlan? day, QuestionBank bank, DayText words)
     {
-        var read = day?.History.Deeds.Where(deed => deed.Kind == DeedKind.Read).Select(deed => deed.Subject) ?? [];
+        var read = day?.History.Deeds.Where(action => action.Kind == StudyActionKind.Read)
+            .Select(action => action.Subject) ?? [];
         var guides = bank.Guides.ToDictionary(guide => guide.Topic, StringComparer.Ordinal);
         var say = (day?.Coached.MetTopics ?? []).Intersect(read, StringComparer.Ordinal)
             .Union([BankSyllabus.AnswerShapeTopic, .. bank.CoreTopics], StringComparer.Ordinal)

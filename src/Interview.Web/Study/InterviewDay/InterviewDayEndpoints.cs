@@ -88,7 +88,7 @@ internal static class InterviewDayEndpoints
             return RedirectToDebrief(context, "full");
         }
 
-        var held = (await days.Load(user))?.RecentInterview;
+        var interviewDate = (await days.Load(user))?.RecentInterview;
         if (then == "plan")
         {
             await plan.StartNextRound(user, next!.Value);
@@ -99,7 +99,7 @@ internal static class InterviewDayEndpoints
             var verdict = Verdicts.FirstOrDefault(entry => entry.Value == went)?.Value ?? "";
             await notes.Write(day,
             [
-                PlanLog.FormatEntry(PlanLog.InterviewOutcome, held ?? day.Date, verdict),
+                PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? day.Date, verdict),
                 .. ids.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, day.Date.AddDays(-1), id)),
                 .. then == "pause" ? [PlanLog.FormatEntry(PlanLog.Paused, day.Date)] : Array.Empty<string>(),
             ]);

@@ -72,7 +72,7 @@ internal static class OfflineQuestions
             await context.EnsureVisitor(visitors),
             question,
             new CardAnswer(answer.IsRevealed ? null : text, answer.Hints, answer.Certainty),
-            new OfflineTry(id, previousTry, TimeSpan.FromSeconds(answer.SecondsAgo)));
+            new OfflineAttempt(id, previousTry, TimeSpan.FromSeconds(answer.SecondsAgo)));
         return result.Outcome switch
         {
             AnswerOutcome.Unreadable => TypedResults.UnprocessableEntity(result.Problem),

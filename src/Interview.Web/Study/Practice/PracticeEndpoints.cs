@@ -43,6 +43,6 @@ internal static class PracticeEndpoints
             : RedirectToNoQuestions(wishes);
     }
 
-    private static RedirectHttpResult RedirectToNoQuestions(PracticeWishes wishes) =>
+    private static RedirectHttpResult RedirectToNoQuestions(PracticeOptions wishes) =>
         TypedResults.LocalRedirect($"/practice?nothing={wishes.Wish}");
 }

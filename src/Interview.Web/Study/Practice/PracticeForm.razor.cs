@@ -17,7 +17,7 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
 
     private ImmutableArray<Question> _questions = [];
     private LearnerSettings _settings = LearnerSettings.Default;
-    private PracticeWishes _wishes = null!;
+    private PracticeOptions _options = null!;
 
     /// <summary>The learner, or null before there is one.</summary>
     [Parameter, EditorRequired] public required Guid? User { get; set; }
@@ -34,7 +34,7 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
     [Inject] private QuestionPicker Picker { get; set; } = null!;
 
     private IEnumerable<SelectOption> Lengths =>
-        PresetLengths.Union([_wishes.Length]).Order().Select(length => new SelectOption($"{length}", $"{length}"));
+        PresetLengths.Union([_options.Length]).Order().Select(length => new SelectOption($"{length}", $"{length}"));
 
     private IEnumerable<(string Value, string Text)> ModuleOptions => _questions.Select(Picker.GetModule).Distinct()
         .Select(module => (module.Slug, Titles.Shorten(module.Title)));
@@ -43,7 +43,7 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
         QuestionFilters.ListKinds(_questions).Select(kind => (kind.Value, kind.Text));
 
     /// <summary>The form doesn't offer the first two modes, but saved URLs still select them.</summary>
-    private string Description => _wishes.Wish switch
+    private string Description => _options.Wish switch
     {
         Interview.Practice.Choosing.Wish.OnlyDue => "Only the reviews that are due today.",
         Interview.Practice.Choosing.Wish.Cram =>
@@ -57,6 +57,6 @@ public sealed partial class PracticeForm(SavedSettings savedSettings)
         _questions = await Picker.ListQuestions(User);
         _settings = await savedSettings.Get(User);
         var length = FormText.ParseInt(Length) ?? Math.Min(PracticeEndpoints.DefaultLength, _settings.DailyQuestions);
-        _wishes = Picker.ParseOptions(_questions, Wish, length, Modules, Kinds);
+        _options = Picker.ParseOptions(_questions, Wish, length, Modules, Kinds);
     }
 }

@@ -56,39 +56,39 @@ internal sealed class QuestionPicker(
     /// <summary>
     /// Parses the options from a form or URL. The input is untrusted, so only names that questions have are kept.
     /// </summary>
-    public PracticeWishes ParseOptions(
+    public PracticeOptions ParseOptions(
         ImmutableArray<Question> questions,
         string? wish,
         int length,
         IEnumerable<string> modules,
         IEnumerable<string> kinds) => new(
         FormText.ParseEnum<Wish>(wish) ?? Wish.Best,
-        Math.Clamp(length, 1, PracticeWishes.MaxQuestions),
+        Math.Clamp(length, 1, PracticeOptions.MaxQuestions),
         [.. modules.Intersect(questions.Select(GetModuleSlug), StringComparer.Ordinal)],
         [.. kinds.Intersect(questions.Select(question => question.Kind), StringComparer.Ordinal)]);
 
     /// <summary>Starts a session and returns its ID, or null if no question matches the options.</summary>
-    public async Task<Guid?> Start(Guid user, PracticeWishes wishes, bool asksCertainty)
+    public async Task<Guid?> Start(Guid user, PracticeOptions options, bool asksCertainty)
     {
-        if (!wishes.Questions.IsEmpty)
+        if (!options.Questions.IsEmpty)
         {
-            if (await FindFirstExisting(user, wishes.Questions) is not { } listed)
+            if (await FindFirstExisting(user, options.Questions) is not { } listed)
             {
                 return null;
             }
 
-            return await practice.Start(user, wishes, asksCertainty, listed);
+            return await practice.Start(user, options, asksCertainty, listed);
         }
 
-        if (await days.Load(user) is not { } day || await Choose(user, day, wishes, [], Guid.Empty) is not { } first)
+        if (await days.Load(user) is not { } day || await Choose(user, day, options, [], Guid.Empty) is not { } first)
         {
             return null;
         }
 
-        var fitting = await ListMatching(user, wishes, day.Learner, Guid.Empty);
+        var fitting = await ListMatching(user, options, day.Learner, Guid.Empty);
         var available = fitting.Count(question =>
-            wishes.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
-        return await practice.Start(user, wishes.LimitTo(available), asksCertainty, first);
+            options.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
+        return await practice.Start(user, options.LimitTo(available), asksCertainty, first);
     }
 
     /// <summary>Asks a session's next question, or else its next retry. Returns false if neither is left.</summary>
@@ -99,9 +99,9 @@ internal sealed class QuestionPicker(
         {
             null => null,
             _ when asked.Length >= session.Length => null,
-            { Questions.IsEmpty: true } wishes when await days.Load(user) is { } day =>
-                await Choose(user, day, wishes, asked, session.Id),
-            var wishes => await FindFirstExisting(user, wishes.Questions.Except(asked, StringComparer.Ordinal)),
+            { Questions.IsEmpty: true } options when await days.Load(user) is { } day =>
+                await Choose(user, day, options, asked, session.Id),
+            var options => await FindFirstExisting(user, options.Questions.Except(asked, StringComparer.Ordinal)),
         };
         next ??= await FindFirstExisting(user, session.PendingRetries, ChosenQuestion.RetryReason);
         if (next is null)
@@ -129,14 +129,14 @@ internal sealed class QuestionPicker(
     }
 
     private async Task<ChosenQuestion?> Choose(
-        Guid user, DailyPlan day, PracticeWishes wishes, IReadOnlyList<string> asked, Guid session)
+        Guid user, DailyPlan day, PracticeOptions options, IReadOnlyList<string> asked, Guid session)
     {
         var learner = day.Learner;
         var (record, now) = (learner.Record, time.GetUtcNow());
-        var fitting = await ListMatching(user, wishes, learner, session);
+        var fitting = await ListMatching(user, options, learner, session);
         var next = new NextQuestion(record, now);
-        var isBeginner = record.Skills.Count < InitialSimpleQuestions && wishes.Wish != Wish.OnlyDue;
-        var choice = ListPools(FollowsPlan(wishes) ? day : null, fitting, asked)
+        var isBeginner = record.Skills.Count < InitialSimpleQuestions && options.Wish != Wish.OnlyDue;
+        var choice = ListPools(FollowsPlan(options) ? day : null, fitting, asked)
             .Select(
                 pool => (isBeginner ? ChooseFrom(pool.Where(item => item is SingleChoiceQuestion)) : null)
                     ?? ChooseFrom(pool))
@@ -160,13 +160,13 @@ internal sealed class QuestionPicker(
 
         Choice? ChooseFrom(IEnumerable<Question> some) => next.ChooseUnasked(
             [.. some.Select(question => new Candidate(question.Id, question.Topic))],
-            wishes.Wish,
+            options.Wish,
             asked,
             day.Reviews.Contains);
     }
 
     /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
-    private static bool FollowsPlan(PracticeWishes wishes) => wishes is { Wish: Wish.Best, Modules.IsEmpty: true };
+    private static bool FollowsPlan(PracticeOptions options) => options is { Wish: Wish.Best, Modules.IsEmpty: true };
 
     /// <summary>
     /// Lists the pools to search, in order. With a plan: today's reviews and new questions on today's topics, then new
@@ -190,13 +190,13 @@ internal sealed class QuestionPicker(
         yield return fitting;
     }
 
-    private async Task<List<Question>> ListMatching(Guid user, PracticeWishes wishes, Learner learner, Guid session)
+    private async Task<List<Question>> ListMatching(Guid user, PracticeOptions options, Learner learner, Guid session)
     {
         var hardest = DifficultyLevels.GetMax(learner.Settings.Level);
         var elsewhere = await practice.ListOpenElsewhere(user, session);
         return
         [
-            .. (await ListQuestions(user)).Where(question => Matches(wishes, question)
+            .. (await ListQuestions(user)).Where(question => Matches(options, question)
                 && !elsewhere.Contains(question.Id)
                 && (question.Level <= hardest
                     || learner.Record.Skills.ContainsKey(question.Id)
@@ -221,8 +221,8 @@ internal sealed class QuestionPicker(
         return Pool.Draw(seeds, 1, seed => seen.GetValueOrDefault(family.IndexOf(seed)), first)[0];
     }
 
-    private bool Matches(PracticeWishes wishes, Question question) =>
-        MatchesFilter(wishes.Modules, GetModuleSlug(question)) && MatchesFilter(wishes.Kinds, question.Kind);
+    private bool Matches(PracticeOptions options, Question question) =>
+        MatchesFilter(options.Modules, GetModuleSlug(question)) && MatchesFilter(options.Kinds, question.Kind);
 
     private static bool MatchesFilter(ImmutableArray<string> wished, string name) =>
         wished.IsEmpty || wished.Contains(name, StringComparer.Ordinal);

@@ -19,7 +19,7 @@ internal sealed class TimeZoneMiddleware(RequestDelegate next, SavedSettings sav
         {
             // Only the database knows what the learner's other devices have done.
             var (settings, days) = await savedSettings.Load(learner, context.RequestAborted);
-            if (settings.TimeZone != Appearance.Of(context).TimeZone)
+            if (settings.TimeZone != Appearance.Read(context).TimeZone)
             {
                 Appearance.WriteCookie(context, settings);
             }

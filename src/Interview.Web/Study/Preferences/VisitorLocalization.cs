@@ -26,7 +26,7 @@ internal static class VisitorLocalization
         });
         app.Use((context, next) =>
         {
-            VisitorLocale.TimeZone = TimeZones.Find(Appearance.Of(context).TimeZone)
+            VisitorLocale.TimeZone = TimeZones.Find(Appearance.Read(context).TimeZone)
                 ?? TimeZones.Find(context.Request.Cookies[TimeZoneCookieName]);
             return next(context);
         });

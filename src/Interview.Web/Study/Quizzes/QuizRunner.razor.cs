@@ -37,7 +37,7 @@ public sealed partial class QuizRunner : IDisposable
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     private QuizRun? _run;
-    private ITimer? _end;
+    private ITimer? _deadlineTimer;
     private DateTimeOffset? _scheduledDeadline;
     private int _renderedChanges;
     private ElementReference _heading;
@@ -161,11 +161,12 @@ public sealed partial class QuizRunner : IDisposable
         if (_run!.Session.Deadline != _scheduledDeadline && TimeLeft is { } left)
         {
             _scheduledDeadline = _run.Session.Deadline;
-            _end?.Dispose();
+            _deadlineTimer?.Dispose();
 
             // A second later than the deadline, so that the session is surely read as finished.
             var wait = (left > TimeSpan.Zero ? left : TimeSpan.Zero) + TimeSpan.FromSeconds(1);
-            _end = Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);
+            _deadlineTimer =
+                Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);
         }
     }
 
@@ -205,7 +206,7 @@ public sealed partial class QuizRunner : IDisposable
         }
     }
 
-    public void Dispose() => _end?.Dispose();
+    public void Dispose() => _deadlineTimer?.Dispose();
 
     private enum FocusTarget
     {

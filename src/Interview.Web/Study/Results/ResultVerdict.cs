@@ -28,7 +28,7 @@ public sealed record ResultVerdict(
     private const double StrongThreshold = 0.8;
 
     /// <summary>Summarizes a finished session's results.</summary>
-    public static ResultVerdict Of(Session session, QuestionBank bank)
+    public static ResultVerdict Compute(Session session, QuestionBank bank)
     {
         var total = Tally.Of(SessionResult.ListDecidedItems(session).Select(item => item.Answer?.Score ?? 0));
         var score = $"{ScoreFormatter.Format(total.Sum)} of {total.Count}";
@@ -43,7 +43,7 @@ public sealed record ResultVerdict(
         var modules = ModuleResult.ListForSession(session, bank);
         var costly = modules.Where(module => module.Right.Share < StrongThreshold)
             .OrderByDescending(module => module.Missed).ThenBy(module => module.Right.Share).ToImmutableArray();
-        var held = modules.Where(module => module is { Missed: 0, Right.Count: >= MinQuestionsToPraise }).ToList();
+        var mastered = modules.Where(module => module is { Missed: 0, Right.Count: >= MinQuestionsToPraise }).ToList();
         var sure = session.Questions
             .Where(item => item is { WasMissed: true, Answer: { Certainty: Certainty.High } given }
                 && item.Question.Mark(given.Response).Score < 1)
@@ -55,9 +55,9 @@ public sealed record ResultVerdict(
             sure.IsEmpty
                 ? DescribeWeakest(costly, total)
                 : "Start with the answers that you were sure of. In an interview, they cost the most.",
-            held.Count == 0 || held.Count == modules.Count
+            mastered.Count == 0 || mastered.Count == modules.Count
                 ? null
-                : $"{Capitalize(JoinNames(held.ConvertAll(module => module.Name)))}: all correct.",
+                : $"{Capitalize(JoinNames(mastered.ConvertAll(module => module.Name)))}: all correct.",
         ];
         var basis = string.Join(' ', sentences.OfType<string>());
         return new(score, basis, costly, sure);

@@ -24,7 +24,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     public async Task<(AnswerSummary Summary, StudyHistory History)> Read(
         Guid user,
         AnswerSummary empty,
-        Standing start,
+        StudyProgress start,
         DateTimeOffset? planMadeAt,
         IEnumerable<Question> own,
         CancellationToken cancel)
@@ -35,7 +35,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         var coded = from answer in activities
                     let exercise = bank.Find(answer.Question) as CodeQuestion
                     where exercise is not null
-                    select new Deed(answer.Day, DeedKind.Coded, exercise.Name);
+                    select new StudyAction(answer.Day, StudyActionKind.Coded, exercise.Name);
         var history = new StudyHistory(ListReviews(recent), [.. spoken.ListActivities(activities), .. coded], []);
         return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Standing });
 
@@ -64,7 +64,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
 
     /// <summary>Without a plan, the first day is always today, which changes nothing about earlier answers.</summary>
     private static (DateOnly? First, string Core, string Own) GetInputs(
-        Standing start, IEnumerable<Question> own, DateOnly today) => (
+        StudyProgress start, IEnumerable<Question> own, DateOnly today) => (
         start.Goal.First < today ? start.Goal.First : null,
         string.Join(' ', start.Core.Select(topic => topic.Slug)),
         string.Join(' ', own.Select(question => question.Id).Where(id => start.Syllabus.TopicOf(id) is not null)));
@@ -83,5 +83,5 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         ? spoken.IsSpoken(answer.Question)
         : answer.Score >= 1 && bank.Find(answer.Question) is CodeQuestion;
 
-    private sealed record State(AnswerSummary Summary, Standing Standing, List<DayAnswer> Activities);
+    private sealed record State(AnswerSummary Summary, StudyProgress Standing, List<DayAnswer> Activities);
 }

@@ -57,7 +57,8 @@ internal sealed class DailyPlan
         .Max(date => (DateOnly?)date);
 
     /// <summary>Whether the learner has yet to report how their latest interview went.</summary>
-    public bool OwesDebrief => RecentInterview is { } held && !Log.ListDates(PlanLog.InterviewOutcome).Contains(held);
+    public bool NeedsDebrief =>
+        RecentInterview is { } recent && !Log.ListDates(PlanLog.InterviewOutcome).Contains(recent);
 
     /// <summary>Today's list, unless the day is off, and those of the days ahead.</summary>
     public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List)

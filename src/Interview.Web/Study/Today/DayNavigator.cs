@@ -57,11 +57,12 @@ internal sealed class DayNavigator(
         var read = item.Subjects.FirstOrDefault(topic => page is not null && places.FindGuideUrl(topic) == page);
         if (read is not null)
         {
-            await notes.RecordActivity(day, DeedKind.Read, read);
+            await notes.RecordActivity(day, StudyActionKind.Read, read);
         }
         else if (item.Activity is Activity.Run or Activity.ReadDesign or Activity.DayPage)
         {
-            await notes.RecordActivity(day, CheckMarks.DeedOf(item.Activity), item.Subjects.FirstOrDefault() ?? "");
+            await notes.RecordActivity(
+                day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
         }
 
         var now = await days.Load(day.User) ?? day;
@@ -73,18 +74,18 @@ internal sealed class DayNavigator(
     public async Task<string?> StartSession(
         DailyPlan day, string title, IEnumerable<string> questions, Wish wish = Wish.Best, bool skipsRetries = false)
     {
-        var wishes = new PracticeWishes(wish, PracticeWishes.MaxQuestions, [], [])
+        var options = new PracticeOptions(wish, PracticeOptions.MaxQuestions, [], [])
         {
             Questions = [.. questions],
             Title = title,
             SkipsRetries = skipsRetries,
         };
-        if (wishes.Questions.IsEmpty)
+        if (options.Questions.IsEmpty)
         {
             return null;
         }
 
-        var started = await picker.Start(day.User, wishes, day.Learner.Settings.AsksCertainty);
+        var started = await picker.Start(day.User, options, day.Learner.Settings.AsksCertainty);
         return started is { } session ? GetSessionUrl(session) : null;
     }
 

@@ -27,7 +27,7 @@ internal sealed class DayReader(
     SavedSettings savedSettings,
     QuestionRatings ratings,
     FollowedPlans plans,
-    KeptItems kept,
+    SavedItemStore kept,
     OwnQuestions ownQuestions,
     MockSummaries mocks,
     MatchFeedback feedback,
@@ -59,7 +59,8 @@ internal sealed class DayReader(
         var (timed, advice) = await LoadFinishedRounds(user, rounds, empty.GetDay, cancel);
         var all = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan));
         var goal = BuildGoal(plan, ticks, settings, today) with { Schedule = empty.Schedule };
-        var (answers, history) = await projection.Read(user, empty, new Standing(all, goal), ticks.MadeAt, own, cancel);
+        var (answers, history) =
+            await projection.Read(user, empty, new StudyProgress(all, goal), ticks.MadeAt, own, cancel);
         var marks = await ListMarks(user, empty.GetDay, cancel);
         history = history with
         {
@@ -90,12 +91,13 @@ internal sealed class DayReader(
         return Coach.Plan(syllabus.WithOwnQuestions([]), goal, new StudyHistory([], [], []), today);
     }
 
-    private async Task<IEnumerable<Deed>> ListMarks(
+    private async Task<IEnumerable<StudyAction>> ListMarks(
         Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel) =>
         from mark in await kept.GetReadTimes(user, cancel)
         let isGuide = mark.Key.StartsWith(SearchEntry.GuidePrefix, StringComparison.Ordinal)
         where isGuide || mark.Key.StartsWith(SearchEntry.ScenarioPrefix, StringComparison.Ordinal)
-        select new Deed(dayOf(mark.Value), isGuide ? DeedKind.Read : DeedKind.Ran, mark.Key.Split('/', 2)[1]);
+        select new StudyAction(
+            dayOf(mark.Value), isGuide ? StudyActionKind.Read : StudyActionKind.Ran, mark.Key.Split('/', 2)[1]);
 
     private Goal BuildGoal(FollowedPlan? plan, PlanLog ticks, LearnerSettings settings, DateOnly today)
     {
@@ -117,7 +119,7 @@ internal sealed class DayReader(
         };
     }
 
-    private IEnumerable<Deed> ListActivities(
+    private IEnumerable<StudyAction> ListActivities(
         PlanLog ticks,
         ImmutableArray<TimedDesign> timed,
         ImmutableArray<MockSummary> rounds,
@@ -125,9 +127,9 @@ internal sealed class DayReader(
     [
         .. ticks.ListActivities(),
         .. ticks.ListLegacyActivities(bank, dayOf),
-        .. timed.Select(design => new Deed(design.Day, DeedKind.Timed, design.Mock.Slug)),
+        .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
         .. rounds.Where(summary => summary.Role == MockRole.Interviewer)
-            .Select(summary => new Deed(dayOf(summary.CreatedAt), DeedKind.ReadDesign, summary.Mock)),
+            .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
     ];
 
     private static IEnumerable<Gap> ListGaps(
@@ -143,10 +145,10 @@ internal sealed class DayReader(
     private async Task<(ImmutableArray<TimedDesign>, ImmutableArray<MockAdvice>)> LoadFinishedRounds(
         Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
-        var held = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
-        var received = held.IsEmpty ? [] : await feedback.ListReceived(user, cancel);
-        var marks = held.IsEmpty ? null : await mocks.ListGrades(user, cancel);
-        var advice = held.Reverse()
+        var asCandidate = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
+        var received = asCandidate.IsEmpty ? [] : await feedback.ListReceived(user, cancel);
+        var marks = asCandidate.IsEmpty ? null : await mocks.ListGrades(user, cancel);
+        var advice = asCandidate.Reverse()
             .SelectMany(summary => MockAdvice.ListForRound(new ReviewLog(marks![summary.Id]), dayOf))
             .Concat(received.Select(entry =>
                 MockAdvice.Of(
@@ -155,7 +157,7 @@ internal sealed class DayReader(
                 || bank.Guides.Any(guide => guide.Topic == mockAdvice.Step.Subject));
         ImmutableArray<TimedDesign> timed =
         [
-            .. held.Reverse()
+            .. asCandidate.Reverse()
                 .Join(
                     bank.Mocks.Where(mock => mock.IsDesign),
                     summary => summary.Mock,

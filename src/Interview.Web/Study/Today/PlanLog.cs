@@ -6,7 +6,7 @@ using Interview.Questions;
 namespace Interview.Web.Study.Today;
 
 /// <summary>What an interview plan stores besides answers. Each entry is a verb, a date, and arguments.</summary>
-/// <remarks>The verbs are those below and the names of <see cref="DeedKind"/>.</remarks>
+/// <remarks>The verbs are those below and the names of <see cref="StudyActionKind"/>.</remarks>
 internal sealed class PlanLog(FollowedPlan? plan)
 {
     /// <summary>The date is a day off.</summary>
@@ -52,7 +52,7 @@ internal sealed class PlanLog(FollowedPlan? plan)
     public static string FormatEntry(string verb, DateOnly date, params IEnumerable<string> words) =>
         string.Join(' ', words.Prepend(FormatDate(date)).Prepend(verb)).TrimEnd();
 
-    public static string FormatEntry(Deed deed) => FormatEntry($"{deed.Kind}", deed.Day, deed.Subject);
+    public static string FormatEntry(StudyAction action) => FormatEntry($"{action.Kind}", action.Day, action.Subject);
 
     public static bool HasPrefix(string tick, string verb) => tick.StartsWith($"{verb} ", StringComparison.Ordinal);
 
@@ -67,22 +67,23 @@ internal sealed class PlanLog(FollowedPlan? plan)
 
     public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(tick => tick.Date);
 
-    public IEnumerable<Deed> ListActivities() => Enum.GetValues<DeedKind>()
-        .SelectMany(kind => _entries[$"{kind}"], (kind, tick) => new Deed(tick.Date, kind, string.Concat(tick.Words)));
+    public IEnumerable<StudyAction> ListActivities() => Enum.GetValues<StudyActionKind>()
+        .SelectMany(
+            kind => _entries[$"{kind}"], (kind, tick) => new StudyAction(tick.Date, kind, string.Concat(tick.Words)));
 
     /// <summary>Lists what was checked off by hand, in entries without a date, up to data format 3.</summary>
-    public IEnumerable<Deed> ListLegacyActivities(QuestionBank bank, Func<DateTimeOffset, DateOnly> dayOf)
+    public IEnumerable<StudyAction> ListLegacyActivities(QuestionBank bank, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var presetDays = bank.Plans.OrderBy(preset => preset.Slug != plan?.Plan).SelectMany(preset => preset.Days);
         return plan?.Ticks.SelectMany(tick => Parse(tick.Key, dayOf(tick.Value))) ?? [];
 
-        IEnumerable<Deed> Parse(string tick, DateOnly date) => tick.Split(' ', 2) switch
+        IEnumerable<StudyAction> Parse(string tick, DateOnly date) => tick.Split(' ', 2) switch
         {
-            ["topic", var topic] => [new(date, DeedKind.Closed, topic)],
-            ["read", var topic] => [new(date, DeedKind.Closed, topic), new(date, DeedKind.Read, topic)],
-            ["run", var link] => [new(date, DeedKind.Ran, link.Split('?')[0])],
+            ["topic", var topic] => [new(date, StudyActionKind.Closed, topic)],
+            ["read", var topic] => [new(date, StudyActionKind.Closed, topic), new(date, StudyActionKind.Read, topic)],
+            ["run", var link] => [new(date, StudyActionKind.Ran, link.Split('?')[0])],
             ["day", var title] => presetDays.Where(day => day.Title == title).Take(1)
-                .SelectMany(day => day.Read, (_, topic) => new Deed(date, DeedKind.Closed, topic)),
+                .SelectMany(day => day.Read, (_, topic) => new StudyAction(date, StudyActionKind.Closed, topic)),
             _ => [],
         };
     }

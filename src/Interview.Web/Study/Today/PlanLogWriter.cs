@@ -9,15 +9,16 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Study.Today;
 
 /// <summary>Writes to a learner's plan. The first write starts the plan.</summary>
-internal sealed class PlanLogWriter(FollowedPlans plans, KeptItems kept)
+internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore kept)
 {
     /// <summary>Logs an activity. A guide or a scenario also gets the mark that other pages show.</summary>
-    public async Task RecordActivity(DailyPlan day, DeedKind kind, params IReadOnlyList<string> subjects)
+    public async Task RecordActivity(DailyPlan day, StudyActionKind kind, params IReadOnlyList<string> subjects)
     {
-        await Write(day, [.. subjects.Select(subject => PlanLog.FormatEntry(new Deed(day.Date, kind, subject)))]);
-        if (kind is DeedKind.Read or DeedKind.Ran)
+        await Write(
+            day, [.. subjects.Select(subject => PlanLog.FormatEntry(new StudyAction(day.Date, kind, subject)))]);
+        if (kind is StudyActionKind.Read or StudyActionKind.Ran)
         {
-            var prefix = kind == DeedKind.Read ? SearchEntry.GuidePrefix : SearchEntry.ScenarioPrefix;
+            var prefix = kind == StudyActionKind.Read ? SearchEntry.GuidePrefix : SearchEntry.ScenarioPrefix;
             await kept.MarkRead(day.User, [.. subjects.Select(subject => prefix + subject)], isRead: true);
         }
     }

@@ -68,7 +68,7 @@ internal static class TodayEndpoints
     private static Task<IResult> SetDayEnded([FromForm] string? ended, PlanLogWriter notes, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            var tick = PlanLog.FormatEntry(new Deed(day.Date, DeedKind.Ended));
+            var tick = PlanLog.FormatEntry(new StudyAction(day.Date, StudyActionKind.Ended));
             await notes.Write(day, ended == "no" ? [] : [tick], other => other == tick);
             return null;
         });
@@ -94,10 +94,10 @@ internal static class TodayEndpoints
                 topic.Select(formValue => formValue.Text).Where(slug => places.FindGuideUrl(slug) is not null).ToList();
             await (change switch
             {
-                "read" => notes.RecordActivity(day, DeedKind.Read, topics),
-                "close" => notes.RecordActivity(day, DeedKind.Closed, topics),
+                "read" => notes.RecordActivity(day, StudyActionKind.Read, topics),
+                "close" => notes.RecordActivity(day, StudyActionKind.Closed, topics),
                 _ => notes.Write(day, [], tick =>
-                    PlanLog.HasPrefix(tick, nameof(DeedKind.Closed)) && topics.Contains(tick.Split(' ')[^1])),
+                    PlanLog.HasPrefix(tick, nameof(StudyActionKind.Closed)) && topics.Contains(tick.Split(' ')[^1])),
             });
             return LocalUrl.GetOrDefault(returnUrl, "/");
         });

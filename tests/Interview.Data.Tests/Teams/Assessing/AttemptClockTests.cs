@@ -105,8 +105,8 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task Exams_and_mock_rounds_get_their_time_back_too()
     {
-        var learner = await Learner.InAnExam(database);
-        var deadline = (await learner.Sees()).Deadline;
+        var learner = await Learner.StartExam(database);
+        var deadline = (await learner.GetSession()).Deadline;
         var round = await Round.Between(database, learner.User, _team.Reviewer);
         await round.Clock(MockEventKind.Started);
         await StayUp(minutes: 2);
@@ -114,8 +114,8 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         await GoDown(minutes: 60);
         await Heartbeat.Beat(Cancel);
 
-        Assert.Equal(60, (int)((await learner.Sees()).Deadline - deadline)!.Value.TotalMinutes);
-        var times = MockTimes.Of((await database.Mocks.Find(learner.User, round.Id, Cancel))!, database.Clock.Now);
+        Assert.Equal(60, (int)((await learner.GetSession()).Deadline - deadline)!.Value.TotalMinutes);
+        var times = MockTimes.Compute((await database.Mocks.Find(learner.User, round.Id, Cancel))!, database.Clock.Now);
         Assert.Equal((2, true), (Math.Round(times.Total.TotalMinutes), times.IsRunning));
     }
 

@@ -63,10 +63,10 @@ public abstract class InvitationStatusTests(Database database)
         await using var db = database.Context();
         var notices = await db.Notices.Where(row => row.UserId == _team.Owner).ToListAsync(Cancel);
         Assert.Equal(
-            [News.Undelivered, News.Expired, News.Withdrew],
-            notices.Select(row => row.Kind).Where(kind => News.InvitationProblems.HasFlag(kind)).Order());
+            [NoticeKinds.Undelivered, NoticeKinds.Expired, NoticeKinds.Withdrew],
+            notices.Select(row => row.Kind).Where(kind => NoticeKinds.InvitationProblems.HasFlag(kind)).Order());
         Assert.True(await db.AuditEntries.AnyAsync(
-            row => row.Subject == link.Candidate && row.Act == TeamAct.WithdrewApplication, Cancel));
+            row => row.Subject == link.Candidate && row.Act == TeamAction.WithdrewApplication, Cancel));
     }
 
     [Fact]

@@ -14,17 +14,17 @@ public abstract class ExposureTests(Database database)
         var team = await Team.Create(database);
         var (leaked, kept) = (await ScriptedRound.Choice(team), await ScriptedRound.Choice(team));
         (SetPart, double)[] parts = [(new FixedPart(leaked.Id), 1), (new FixedPart(kept.Id), 1)];
-        var (spring, summer) = (await ScriptedRound.Of(team, parts), await ScriptedRound.Of(team, parts));
-        await spring.Hears(["0", "0"], isColleague: true);
+        var (spring, summer) = (await ScriptedRound.Create(team, parts), await ScriptedRound.Create(team, parts));
+        await spring.AddAttempt(["0", "0"], isColleague: true);
         foreach (var person in Enumerable.Range(0, 20))
         {
-            await spring.Hears([person < 11 ? "0" : "1", $"{person % 2}"], secondsEach: 75);
+            await spring.AddAttempt([person < 11 ? "0" : "1", $"{person % 2}"], secondsEach: 75);
         }
 
         var since = database.Clock.Now;
         foreach (var person in Enumerable.Range(0, 20))
         {
-            await summer.Hears([person < 18 ? "0" : "1", $"{person % 2}"], secondsEach: 25);
+            await summer.AddAttempt([person < 18 ? "0" : "1", $"{person % 2}"], secondsEach: 25);
         }
 
         var seen =

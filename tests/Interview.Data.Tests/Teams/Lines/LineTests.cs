@@ -54,7 +54,7 @@ public abstract class LineTests(Database database)
     public async Task Estimates_stay_hidden_until_three_and_all_who_began_are_done()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, await Fixed(team), await Fixed(team));
+        var round = await ScriptedRound.Create(team, await Fixed(team), await Fixed(team));
         await round.Estimates(team.Owner, 8, 6);
         await round.Estimates(team.Curator, 7, 3);
         await round.Estimates(team.Reviewer, 9);
@@ -82,15 +82,15 @@ public abstract class LineTests(Database database)
     public async Task The_log_and_the_line_say_when_an_estimate_came_after_the_first_score()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, await Fixed(team));
+        var round = await ScriptedRound.Create(team, await Fixed(team));
         await round.Estimates(team.Owner, 5);
         await round.Estimates(team.Curator, 5);
-        await round.Hears(["0"]);
+        await round.AddAttempt(["0"]);
 
         await round.Estimates(team.Reviewer, 8);
 
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, Learner.Cancel))![0];
-        Assert.Equal((TeamAct.Estimated, "when there were scores to see"), (entry.Act, entry.Detail));
+        Assert.Equal((TeamAction.Estimated, "when there were scores to see"), (entry.Act, entry.Detail));
         Assert.True((await round.Standing()).Scale.FollowsScores);
     }
 
@@ -98,18 +98,18 @@ public abstract class LineTests(Database database)
     public async Task Colleagues_are_in_no_ranking_and_shown_only_from_five_on()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, await Fixed(team));
+        var round = await ScriptedRound.Create(team, await Fixed(team));
         await round.Estimates(team.Owner, 5);
         await round.Estimates(team.Curator, 5);
         await round.Estimates(team.Reviewer, 5);
         foreach (var answer in new[] { "0", "0", "0", "1" })
         {
-            await round.Hears([answer], isColleague: true);
+            await round.AddAttempt([answer], isColleague: true);
         }
 
         Assert.True((await round.Standing()).Trial is { Finished: 4, Points: [], MedianTime: null });
 
-        var last = await round.Hears(["1"], isColleague: true);
+        var last = await round.AddAttempt(["1"], isColleague: true);
 
         var standing = await round.Standing();
         Assert.True(standing.Trial is { Points: [0, 0, 1, 1, 1], Reaching: 3, CastsDoubt: true });
@@ -126,8 +126,8 @@ public abstract class LineTests(Database database)
         var team = await Team.Create(database);
         var (first, second) = (await Fixed(team), await Fixed(team));
         var drawn = await ScriptedRound.Choice(team);
-        var round = await ScriptedRound.Of(team, first, second, (new DrawnPart(1, "consensus", 3, 3), 2));
-        await round.Hears(["0", "1", "1"]);
+        var round = await ScriptedRound.Create(team, first, second, (new DrawnPart(1, "consensus", 3, 3), 2));
+        await round.AddAttempt(["0", "1", "1"]);
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
 
@@ -143,7 +143,7 @@ public abstract class LineTests(Database database)
     {
         var team = await Team.Create(database);
         var only = await ScriptedRound.Choice(team);
-        var round = await ScriptedRound.Of(team, (new FixedPart(only.Id), 1));
+        var round = await ScriptedRound.Create(team, (new FixedPart(only.Id), 1));
 
         Assert.Equal(
             TeamOutcome.InvalidCorrection, await round.Applies(new(only.ContentHash, "") { LeavesOut = true }));
@@ -157,10 +157,10 @@ public abstract class LineTests(Database database)
     public async Task Five_answers_in_five_seconds_stand_out()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(
+        var round = await ScriptedRound.Create(
             team, await Fixed(team), await Fixed(team), await Fixed(team), await Fixed(team), await Fixed(team));
-        await round.Hears(["0", "0", "0", "0", "0"], secondsEach: 1);
-        await round.Hears(["0", "0", "0", "0", "0"], secondsEach: 60);
+        await round.AddAttempt(["0", "0", "0", "0", "0"], secondsEach: 1);
+        await round.AddAttempt(["0", "0", "0", "0", "0"], secondsEach: 60);
 
         Assert.Equal(
             [(5, 5, true), (5, 300, false)],
@@ -171,7 +171,7 @@ public abstract class LineTests(Database database)
     private static async Task<(SetPart, double)> Fixed(Team team) =>
         (new FixedPart((await ScriptedRound.Choice(team)).Id), 1);
 
-    private static async Task<EstimateSheet> Sheet(ScriptedRound round, Guid member) =>
+    private static async Task<EstimateOverview> Sheet(ScriptedRound round, Guid member) =>
         (await round.Service<Estimates>().GetSheet(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     private static (double, double, double, double) Figures(ScoreScale scale) => (
@@ -192,7 +192,7 @@ public abstract class LineTests(Database database)
         }
 
         var round =
-            await ScriptedRound.Of(
+            await ScriptedRound.Create(
                 team, questions.Select(question => (SetPart)new FixedPart(question.Id)).Zip(Round.Highest));
         foreach (var (member, estimates) in new[] { team.Owner, team.Curator, team.Reviewer }.Zip(Round.Estimates))
         {
@@ -201,7 +201,8 @@ public abstract class LineTests(Database database)
 
         foreach (var (person, marks) in Round.Marks().Index())
         {
-            var attempt = await round.Hears(marks.Select((points, index) => Rubrics.ContainsKey(index) ? "By votes."
+            var attempt = await round.AddAttempt(marks.Select((
+                points, index) => Rubrics.ContainsKey(index) ? "By votes."
                 : points > 0 ? "0"
                 : index == Round.Doubted && Round.PickedOther.Contains(person) ? "1"
                 : "2"));

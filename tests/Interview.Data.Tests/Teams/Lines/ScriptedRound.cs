@@ -47,7 +47,7 @@ internal sealed class ScriptedRound
         + string.Concat(Enumerable.Range(1, points).Select(point => $"- Names point {point}.\n")));
 
     /// <summary>Creates an assessment with one section per part, and the given points per question.</summary>
-    public static async Task<ScriptedRound> Of(Team team, params IEnumerable<(SetPart Part, double Points)> parts)
+    public static async Task<ScriptedRound> Create(Team team, params IEnumerable<(SetPart Part, double Points)> parts)
     {
         var sets = team.Database.Sets;
         var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
@@ -63,7 +63,7 @@ internal sealed class ScriptedRound
     /// <summary>
     /// Submits a new candidate's answers. A digit picks an option, and anything else is a written answer.
     /// </summary>
-    public async Task<Attempt> Hears(IEnumerable<string> answers, int secondsEach = 60, bool isColleague = false)
+    public async Task<Attempt> AddAttempt(IEnumerable<string> answers, int secondsEach = 60, bool isColleague = false)
     {
         var link = await Team.Invites(Id);
         await using var db = Team.Database.Context();
@@ -87,7 +87,7 @@ internal sealed class ScriptedRound
 
     public Task<TeamOutcome> Marks(Guid member, Attempt attempt, int place, params int[] found) =>
         Service<BlindGrading>()
-            .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new ReviewMark(place, [.. found]), Later);
+            .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new RubricGrade(place, [.. found]), Later);
 
     public async Task Estimates(Guid member, params int[] estimates)
     {

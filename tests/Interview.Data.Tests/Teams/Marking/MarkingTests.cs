@@ -18,18 +18,18 @@ public abstract class MarkingTests(Database database)
     {
         var team = await Team.Create(database);
         var question = new FixedPart((await ScriptedRound.Written(team, 4)).Id);
-        var first = await ScriptedRound.Of(team, (question, 1));
-        await first.Hears([Answer]);
+        var first = await ScriptedRound.Create(team, (question, 1));
+        await first.AddAttempt([Answer]);
         var before = await CountQueries();
 
-        var second = await ScriptedRound.Of(team, (question, 1));
-        await second.Hears([Answer]);
-        await second.Hears([Answer]);
+        var second = await ScriptedRound.Create(team, (question, 1));
+        await second.AddAttempt([Answer]);
+        await second.AddAttempt([Answer]);
 
         Assert.Equal(before, await CountQueries());
         Assert.Equal([2, 1], (await Waiting(first, team.Reviewer)).Select(waiting => waiting.Answers));
 
-        async Task<int> CountQueries() => (await QueryLog.Of<BlindGrading>(
+        async Task<int> CountQueries() => (await QueryLog.Capture<BlindGrading>(
             database, marking => marking.ListPending(team.Reviewer, team.Id, Learner.Cancel))).Count;
     }
 
@@ -37,7 +37,7 @@ public abstract class MarkingTests(Database database)
     public async Task Only_those_who_mark_are_blind_and_only_while_an_answer_waits_for_them()
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
         await round.Marks(team.Curator, attempt, 0, 0, 1, 2);
 
         Assert.True(await Seen(round, TeamRole.Owner) is { Name: "Some Name", Points: .75, IsFinal: false });
@@ -58,7 +58,7 @@ public abstract class MarkingTests(Database database)
     public async Task Two_marks_make_a_result_final_and_a_third_is_refused()
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
 
         await round.Marks(team.Curator, attempt, 0, 0, 1, 2);
         await round.Marks(team.Reviewer, attempt, 0, 0, 1);
@@ -75,12 +75,12 @@ public abstract class MarkingTests(Database database)
     public async Task Where_two_differ_by_half_a_third_decides_each_point()
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
         await round.Marks(team.Curator, attempt, 0, 0, 1, 2, 3);
         await round.Marks(team.Reviewer, attempt, 0, 0);
         Assert.True(await round.Standing() is { Disputed: 1, Ranking: [{ IsFinal: false, ReviewsMissing: 1 }] });
 
-        var blind = Assert.Single(Assert.Single(await Piles(round, team.Owner)).Answers);
+        var blind = Assert.Single(Assert.Single(await ListBatches(round, team.Owner)).Answers);
         await round.Marks(team.Owner, attempt, 0, 1);
 
         Assert.True(blind is { Own: null, Item.Score: null });
@@ -91,7 +91,7 @@ public abstract class MarkingTests(Database database)
     public async Task Of_two_who_give_the_last_mark_at_once_one_counts()
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
         await round.Marks(team.Reviewer, attempt, 0, 0);
 
         var saved = await Task.WhenAll(
@@ -107,25 +107,25 @@ public abstract class MarkingTests(Database database)
     public async Task A_third_reviewer_hears_only_of_marks_that_differ(int found, int notices)
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
         await Ask(round, team.Owner, team.Owner, isWanted: true);
 
         await round.Marks(team.Curator, attempt, 0, 0, 1, 2, 3);
         await round.Marks(team.Reviewer, attempt, 0, [.. Enumerable.Range(0, found)]);
 
         await using var db = database.Context();
-        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == News.MarksDue));
+        Assert.Equal(notices, db.Notices.Count(row => row.UserId == team.Owner && row.Kind == NoticeKinds.MarksDue));
     }
 
     [Fact]
     public async Task Three_marks_of_an_earlier_release_keep_their_average()
     {
         var (round, team) = await Open();
-        var attempt = await round.Hears([Answer]);
+        var attempt = await round.AddAttempt([Answer]);
 
         foreach (var (member, found) in new[] { (team.Owner, 3), (team.Curator, 3), (team.Reviewer, 0) })
         {
-            ReviewMark[] marks = [new(0, [.. Enumerable.Range(0, found)])];
+            RubricGrade[] marks = [new(0, [.. Enumerable.Range(0, found)])];
             await database.Reviews.Submit(member, team.Id, attempt.Candidate, marks, "", Learner.Cancel);
         }
 
@@ -138,10 +138,10 @@ public abstract class MarkingTests(Database database)
         var (round, team) = await Open();
         foreach (var person in Enumerable.Range(0, 21))
         {
-            await round.Hears([Answer], secondsEach: 1);
+            await round.AddAttempt([Answer], secondsEach: 1);
         }
 
-        var (own, other) = (await Piles(round, team.Reviewer), await Piles(round, team.Curator));
+        var (own, other) = (await ListBatches(round, team.Reviewer), await ListBatches(round, team.Curator));
         foreach (var (index, attempt) in round.Attempts.Index())
         {
             await round.Marks(team.Reviewer, attempt, 0, 0, 1);
@@ -174,14 +174,14 @@ public abstract class MarkingTests(Database database)
     private static async Task<IReadOnlyList<PendingGrades>> Waiting(ScriptedRound round, Guid member) =>
         (await round.Service<BlindGrading>().ListPending(member, round.Team.Id, Learner.Cancel))!;
 
-    private static async Task<IReadOnlyList<GradingBatch>> Piles(ScriptedRound round, Guid member) =>
+    private static async Task<IReadOnlyList<GradingBatch>> ListBatches(ScriptedRound round, Guid member) =>
         (await round.Service<BlindGrading>().ListByQuestion(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     /// <summary>Asks one written question with a rubric of four points, for one point.</summary>
     private async Task<(ScriptedRound Round, Team Team)> Open()
     {
         var team = await Team.Create(database);
-        return (await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1)), team);
+        return (await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1)), team);
     }
 }
 

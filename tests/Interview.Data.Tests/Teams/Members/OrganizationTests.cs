@@ -126,8 +126,8 @@ public abstract class OrganizationTests(Database database)
     [Fact]
     public async Task Leftovers_include_webhooks_and_rules_and_come_up_again_when_their_keeper_goes()
     {
-        var (team, leftovers) = (await Team.Create(database), database.Services.GetRequiredService<Leftovers>());
-        await TeamThings.Of(team);
+        var (team, leftovers) = (await Team.Create(database), database.Services.GetRequiredService<OrphanedGrants>());
+        await TeamThings.Create(team);
         await Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
         await Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Owner, Learner.Cancel);
         await Organizations.Remove(team.Curator, team.Id, team.Owner, Learner.Cancel);
@@ -136,13 +136,13 @@ public abstract class OrganizationTests(Database database)
 
         await Organizations.Remove(team.Curator, team.Id, team.Reviewer, Learner.Cancel);
 
-        Assert.Equal([LeftoverKind.Key, LeftoverKind.Webhook, LeftoverKind.JoinRule], await Kinds());
+        Assert.Equal([GrantKind.Key, GrantKind.Webhook, GrantKind.JoinRule], await Kinds());
         Assert.Equal(
             TeamOutcome.Succeeded, await leftovers.Withdraw(team.Curator, team.Id, team.Owner, Learner.Cancel));
         Assert.Empty((await database.Webhooks.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
         Assert.Empty((await database.JoinRules.ListForTeam(team.Curator, team.Id, Learner.Cancel))!);
 
-        async Task<IEnumerable<LeftoverKind>> Kinds() => (await leftovers.ListForTeam(
+        async Task<IEnumerable<GrantKind>> Kinds() => (await leftovers.ListForTeam(
             team.Curator, team.Id, Learner.Cancel))!
             .Where(leftover => leftover.Maker.Id == team.Owner).Select(leftover => leftover.Kind);
     }
@@ -262,8 +262,8 @@ public abstract class OrganizationTests(Database database)
         await database.Data.Delete(team.Owner, Learner.Cancel);
         var later = (await database.Audit.ListPage(team.Curator, team.Id, 2, 1, Learner.Cancel))!.Single();
 
-        Assert.Equal((TeamAct.RemovedMember, team.Viewer), (first.Act, first.Subject));
-        Assert.Equal((TeamAct.RenamedOrganization, "Billing"), (second.Act, second.Detail));
+        Assert.Equal((TeamAction.RemovedMember, team.Viewer), (first.Act, first.Subject));
+        Assert.Equal((TeamAction.RenamedOrganization, "Billing"), (second.Act, second.Detail));
         Assert.Equal($"{team.Owner:n}@example.org", second.By);
         Assert.Null(later.By);
     }

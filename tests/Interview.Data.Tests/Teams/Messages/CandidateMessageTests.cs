@@ -100,7 +100,7 @@ public abstract class CandidateMessageTests(Database database)
         await using var db = database.Context();
         Assert.Equal(
             minutes > 30 ? [$"{extra}"] : [],
-            db.AuditEntries.Where(row => row.OrganizationId == team.Id && row.Act == TeamAct.ChoseExtraTime)
+            db.AuditEntries.Where(row => row.OrganizationId == team.Id && row.Act == TeamAction.ChoseExtraTime)
                 .Select(row => row.Detail).ToList());
     }
 
@@ -111,7 +111,7 @@ public abstract class CandidateMessageTests(Database database)
         await Decide(team, links[0], Decision.Decline);
         await Decide(team, links[1], Decision.Advance);
         Assert.Null((await database.Links.Open(links[0].Key, null, Cancel))!.Decision);
-        var letter = new DecisionLetter(Decision.Decline, "Thank you.", [.. links.Select(link => link.Candidate)])
+        var letter = new DecisionMailing(Decision.Decline, "Thank you.", [.. links.Select(link => link.Candidate)])
         {
             Write = Write,
         };

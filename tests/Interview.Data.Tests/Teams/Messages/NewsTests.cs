@@ -24,19 +24,19 @@ public abstract class NewsTests(Database database)
         var (team, assessment) = await Assessment();
 
         await Finishes(team, assessment);
-        var first = await Told(team, News.Finished);
+        var first = await ListNotified(team, NoticeKinds.Finished);
         for (var more = 0; more < 3; more++)
         {
             database.Clock.Advance(TimeSpan.FromHours(1));
             await Finishes(team, assessment);
-            Assert.Empty(await Told(team, News.Finished));
+            Assert.Empty(await ListNotified(team, NoticeKinds.Finished));
         }
 
         database.Clock.Advance(TimeSpan.FromHours(1));
 
         Assert.Equal(["Curator 1", "Owner 1"], first);
-        Assert.Equal(["Curator 3", "Owner 3"], await Told(team, News.Finished));
-        Assert.Empty(await Told(team, News.Finished));
+        Assert.Equal(["Curator 3", "Owner 3"], await ListNotified(team, NoticeKinds.Finished));
+        Assert.Empty(await ListNotified(team, NoticeKinds.Finished));
     }
 
     [Fact]
@@ -44,14 +44,14 @@ public abstract class NewsTests(Database database)
     {
         var (team, assessment) = await Assessment();
         var choices = database.Services.GetRequiredService<NotificationPreferences>();
-        await choices.Save(team.Viewer, team.Id, News.Finished | News.DeletionAsked, Cancel);
+        await choices.Save(team.Viewer, team.Id, NoticeKinds.Finished | NoticeKinds.DeletionAsked, Cancel);
 
         await Finishes(team, assessment, isColleague: true);
         await Finishes(team, assessment);
-        await choices.Save(team.Owner, team.Id, News.DeletionAsked, Cancel);
+        await choices.Save(team.Owner, team.Id, NoticeKinds.DeletionAsked, Cancel);
 
-        Assert.Equal(News.Finished, await choices.GetForMember(team.Viewer, team.Id, Cancel));
-        Assert.Equal(["Curator 1", "Viewer 1"], await Told(team, News.Finished));
+        Assert.Equal(NoticeKinds.Finished, await choices.GetForMember(team.Viewer, team.Id, Cancel));
+        Assert.Equal(["Curator 1", "Viewer 1"], await ListNotified(team, NoticeKinds.Finished));
     }
 
     [Fact]
@@ -59,13 +59,13 @@ public abstract class NewsTests(Database database)
     {
         var (team, assessment) = await Assessment();
         await Finishes(team, assessment);
-        var first = await Told(team, News.MarksDue);
+        var first = await ListNotified(team, NoticeKinds.MarksDue);
 
         await database.Services.GetRequiredService<GradingTeams>()
             .SetGrader(team.Owner, team.Id, assessment, team.Curator, isWanted: true, Cancel);
 
         Assert.Equal(["Reviewer 1"], first);
-        Assert.Equal(["Curator 1"], await Told(team, News.MarksDue));
+        Assert.Equal(["Curator 1"], await ListNotified(team, NoticeKinds.MarksDue));
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public abstract class NewsTests(Database database)
         await database.DeletionRequests.Submit(link.Key, Cancel);
         await database.DeletionRequests.Submit(link.Key, Cancel);
 
-        Assert.Equal(["Curator 1", "Owner 1"], await Told(team, News.DeletionAsked));
+        Assert.Equal(["Curator 1", "Owner 1"], await ListNotified(team, NoticeKinds.DeletionAsked));
     }
 
     [Fact]
@@ -92,14 +92,14 @@ public abstract class NewsTests(Database database)
         await database.TeamItems.ApplyStep(
             team.Curator, team.Id, id, item.ContentHash, ItemStep.SentToReview, "", Cancel);
         var asked = await Waiting(team);
-        var told = await Told(team, News.ApprovalDue);
+        var told = await ListNotified(team, NoticeKinds.ApprovalDue);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.TeamItems.ApplyStep(team.Reviewer, team.Id, id, item.ContentHash, ItemStep.SentBack, "", Cancel);
 
         Assert.Equal(["Owner 1", "Reviewer 1"], told);
         Assert.Equal(["Reviewer ApprovalDue", "Owner ApprovalDue"], asked);
         Assert.Equal(["Curator ChangesWanted"], await Waiting(team));
-        Assert.Contains("Curator 1", await Told(team, News.ChangesWanted));
+        Assert.Contains("Curator 1", await ListNotified(team, NoticeKinds.ChangesWanted));
     }
 
     [Fact]
@@ -138,7 +138,7 @@ public abstract class NewsTests(Database database)
     }
 
     /// <summary>Returns the recipients and event counts of one kind of notification, as sent by two nodes.</summary>
-    private async Task<List<string>> Told(Team team, News kind)
+    private async Task<List<string>> ListNotified(Team team, NoticeKinds kind)
     {
         var digests = database.Services.GetRequiredService<NotificationDigests>();
         await Task.WhenAll(digests.SendDue(Write, Cancel), digests.SendDue(Write, Cancel));

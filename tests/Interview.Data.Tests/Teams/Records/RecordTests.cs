@@ -20,7 +20,7 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task The_log_keeps_a_number_for_good_and_a_name_and_a_reason_while_the_candidate_exists()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         var (team, candidate) = (round.Team, (await round.Invites(1))[0].Candidate);
         await database.Candidates.UpdateInvitation(team.Curator, team.Id, candidate, 15, deadline: null, round.Later);
         await round.Decides(Decision.Advance, candidate);
@@ -36,8 +36,9 @@ public abstract class RecordTests(Database database)
                 Title: "Senior engineer", Number: 1, Name: "Ann", Before: "Open", After: "Advance",
                 Reason: "Ann was clear",
             });
-        Assert.True(before[1] is { Act: TeamAct.SetExtraTime, Before: "0 minutes", After: "15 minutes", Reason: null });
-        Assert.True(after[0] is { Act: TeamAct.DeletedCandidate, Title: "Senior engineer", Number: 1, Name: null });
+        Assert.True(
+            before[1] is { Act: TeamAction.SetExtraTime, Before: "0 minutes", After: "15 minutes", Reason: null });
+        Assert.True(after[0] is { Act: TeamAction.DeletedCandidate, Title: "Senior engineer", Number: 1, Name: null });
         Assert.Equal(before[0] with { Name = null, Reason = null }, after[1]);
         Assert.Equal(
             2, (await database.Candidates.Find(team.Curator, team.Id, round.Assessment, next, Cancel))!.Number);
@@ -46,7 +47,7 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task An_entry_of_an_earlier_version_finds_its_candidate_and_assessment()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         await round.Decides(Decision.Decline, (await round.Invites(1))[0].Candidate);
         await using var db = database.Context();
         await db.AuditEntries.Where(row => row.OrganizationId == round.Team.Id).ExecuteUpdateAsync(
@@ -62,7 +63,7 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task Owners_are_warned_once_for_each_date_and_the_deletion_is_logged()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         var (team, warnings) = (round.Team, round.Service<DeletionWarnings>());
         await round.Invites(2);
         var terms = (await database.Assessments.Find(team.Owner, team.Id, round.Assessment, Cancel))!.Terms;
@@ -81,7 +82,7 @@ public abstract class RecordTests(Database database)
         await database.CandidateData.DeleteDue(Cancel);
 
         var log = await round.Log();
-        Assert.True(log is [{ Act: TeamAct.DeletedOnDate, Affected: 2 }, { Act: TeamAct.ChangedAssessment }, ..]);
+        Assert.True(log is [{ Act: TeamAction.DeletedOnDate, Affected: 2 }, { Act: TeamAction.ChangedAssessment }, ..]);
         Assert.StartsWith("deleted on ", log[1].Before, StringComparison.Ordinal);
 
         async Task<(int Shown, int Emails)> After(int days)
@@ -98,7 +99,7 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task Groups_are_only_counted_and_shown_after_the_last_start_and_after_the_deletion()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         var (team, groups) = (round.Team, round.Service<DemographicSurveys>());
         var links = await round.Invites(60);
         Assert.Equal(TeamOutcome.NotFound, await Say(links[0], "Man"));
@@ -133,8 +134,8 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task The_candidates_copy_has_no_question_in_use_and_no_member()
     {
-        var round = await Round.Of(database);
-        var (team, files, (attempt, _)) = (round.Team, round.Service<CandidateFiles>(), await round.Hears("1"));
+        var round = await Round.Create(database);
+        var (team, files, (attempt, _)) = (round.Team, round.Service<CandidateFiles>(), await round.AddAttempt("1"));
         await round.Decides(Decision.Decline, attempt.Candidate);
 
         var whole = await Take(FileCopy.Team);
@@ -146,7 +147,7 @@ public abstract class RecordTests(Database database)
         Assert.True(whole.Answers is [{ Answer: "FTP", SavedAt: not null, Question: (_, "Raft"), Score: (0, 1) }]);
         Assert.True(early is { Answers: [{ Answer: "FTP", Question: null, Score: null }], Decisions: [{ By: null }] });
         Assert.True(late.Answers is [{ Question: ("Which one elects?", "Raft"), Score: (0, 1) }]);
-        Assert.True(late.Recipients is { Members: 4, Acts: [{ Act: TeamAct.DownloadedFile, By: null }, _, _] });
+        Assert.True(late.Recipients is { Members: 4, Acts: [{ Act: TeamAction.DownloadedFile, By: null }, _, _] });
 
         async Task<CandidateFile> Take(FileCopy copy) =>
             (await files.Export(team.Curator, team.Id, attempt.Candidate, copy, round.Later))!;
@@ -155,8 +156,8 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task By_themselves_candidates_get_no_more_than_the_team_has_told_them()
     {
-        var round = await Round.Of(database);
-        var (files, (attempt, key)) = (round.Service<CandidateFiles>(), await round.Hears("0"));
+        var round = await Round.Create(database);
+        var (files, (attempt, key)) = (round.Service<CandidateFiles>(), await round.AddAttempt("0"));
         await round.Decides(Decision.Decline, attempt.Candidate);
         database.Clock.Advance(TimeSpan.FromDays(7));
         var untold = await files.FindOwn(attempt.Browser, key, Cancel);
@@ -175,9 +176,9 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task The_table_has_own_ids_and_no_names()
     {
-        var round = await Round.Of(database);
-        await round.Hears("1");
-        await round.Hears("0");
+        var round = await Round.Create(database);
+        await round.AddAttempt("1");
+        await round.AddAttempt("0");
 
         var table =
             (await round.Service<PointTables>()
@@ -193,11 +194,11 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task Webhooks_hear_of_a_final_result_of_its_correction_and_of_each_decision()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         var team = round.Team;
         await database.Webhooks.Add(team.Owner, team.Id, "https://hooks.example.org/", Cancel);
-        var (changed, _) = await round.Hears("1");
-        await round.Hears("2");
+        var (changed, _) = await round.AddAttempt("1");
+        await round.AddAttempt("2");
         string[] perAttempt = ["candidate.finished", "invitation.updated", "result.final"];
         Assert.Equal(perAttempt.SelectMany(type => Enumerable.Repeat(type, 2)), await News());
 
@@ -236,7 +237,7 @@ public abstract class RecordTests(Database database)
     [Fact]
     public async Task New_viewers_see_what_they_are_given_and_earlier_viewers_and_keys_see_all()
     {
-        var round = await Round.Of(database);
+        var round = await Round.Create(database);
         var (team, given) = (round.Team, round.Service<ViewerAccess>());
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
         var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Value;

@@ -28,7 +28,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
         }
     }
 
-    public static async Task<Round> Of(Database database, CandidateView shows = CandidateView.Nothing)
+    public static async Task<Round> Create(Database database, CandidateView shows = CandidateView.Nothing)
     {
         var team = await Team.Create(database);
         var question = await team.Writes(Choice, "Which one elects?\n\n- [x] Raft\n- [ ] FTP\n- [ ] DNS");
@@ -52,7 +52,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
             Later)).Value!,
     ];
 
-    public async Task<(Attempt Attempt, string Key)> Hears(string answer)
+    public async Task<(Attempt Attempt, string Key)> AddAttempt(string answer)
     {
         var key = (await Invites(1))[0].Key;
         var attempt = await Attempt.Start(Database, key);

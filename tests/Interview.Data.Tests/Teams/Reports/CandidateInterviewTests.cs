@@ -17,24 +17,24 @@ public abstract class CandidateInterviewTests(Database database)
     [Fact]
     public async Task Who_has_no_answer_to_mark_sees_the_interviews_of_others()
     {
-        var (team, attempt) = await Applied();
-        var (session, _) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, _) = await HoldInterview(team, attempt.Candidate);
         Assert.Equal(TeamOutcome.Succeeded, await Interviews.Annotate(
             team.Reviewer, team.Id, attempt.Candidate, session, "Asked about scale.", Learner.Cancel));
 
-        var seen = Assert.Single(await Of(team, team.Curator, attempt));
+        var seen = Assert.Single(await ListInterviews(team, team.Curator, attempt));
 
         Assert.Equal((session, false, "Asked about scale."), (seen.Session.Id, seen.IsOwn, seen.Notes));
         Assert.Equal(["0.0 met"], Marks(seen.Session));
-        Assert.True(Assert.Single(await Of(team, team.Reviewer, attempt)).IsOwn);
-        Assert.Single(await Of(team, team.Viewer, attempt));
+        Assert.True(Assert.Single(await ListInterviews(team, team.Reviewer, attempt)).IsOwn);
+        Assert.Single(await ListInterviews(team, team.Viewer, attempt));
     }
 
     [Fact]
     public async Task Candidates_neither_see_the_marks_nor_change_the_score_nor_delete_the_interview()
     {
-        var (team, attempt) = await Applied();
-        var (session, guest) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, guest) = await HoldInterview(team, attempt.Candidate);
         Assert.Equal(MockOutcome.WrongState, await database.Mocks.Add(
             guest, session, _ => [new(MockRole.Candidate, MockEventKind.Marked, "0.1 met")], Learner.Cancel));
 
@@ -49,13 +49,13 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.Equal(MockOutcome.NotFound, await database.Mocks.Delete(guest, session, Learner.Cancel));
         Assert.Equal(
             new(MockOutcome.WrongState), await database.Mocks.Swap(guest, session, "payments", Learner.Cancel));
-        Assert.Equal(["0.0 met"], Marks(Assert.Single(await Of(team, team.Viewer, attempt)).Session));
+        Assert.Equal(["0.0 met"], Marks(Assert.Single(await ListInterviews(team, team.Viewer, attempt)).Session));
     }
 
     [Fact]
     public async Task An_interview_that_is_over_is_added_once_and_by_the_member_who_held_it()
     {
-        var (team, attempt) = await Applied();
+        var (team, attempt) = await CreateFinishedAttempt();
         var round = await Round.Between(database, attempt.Browser, team.Reviewer);
         await round.Clock(MockEventKind.Started);
         Assert.Equal(TeamOutcome.InvalidInterview, await Attach(team.Reviewer));
@@ -69,7 +69,7 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await Attach(team.Reviewer));
         Assert.Equal(TeamOutcome.AlreadyAttached, await Attach(team.Reviewer));
 
-        Assert.Equal(round.Id, Assert.Single(await Of(team, team.Viewer, attempt)).Session.Id);
+        Assert.Equal(round.Id, Assert.Single(await ListInterviews(team, team.Viewer, attempt)).Session.Id);
 
         Task<TeamOutcome> Attach(Guid member) =>
             Interviews.Attach(member, team.Id, attempt.Candidate, round.Id, Learner.Cancel);
@@ -78,8 +78,8 @@ public abstract class CandidateInterviewTests(Database database)
     [Fact]
     public async Task The_teams_interviews_go_with_the_candidates_data_and_others_stay_with_their_people()
     {
-        var (team, attempt) = await Applied();
-        var (session, _) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, _) = await HoldInterview(team, attempt.Candidate);
         var round = await Round.Between(database, attempt.Browser, team.Reviewer);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         Assert.Equal(
@@ -98,12 +98,12 @@ public abstract class CandidateInterviewTests(Database database)
     [Fact]
     public async Task A_guest_who_deletes_what_they_have_here_leaves_the_teams_report_as_it_is()
     {
-        var (team, attempt) = await Applied();
-        var (session, guest) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, guest) = await HoldInterview(team, attempt.Candidate);
 
         await database.Data.Delete(guest, Learner.Cancel);
 
-        var seen = Assert.Single(await Of(team, team.Viewer, attempt)).Session;
+        var seen = Assert.Single(await ListInterviews(team, team.Viewer, attempt)).Session;
         Assert.Equal((session, true), (seen.Id, seen.IsEnded));
         Assert.Equal(["0.0 met"], Marks(seen));
     }
@@ -111,8 +111,8 @@ public abstract class CandidateInterviewTests(Database database)
     [Fact]
     public async Task A_removed_reviewer_loses_the_interviews_that_they_held_or_added_and_the_marks_stay()
     {
-        var (team, attempt) = await Applied();
-        var (session, _) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, _) = await HoldInterview(team, attempt.Candidate);
         var added = await Round.Between(database, attempt.Browser, team.Reviewer);
         await added.Clock(MockEventKind.Started, MockEventKind.Ended);
         Assert.Equal(
@@ -126,16 +126,17 @@ public abstract class CandidateInterviewTests(Database database)
 
         Assert.Equal(
             rehearsal.Id, Assert.Single(await database.MockSummaries.ListForUser(team.Reviewer, Learner.Cancel)).Id);
-        Assert.Equal(MockOutcome.NotFound, await added.Note(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
+        Assert.Equal(MockOutcome.NotFound, await added.AddEvent(MockRole.Interviewer, MockEventKind.Marked, "0.0 met"));
         Assert.Null(await database.Mocks.Find(team.Reviewer, session, Learner.Cancel));
         Assert.Equal(
-            ["0.0 met"], (await Of(team, team.Viewer, attempt)).SelectMany(interview => Marks(interview.Session)));
+            ["0.0 met"],
+            (await ListInterviews(team, team.Viewer, attempt)).SelectMany(interview => Marks(interview.Session)));
     }
 
     [Fact]
     public async Task No_guest_takes_the_seat_of_an_interviewer_whose_account_is_gone()
     {
-        var (team, attempt) = await Applied();
+        var (team, attempt) = await CreateFinishedAttempt();
         var session = (await Interviews.Create(
             team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;
         var key = (await database.Mocks.Find(team.Reviewer, session, Learner.Cancel))!.InviteKey!;
@@ -148,8 +149,8 @@ public abstract class CandidateInterviewTests(Database database)
     [Fact]
     public async Task An_open_room_hears_that_the_team_deletes_the_candidate()
     {
-        var (team, attempt) = await Applied();
-        var (session, guest) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, guest) = await HoldInterview(team, attempt.Candidate);
         await using var changes = database.Mocks.WatchChanges(guest, session, Learner.Cancel)
             .GetAsyncEnumerator(Learner.Cancel);
         Assert.True(await changes.MoveNextAsync());
@@ -159,14 +160,14 @@ public abstract class CandidateInterviewTests(Database database)
             TeamOutcome.Succeeded,
             await database.CandidateData.Delete(team.Curator, team.Id, attempt.Candidate, Learner.Cancel));
 
-        Assert.False(await next.WaitAsync(Follower.Patience, Learner.Cancel));
+        Assert.False(await next.WaitAsync(Follower.WaitTimeout, Learner.Cancel));
     }
 
     [Fact]
     public async Task Another_organization_has_no_such_candidate()
     {
-        var (team, attempt) = await Applied();
-        var (session, _) = await Held(team, attempt.Candidate);
+        var (team, attempt) = await CreateFinishedAttempt();
+        var (session, _) = await HoldInterview(team, attempt.Candidate);
         var other = await team.Again();
 
         Assert.Null(await Interviews.ListForCandidate(other.Reviewer, other.Id, attempt.Candidate, Learner.Cancel));
@@ -174,20 +175,20 @@ public abstract class CandidateInterviewTests(Database database)
             other.Reviewer, other.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel));
         Assert.Equal(TeamOutcome.NotFound, await Interviews.Annotate(
             other.Reviewer, other.Id, attempt.Candidate, session, "Mine", Learner.Cancel));
-        Assert.Empty(Assert.Single(await Of(team, team.Viewer, attempt)).Notes);
+        Assert.Empty(Assert.Single(await ListInterviews(team, team.Viewer, attempt)).Notes);
     }
 
     [Fact]
     public async Task An_export_of_five_interviews_takes_as_many_queries_as_one_of_one()
     {
-        var (team, attempt) = await Applied();
+        var (team, attempt) = await CreateFinishedAttempt();
         var assessment = (await database.Assessments.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!.Single().Id;
-        var held = new List<Guid> { (await Held(team, attempt.Candidate)).Session };
+        var held = new List<Guid> { (await HoldInterview(team, attempt.Candidate)).Session };
         var forOne = await Queries();
         while (held.Count < 5)
         {
             database.Clock.Advance(TimeSpan.FromMilliseconds(1));
-            held.Add((await Held(team, (await team.Invites(assessment)).Candidate)).Session);
+            held.Add((await HoldInterview(team, (await team.Invites(assessment)).Candidate)).Session);
         }
 
         var forFive = await Queries();
@@ -195,7 +196,7 @@ public abstract class CandidateInterviewTests(Database database)
         Assert.NotEmpty(forOne);
         Assert.Equal(forOne.Count, forFive.Count);
 
-        Task<IReadOnlyList<string>> Queries() => QueryLog.Of<CandidateInterviews>(database, async interviews =>
+        Task<IReadOnlyList<string>> Queries() => QueryLog.Capture<CandidateInterviews>(database, async interviews =>
         {
             var read = (await interviews.ListForAssessment(team.Viewer, team.Id, assessment, Learner.Cancel))!;
             Assert.Equal(held, read.Select(interview => interview.Session.Id));
@@ -209,11 +210,11 @@ public abstract class CandidateInterviewTests(Database database)
     private static IEnumerable<string> Marks(MockSession session) =>
         session.Events.Where(other => other.Kind == MockEventKind.Marked).Select(other => other.Text);
 
-    private async Task<IReadOnlyList<CandidateInterview>> Of(Team team, Guid member, Attempt attempt) =>
+    private async Task<IReadOnlyList<CandidateInterview>> ListInterviews(Team team, Guid member, Attempt attempt) =>
         (await Interviews.ListForCandidate(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 
     /// <summary>Creates a candidate who has submitted their answers.</summary>
-    private async Task<(Team Team, Attempt Attempt)> Applied()
+    private async Task<(Team Team, Attempt Attempt)> CreateFinishedAttempt()
     {
         var team = await Team.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
@@ -224,7 +225,7 @@ public abstract class CandidateInterviewTests(Database database)
     }
 
     /// <summary>Holds an interview between a reviewer and a guest, with one rubric point met.</summary>
-    private async Task<(Guid Session, Guid Guest)> Held(Team team, Guid candidate)
+    private async Task<(Guid Session, Guid Guest)> HoldInterview(Team team, Guid candidate)
     {
         var session = (await Interviews.Create(
             team.Reviewer, team.Id, candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;

@@ -52,7 +52,7 @@ public abstract class CorrectionTests(Database database)
     public async Task An_answer_follows_the_text_of_its_parts_and_not_their_places(
         string kind, string asked, string corrected, string answer, string carried)
     {
-        var round = await Round.Of(database, kind, asked, answer);
+        var round = await Round.Create(database, kind, asked, answer);
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(kind, corrected)));
 
@@ -63,7 +63,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task Fixes_follow_their_labels()
     {
-        var round = await Round.Of(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
+        var round = await Round.Create(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
 
         Assert.Equal(
             TeamOutcome.Succeeded,
@@ -76,7 +76,7 @@ public abstract class CorrectionTests(Database database)
     public async Task A_question_that_varies_keeps_the_numbers_that_each_candidate_got()
     {
         const string Keys = "kind: numeric\nanswer: \"{n}\"\nvary:\n  n: ";
-        var round = await Round.Of(database, $"{Keys}[1, 2, 3]", "What is {n}?", "1", "2", "3");
+        var round = await Round.Create(database, $"{Keys}[1, 2, 3]", "What is {n}?", "1", "2", "3");
 
         var preview = await round.Previews(await round.Corrects($"{Keys}[4, 3, 1, 2, 5]", "What is {n}?"));
 
@@ -87,7 +87,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task A_correction_shows_whose_score_changes_reopens_their_decisions_and_is_undone_exactly()
     {
-        var round = await Round.Of(database, Choice, Asked, "0", "1", "2");
+        var round = await Round.Create(database, Choice, Asked, "0", "1", "2");
         await round.Decides(Decision.Advance, Decision.Open, Decision.Decline);
         var request = await round.Corrects(Choice, OtherKey);
 
@@ -101,19 +101,19 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
         Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(request));
         Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Standing());
-        Assert.Equal(TeamAct.CorrectedQuestion, await round.LastAct());
+        Assert.Equal(TeamAction.CorrectedQuestion, await round.LastAct());
 
         await round.Decides(Decision.Open, Decision.Advance);
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(1));
         Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
         Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
-        Assert.Equal(TeamAct.UndidCorrection, await round.LastAct());
+        Assert.Equal(TeamAction.UndidCorrection, await round.LastAct());
     }
 
     [Fact]
     public async Task The_first_text_can_come_back_and_undo_goes_one_correction_back()
     {
-        var round = await Round.Of(database, Choice, Asked, "0");
+        var round = await Round.Create(database, Choice, Asked, "0");
         await round.Applies(await round.Corrects(Choice, OtherKey));
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(Choice, Asked)));
@@ -126,7 +126,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task A_reworded_option_is_asked_about_and_unless_it_is_the_same_its_answers_keep_their_score()
     {
-        var round = await Round.Of(database, Choice, Asked, "0", "1");
+        var round = await Round.Create(database, Choice, Asked, "0", "1");
         var request = await round.Corrects(Choice, "Which one?\n\n- [x] FTP\n- [ ] DNS\n- [ ] The Raft protocol");
 
         var other = await round.Previews(request);
@@ -144,7 +144,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task The_pick_of_a_deleted_candidate_stays_with_its_text()
     {
-        var round = await Round.Of(database, Choice, Asked, "0");
+        var round = await Round.Create(database, Choice, Asked, "0");
         await round.Applies(await round.Corrects(Choice, OtherKey));
 
         await database.CandidateData.Delete(round.Team.Owner, round.Team.Id, round.Candidates[0], Learner.Cancel);
@@ -157,7 +157,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task Scores_that_an_earlier_version_matched_by_place_change_once_the_team_agrees()
     {
-        var round = await Round.Of(database, Choice, Asked, "0");
+        var round = await Round.Create(database, Choice, Asked, "0");
         var request = await round.Corrects(Choice, Swapped);
         await round.Applies(request);
         await using var db = database.Context();
@@ -174,9 +174,9 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task A_number_that_an_earlier_version_misread_counts_once_the_team_agrees()
     {
-        var round = await Round.Of(database, MisreadAnswerTests.Number, "How many pages?", "2", "3");
+        var round = await Round.Create(database, MisreadAnswerTests.Number, "How many pages?", "2", "3");
         await MisreadAnswerTests.Upgrade(database, round.Question);
-        await round.Hears("2");
+        await round.AddAttempt("2");
         var request = new CorrectionRequest(round.Question.ContentHash, round.Question.ContentHash);
 
         Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
@@ -193,7 +193,7 @@ public abstract class CorrectionTests(Database database)
 
         private Database Database => Team.Database;
 
-        public static async Task<Round> Of(Database database, string keys, string body, params string[] answers)
+        public static async Task<Round> Create(Database database, string keys, string body, params string[] answers)
         {
             var team = await Team.Create(database);
             var question = await team.Writes(keys, body);
@@ -201,13 +201,13 @@ public abstract class CorrectionTests(Database database)
             var round = new Round(team, await team.Assesses(set), question);
             foreach (var answer in answers)
             {
-                await round.Hears(answer);
+                await round.AddAttempt(answer);
             }
 
             return round;
         }
 
-        public async Task Hears(string answer)
+        public async Task AddAttempt(string answer)
         {
             var attempt = await Attempt.Start(Database, (await Team.Invites(Assessment)).Key);
             await attempt.Answers(0, answer);
@@ -252,7 +252,7 @@ public abstract class CorrectionTests(Database database)
                 .OrderBy(candidate => candidate.Number)
                 .Select(candidate => $"{(int)candidate.Points} {candidate.Decision}"));
 
-        public async Task<TeamAct> LastAct() =>
+        public async Task<TeamAction> LastAct() =>
             (await Database.Audit.ListPage(Team.Owner, Team.Id, 1, 1, Learner.Cancel))![0].Act;
 
         /// <summary>Advances the clock, because IDs are time-ordered, and returns the cancellation token.</summary>

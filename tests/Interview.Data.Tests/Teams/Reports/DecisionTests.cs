@@ -50,7 +50,7 @@ public abstract class DecisionTests(Database database)
 
         await SetPassingScore(round, 3);
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, round.Later))![0];
-        Assert.Equal((TeamAct.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
+        Assert.Equal((TeamAction.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
         Assert.Equal(3, (await round.Standing()).Scale.Line);
 
         await SetPassingScore(round, null);
@@ -193,10 +193,10 @@ public abstract class DecisionTests(Database database)
             questions.Add(await ScriptedRound.Choice(team));
         }
 
-        var round = await ScriptedRound.Of(team, questions.Select(item => ((SetPart)new FixedPart(item.Id), 1.0)));
+        var round = await ScriptedRound.Create(team, questions.Select(item => ((SetPart)new FixedPart(item.Id), 1.0)));
         foreach (var answers in candidates)
         {
-            await round.Hears(answers.Select(answer => $"{answer}"));
+            await round.AddAttempt(answers.Select(answer => $"{answer}"));
         }
 
         return (round, questions[0]);

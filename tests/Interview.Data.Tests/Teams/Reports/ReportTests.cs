@@ -156,7 +156,7 @@ public abstract class ReportTests
 
     private static Task<TeamOutcome> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
         team.Database.Reviews.Submit(
-            member, team.Id, attempt.Candidate, [new ReviewMark(1, [.. found])], "", Learner.Cancel);
+            member, team.Id, attempt.Candidate, [new RubricGrade(1, [.. found])], "", Learner.Cancel);
 
     private static async Task<CandidateReport> Report(Team team, Guid member, Attempt attempt) =>
         (await team.Database.TeamReports.GetReport(member, team.Id, attempt.Candidate, Learner.Cancel))!;

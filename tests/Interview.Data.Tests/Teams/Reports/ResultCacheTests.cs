@@ -22,11 +22,11 @@ public abstract class ResultCacheTests(Database database)
     public async Task Paging_computes_the_statistics_once()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
-        await round.Hears(["0"]);
-        await round.Hears(["1"]);
+        var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
+        await round.AddAttempt(["0"]);
+        await round.AddAttempt(["1"]);
 
-        var queries = await QueryLog.Of<CandidateResults>(database, async results =>
+        var queries = await QueryLog.Capture<CandidateResults>(database, async results =>
         {
             Assert.True(
                 await results.ListPage(team.Owner, team.Id, round.Id, 0, 1, Cancel) is [{ Candidate.Points: 1 }]);
@@ -43,19 +43,19 @@ public abstract class ResultCacheTests(Database database)
         var team = await Team.Create(database);
         var choice = await ScriptedRound.Choice(team);
         var written = await ScriptedRound.Written(team, 4);
-        var round = await ScriptedRound.Of(team, (new FixedPart(choice.Id), 1), (new FixedPart(written.Id), 3));
+        var round = await ScriptedRound.Create(team, (new FixedPart(choice.Id), 1), (new FixedPart(written.Id), 3));
         await using var node = await database.Start();
         await using var db = database.Context();
         var slow = await Attempt.Start(database, (await team.Invites(round.Id)).Key);
         var offline = await Attempt.Start(database, (await team.Invites(round.Id)).Key);
         Func<Task>[] changes =
         [
-            () => round.Hears(["0", "By votes."]),
+            () => round.AddAttempt(["0", "By votes."]),
             () => round.Marks(team.Curator, round.Attempts[0], 1, 0, 1, 2),
             () => round.Estimates(team.Owner, 2, 2),
             () => round.Estimates(team.Curator, 2, 2),
             () => round.Estimates(team.Reviewer, 2, 2),
-            () => round.Hears(["1"]),
+            () => round.AddAttempt(["1"]),
             () => round.Applies(new CorrectionRequest(choice.ContentHash, choice.ContentHash) { LeavesOut = true }),
             () => round.Undoes(choice, 1),
             () => Wait(TimeSpan.FromMinutes(27)),
@@ -115,9 +115,9 @@ public abstract class ResultCacheTests(Database database)
     public async Task A_grade_rescores_only_its_attempt_and_stays_hidden_from_the_next_grader()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 4));
-        var graded = await round.Hears(["By votes."]);
-        var other = await round.Hears(["By luck."]);
+        var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 4));
+        var graded = await round.AddAttempt(["By votes."]);
+        var other = await round.AddAttempt(["By luck."]);
         await round.Marks(team.Curator, other, 0, 0);
         var before = await Load(round, round.Service<CohortCache>(), team.Viewer);
 
@@ -134,7 +134,7 @@ public abstract class ResultCacheTests(Database database)
     public async Task A_timeout_and_text_in_the_grace_period_change_the_version()
     {
         var team = await Team.Create(database);
-        var round = await ScriptedRound.Of(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1));
+        var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1));
         var attempt = await Attempt.Start(database, (await team.Invites(round.Id)).Key);
         var running = await ReadVersion(round);
 

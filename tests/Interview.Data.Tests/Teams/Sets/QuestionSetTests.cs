@@ -91,7 +91,7 @@ public abstract class QuestionSetTests(Database database)
         Assert.Equal((questions[0].Id, ItemState.Draft), (item.Question.Id, item.State));
         var log = (await database.Audit.ListPage(team.Owner, team.Id, page: 1, size: 50, Learner.Cancel))!;
         Assert.Equal(
-            ["1", "1"], log.Where(entry => entry.Act == TeamAct.ImportedSet).Select(entry => entry.Detail));
+            ["1", "1"], log.Where(entry => entry.Act == TeamAction.ImportedSet).Select(entry => entry.Detail));
     }
 
     /// <summary>A question of the bank that no other test edits.</summary>

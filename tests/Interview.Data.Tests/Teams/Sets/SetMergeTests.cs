@@ -17,7 +17,7 @@ public sealed class SetMergeTests
     [InlineData("Core 30 ab", "Core 45 ab", "Core 45 ab", "Core 45 ab")]
     public void Changes_to_different_things_both_stay(string basis, string mine, string theirs, string merged)
     {
-        var merge = SetMerge.Of(Read(basis), Read(mine), Read(theirs));
+        var merge = SetMerge.Compute(Read(basis), Read(mine), Read(theirs));
 
         Assert.False(merge.HasConflict);
         Assert.True(SetMerge.AreEqual(Read(merged), merge.Draft));
@@ -29,7 +29,7 @@ public sealed class SetMergeTests
     [InlineData("A 30 a, B 30 b", "A 45 a, B 30 b", "B 30 b")]
     [InlineData("A 30 a, B 30 b", "B 30 b", "A 45 a, B 30 b")]
     public void Changes_to_the_same_thing_are_a_conflict(string basis, string mine, string theirs) =>
-        Assert.True(SetMerge.Of(Read(basis), Read(mine), Read(theirs)).HasConflict);
+        Assert.True(SetMerge.Compute(Read(basis), Read(mine), Read(theirs)).HasConflict);
 
     private static SetDraft Read(string text) => new(
         "Senior",

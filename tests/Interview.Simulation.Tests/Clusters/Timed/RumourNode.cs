@@ -9,7 +9,7 @@ namespace Interview.Simulation.Tests.Clusters.Timed;
 /// </summary>
 internal sealed class RumourNode(int processes) : INode<Rumour, int>
 {
-    private const int Tell = 0;
+    private const int GossipTimer = 0;
     private const int Silence = 1;
     private const int Once = 2;
 
@@ -24,12 +24,12 @@ internal sealed class RumourNode(int processes) : INode<Rumour, int>
     {
         if (input.Kind == InputKind.Deliver)
         {
-            return Hear(state, input.Message, effects);
+            return Receive(state, input.Message, effects);
         }
 
-        if (input.Timer == Tell)
+        if (input.Timer == GossipTimer)
         {
-            effects.SetTimer(Tell, 4_000, 6_000);
+            effects.SetTimer(GossipTimer, 4_000, 6_000);
             effects.Send((self + 1 + (state.Told % (processes - 1))) % processes, state.Known);
             return state with { Told = state.Told + 1 };
         }
@@ -54,7 +54,7 @@ internal sealed class RumourNode(int processes) : INode<Rumour, int>
 
     public void AddTo(in int message, Fingerprint digest) => digest.Add(message);
 
-    private static Rumour Hear(in Rumour state, int known, Effects<int> effects)
+    private static Rumour Receive(in Rumour state, int known, Effects<int> effects)
     {
         if (known <= state.Known)
         {
@@ -77,7 +77,7 @@ internal sealed class RumourNode(int processes) : INode<Rumour, int>
 
     private static void SetTimers(Effects<int> effects)
     {
-        effects.SetTimer(Tell, 4_000, 6_000);
+        effects.SetTimer(GossipTimer, 4_000, 6_000);
         effects.SetTimer(Silence, 8_000, 9_000);
     }
 }

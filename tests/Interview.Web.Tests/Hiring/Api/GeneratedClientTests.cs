@@ -156,7 +156,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
     private async Task<string> Key()
     {
         var team = await HiringTeam.Create(app);
-        await team.Hears(await team.Assesses("replication/overlap"), "Ann", "0");
+        await team.AddAttempt(await team.Assesses("replication/overlap"), "Ann", "0");
         return (await app.Services.GetRequiredService<ApiKeys>().Create(
             team.Owner, team.Id, "Client", ApiScopes.ManageCandidates | ApiScopes.ReadResults, Cancel)).Value!;
     }

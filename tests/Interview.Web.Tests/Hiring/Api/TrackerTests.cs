@@ -53,7 +53,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
             ? $"{(await tracker.Calls("assessment.start", Start(assessment)))["results"]!["assessment_id"]}"
             : $"{(await tracker.Calls("send_test", Test(assessment)))["partner_interview_id"]}";
 
-        async Task ReadStatus() => statuses.Add(Assert.Single(await Told()).Body is { } update
+        async Task ReadStatus() => statuses.Add(Assert.Single(await DeliverPending()).Body is { } update
             ? $"{update["assessment_status"]!["value"]}"
             : $"{(await tracker.Calls($"test_status?partner_interview_id={id}"))["partner_status"]}");
     }
@@ -71,10 +71,10 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
 
         await Finish(team, "0", OpenQuestion.Submission("", "My own words"));
         await Marks(team, id);
-        Assert.Single(await Told());
+        Assert.Single(await DeliverPending());
         var early = await greenhouse.Calls(status);
         await Marks(team, id);
-        var call = Assert.Single(await Told());
+        var call = Assert.Single(await DeliverPending());
         var final = await greenhouse.Calls(status);
 
         Assert.Equal(
@@ -89,7 +89,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         Assert.Equal("The Chosen One Potter", report.QuerySelector("h1")!.TextContent.Trim());
 
         await Decides(team, id);
-        Assert.Single(await Told());
+        Assert.Single(await DeliverPending());
         Assert.Equal("Advance", (string?)(await greenhouse.Calls(status))["metadata"]!["Decision"]);
         await greenhouse.Calls("request_errors", new { api_call = "test_status", errors = (string[])["No url"] });
     }
@@ -104,9 +104,9 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var id = (string)starts[0]["results"]!["assessment_id"]!;
 
         await Finish(team, "0");
-        var update = Assert.Single(await Told());
+        var update = Assert.Single(await DeliverPending());
         await Decides(team, id);
-        var decided = Assert.Single(await Told()).Body!;
+        var decided = Assert.Single(await DeliverPending()).Body!;
 
         Assert.Equal(
             (true, Last(assessment)), ((bool)listed["success"]!, $"{listed["results"]![0]!["assessment_type_id"]}"));
@@ -150,7 +150,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
 
         await app.Services.GetRequiredService<Candidates>().Withdraw(team.Owner, team.Id, id, Cancel);
 
-        var update = Assert.Single(await Told()).Body!;
+        var update = Assert.Single(await DeliverPending()).Body!;
         Assert.True(TrackerServer.IsUpdate(update));
         Assert.Equal("The invitation was withdrawn.", (string?)update["cancelled_reason"]!["value"]);
     }
@@ -169,7 +169,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
             await ashby.Calls("assessment.start", Start(assessment, "none"), HttpStatusCode.UnprocessableEntity);
 
         await app.CreateClient().Page($"/assess/{first}", HttpStatusCode.NotFound);
-        Assert.NotNull(Assert.Single(await Told()).Body!["cancelled_reason"]);
+        Assert.NotNull(Assert.Single(await DeliverPending()).Body!["cancelled_reason"]);
         Assert.Equal("Send an email address like name@example.org.", (string?)refused["message"]);
     }
 
@@ -181,7 +181,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         await ashby.Calls("assessment.start", Start(assessment));
 
         await Finish(team, "0");
-        await Told();
+        await DeliverPending();
 
         Assert.Contains(
             "Ashby refused the update (invalid_input). Next try", await Deliveries(team), StringComparison.Ordinal);
@@ -332,7 +332,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     }
 
     /// <summary>Runs the background jobs and returns the calls that the fake server received.</summary>
-    private async Task<List<TrackerServer.Call>> Told()
+    private async Task<List<TrackerServer.Call>> DeliverPending()
     {
         var (queue, client) =
             (app.Services.GetRequiredService<DeliveryQueue>(), app.Services.GetRequiredService<TrackerClient>());

@@ -26,8 +26,8 @@ public sealed class DecidingPageTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var reviewer = await team.Gets(TeamRole.Reviewer);
         var assessment = await team.Assesses(TeamApp.Written);
-        var report = await team.Hears(assessment, "Some Name", Answer);
-        await team.Hears(assessment, "Some Name", Answer);
+        var report = await team.AddAttempt(assessment, "Some Name", Answer);
+        await team.AddAttempt(assessment, "Some Name", Answer);
         await Mark(team.Browser, assessment, "0", "1");
         await Mark(team.Browser, assessment, "0", "1");
 
@@ -60,7 +60,7 @@ public sealed class DecidingPageTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var reviewer = await team.Gets(TeamRole.Reviewer);
         var assessment = await team.Assesses(TeamApp.Written);
-        await team.Hears(assessment, "Some Name", Answer);
+        await team.AddAttempt(assessment, "Some Name", Answer);
 
         using var said = await reviewer.Submit($"{assessment}/marking", "form:has([value=off])", ("marks", "off"));
 
@@ -72,7 +72,7 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(TeamApp.Stage);
-        var report = await team.Hears(assessment, "Some Name", Answer);
+        var report = await team.AddAttempt(assessment, "Some Name", Answer);
 
         var before = await team.Browser.Page($"{assessment}/mark");
         await Mark(team.Browser, assessment, "0", "2");
@@ -89,9 +89,9 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice, Claim);
-        await team.Hears(assessment, "All right", "0", "false");
-        await team.Hears(assessment, "Half right", "0", "true");
-        await team.Hears(assessment, "Nothing right", "1", "true");
+        await team.AddAttempt(assessment, "All right", "0", "false");
+        await team.AddAttempt(assessment, "Half right", "0", "true");
+        await team.AddAttempt(assessment, "Nothing right", "1", "true");
 
         foreach (
             var colleague in new[]
@@ -124,7 +124,7 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(TeamApp.Written, TeamApp.Stage);
-        var report = await team.Hears(assessment, "Some Name", Answer, Answer);
+        var report = await team.AddAttempt(assessment, "Some Name", Answer, Answer);
         Assert.Equal(["Grade 2 answers"], Texts(await team.Browser.Page(assessment), ".open-points a"));
 
         await Mark(team.Browser, assessment, "0", "1", "2");
@@ -138,7 +138,7 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        var id = (await team.Hears(assessment, "Some Name", "0")).Split('/')[^2];
+        var id = (await team.AddAttempt(assessment, "Some Name", "0")).Split('/')[^2];
 
         using var score = await team.Browser.Submit(assessment, ".passing-score", ("points", "70"));
         using var decision = await team.Browser.Submit(
@@ -153,7 +153,7 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice, Claim);
-        var id = (await team.Hears(assessment, "Some Name", "0")).Split('/')[^2];
+        var id = (await team.AddAttempt(assessment, "Some Name", "0")).Split('/')[^2];
         using var decided = await team.Browser.Submit(
             assessment, ".ranking-form", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
         var field = (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;

@@ -18,7 +18,7 @@ public sealed class DrillReportTests(TeamApp app)
         var assessment = await team.Assesses(TeamApp.Schedule, TeamApp.Fix);
 
         var report = await team.Browser.Page(
-            await team.Hears(assessment, "Some Name", DrillSamples.LostUpdate(0, 1, 0, 0), "0"));
+            await team.AddAttempt(assessment, "Some Name", DrillSamples.LostUpdate(0, 1, 0, 0), "0"));
 
         Assert.Equal(["right", "wrong"], report.QuerySelectorAll(".review-item").Select(
             item => item.GetAttribute("data-state")));
@@ -35,8 +35,8 @@ public sealed class DrillReportTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(TeamApp.Varied);
 
-        var first = Variant(await team.Browser.Page(await team.Hears(assessment, "Some Name", "0")));
-        var second = Variant(await team.Browser.Page(await team.Hears(assessment, "Another Name", "0")));
+        var first = Variant(await team.Browser.Page(await team.AddAttempt(assessment, "Some Name", "0")));
+        var second = Variant(await team.Browser.Page(await team.AddAttempt(assessment, "Another Name", "0")));
 
         Assert.NotEqual(first, second);
         (string, string)[] asHard =
@@ -55,7 +55,7 @@ public sealed class DrillReportTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var drill = await team.Writes(DrillSamples.File(DrillSamples.Schedule));
 
-        var report = await team.Browser.Page(await team.Hears(
+        var report = await team.Browser.Page(await team.AddAttempt(
             await team.Assesses(drill), "Some Name", DrillSamples.LostUpdate(0, 1, 0, 0)));
 
         Assert.Equal("right", report.QuerySelector(".review-item")!.GetAttribute("data-state"));
@@ -68,8 +68,8 @@ public sealed class DrillReportTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(await team.Writes(TeamApp.Majority));
 
-        var first = Variant(await team.Browser.Page(await team.Hears(assessment, "Some Name", "0")));
-        var second = Variant(await team.Browser.Page(await team.Hears(assessment, "Another Name", "0")));
+        var first = Variant(await team.Browser.Page(await team.AddAttempt(assessment, "Some Name", "0")));
+        var second = Variant(await team.Browser.Page(await team.AddAttempt(assessment, "Another Name", "0")));
 
         Assert.NotEqual(first, second);
         Assert.All([first, second], item => Assert.Matches("^Of [579] replicas 2 are down", item.Prompt));

@@ -89,7 +89,7 @@ public sealed class ExportTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses("replication/overlap");
-        await team.Hears(assessment, Name, "0");
+        await team.AddAttempt(assessment, Name, "0");
         return await team.Browser.GetByteArrayAsync(
             new Uri($"{assessment}/export.{format}", UriKind.Relative), Cancel);
     }

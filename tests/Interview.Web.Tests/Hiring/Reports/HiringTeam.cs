@@ -86,7 +86,7 @@ internal sealed class HiringTeam
     }
 
     /// <summary>Submits a new candidate's answers and returns the report's URL.</summary>
-    public async Task<string> Hears(string assessment, string name, params string[] answers)
+    public async Task<string> AddAttempt(string assessment, string name, params string[] answers)
     {
         var candidate = await Answers(await Invites(assessment, name), answers);
         return $"{assessment}/candidates/{candidate}/report";

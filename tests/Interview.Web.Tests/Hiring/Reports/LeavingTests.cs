@@ -59,7 +59,7 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
     [MemberData(nameof(Ways))]
     public async Task Their_open_room_closes_the_candidate_is_told_and_the_marks_stay(string way)
     {
-        var report = await _team.Hears(_assessment, "Some Name", "0");
+        var report = await _team.AddAttempt(_assessment, "Some Name", "0");
         var interview = await LiveInterview.Open(app, _leaver, report);
         var room = interview.Room;
         await interview.Start(_leaver);
@@ -70,8 +70,8 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
 
         await Goes(way);
 
-        Assert.False(await theirs.GoesOn());
-        Assert.True(await candidates.GoesOn());
+        Assert.False(await theirs.WaitForChange());
+        Assert.True(await candidates.WaitForChange());
         Assert.Contains("Your interviewer has left", await Text(interview.Candidate, room), StringComparison.Ordinal);
         await _leaver.Page(room, HttpStatusCode.NotFound);
         await _leaver.Page($"{room}/report", HttpStatusCode.NotFound);

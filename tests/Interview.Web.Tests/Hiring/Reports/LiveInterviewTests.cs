@@ -84,7 +84,7 @@ public sealed class LiveInterviewTests(TeamApp app)
 
         using var deleted = await interview.Candidate.Submit("/account/data", "main form", ("sure", "on"));
 
-        Assert.True(await open.GoesOn());
+        Assert.True(await open.WaitForChange());
         var moves = (await interviewer.Page(interview.Room)).QuerySelector("#moves")!.TextContent;
         Assert.Contains("The candidate has left this interview.", moves, StringComparison.Ordinal);
     }
@@ -93,7 +93,7 @@ public sealed class LiveInterviewTests(TeamApp app)
         params (string Name, string Value)[] fields)
     {
         var team = await HiringTeam.Create(app);
-        var report = await team.Hears(await team.Assesses("replication/overlap"), "Some Name", "0");
+        var report = await team.AddAttempt(await team.Assesses("replication/overlap"), "Some Name", "0");
         return (team.Browser, await LiveInterview.Open(app, team.Browser, report, fields));
     }
 }

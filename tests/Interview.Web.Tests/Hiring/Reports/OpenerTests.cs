@@ -85,7 +85,7 @@ public sealed class OpenerTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses("replication/overlap", TeamApp.Fix, TeamApp.Varied, TeamApp.Written);
-        var report = await team.Hears(assessment, "Ben", "0", "0", "0", $"\n{Written}");
+        var report = await team.AddAttempt(assessment, "Ben", "0", "0", "0", $"\n{Written}");
         return (team, report);
     }
 }

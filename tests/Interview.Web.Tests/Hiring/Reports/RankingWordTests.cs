@@ -16,13 +16,13 @@ public sealed class RankingWordTests
     {
         var candidate = Scored(20) with { ReviewsMissing = missing, IsFinal = missing == 0, Decision = decision };
 
-        Assert.Equal(next, CandidateNextStep.Of(candidate).Label);
+        Assert.Equal(next, CandidateNextStep.Choose(candidate).Label);
     }
 
     [Fact]
     public void A_candidate_who_withdrew_needs_no_decision() => Assert.Equal(
         new CandidateNextStep(RankingView.All, "Withdrew"),
-        CandidateNextStep.Of(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
+        CandidateNextStep.Choose(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
 
     [Theory]
     [InlineData(7, "16 answers in 7 s")]

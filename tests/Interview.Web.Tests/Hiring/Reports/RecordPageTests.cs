@@ -23,7 +23,7 @@ public sealed class RecordPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        var report = await team.Hears(assessment, "Ann <b>Lee", "0");
+        var report = await team.AddAttempt(assessment, "Ann <b>Lee", "0");
         await Decide(team, report, Decision.Decline, "=Too slow");
         await Get(team.Browser, $"{assessment}/export.csv");
 
@@ -59,7 +59,7 @@ public sealed class RecordPageTests(TeamApp app)
         var assessment = await team.Assesses(Choice);
         var key = await team.Invites(assessment, "Ann");
         var (link, browser) = ($"/assess/{key}", app.CreateClient());
-        var visitor = (await Member.Of(app, browser, await browser.Register())).Id;
+        var visitor = (await Member.FindByEmail(app, browser, await browser.Register())).Id;
         var candidate = await team.Answers(visitor, key, "1");
         await Decide(team, $"{candidate}/report", Decision.Decline, "Missed the quorum");
         var before = await Get(browser, "/account/data.json");
@@ -85,7 +85,7 @@ public sealed class RecordPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var (given, other) = (await team.Assesses(Choice), await team.Assesses(Choice));
-        var report = await team.Hears(other, "Ann", "0");
+        var report = await team.AddAttempt(other, "Ann", "0");
         var (viewer, id) = await team.Joins(TeamRole.Viewer);
 
         using var saved = await team.Browser.Submit(

@@ -20,9 +20,9 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice, Claim);
-        await team.Hears(assessment, "Nothing right", "1", "true");
-        await team.Hears(assessment, "All right", "0", "false");
-        await team.Hears(assessment, "Half right", "0", "true");
+        await team.AddAttempt(assessment, "Nothing right", "1", "true");
+        await team.AddAttempt(assessment, "All right", "0", "false");
+        await team.AddAttempt(assessment, "Half right", "0", "true");
         await team.Invites(assessment, "Not yet here");
 
         var page = await team.Browser.Page(assessment);
@@ -40,8 +40,8 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        await team.Hears(assessment, "Last by score", "1");
-        await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => team.Hears(assessment, "Some Name", "0")));
+        await team.AddAttempt(assessment, "Last by score", "1");
+        await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => team.AddAttempt(assessment, "Some Name", "0")));
 
         var byName = await team.Browser.Page($"{assessment}?sort=name");
         var second = await team.Browser.Page($"{assessment}?page=9");
@@ -57,7 +57,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     public async Task The_address_that_earlier_releases_sent_marks_to_still_takes_them()
     {
         var team = await HiringTeam.Create(app);
-        var report = await team.Hears(await team.Assesses(TeamApp.Written), "Some Name", Answer);
+        var report = await team.AddAttempt(await team.Assesses(TeamApp.Written), "Some Name", Answer);
         var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
 
         using var marked = await team.Browser.Post(
@@ -76,7 +76,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        var report = await team.Hears(assessment, "Some Name", "0");
+        var report = await team.AddAttempt(assessment, "Some Name", "0");
 
         using var without = await Decide(" ");
         using var with = await Decide("Knows <quorums>.");
@@ -96,7 +96,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     public async Task A_link_to_no_interview_is_refused_beside_its_field()
     {
         var team = await HiringTeam.Create(app);
-        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        var report = await team.AddAttempt(await team.Assesses(Choice), "Some Name", "0");
 
         using var refused = await team.Browser.Submit(report, "form:has([name=link])", ("link", "/mock"));
 
@@ -109,7 +109,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     public async Task The_address_that_earlier_releases_sent_a_decision_to_still_takes_it()
     {
         var team = await HiringTeam.Create(app);
-        var report = await team.Hears(await team.Assesses(Choice), "Some Name", "0");
+        var report = await team.AddAttempt(await team.Assesses(Choice), "Some Name", "0");
         var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
 
         using var decided = await team.Browser.Post(
@@ -127,7 +127,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var team = await HiringTeam.Create(app);
         var reviewer = await team.Gets(TeamRole.Reviewer);
         var viewer = await team.Gets(TeamRole.Viewer);
-        var report = await team.Hears(await team.Assesses(TeamApp.Written), "Some Name", Answer);
+        var report = await team.AddAttempt(await team.Assesses(TeamApp.Written), "Some Name", Answer);
         await HoldInterview(team, report);
         using var noted = await team.Browser.Submit(report, "form[action$='/notes']", ("notes", "Knows <quorums>."));
 
@@ -150,7 +150,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var team = await HiringTeam.Create(app);
         var (viewer, reviewer) = (await team.Gets(TeamRole.Viewer), await team.Gets(TeamRole.Reviewer));
         var assessment = await team.Assesses(TeamApp.Written);
-        await HoldInterview(team, await team.Hears(assessment, "=1+1", Answer));
+        await HoldInterview(team, await team.AddAttempt(assessment, "=1+1", Answer));
         using var shared = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
         var link = new Uri((await shared.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
 
@@ -188,7 +188,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        var report = await team.Hears(assessment, "Some Name", "0");
+        var report = await team.AddAttempt(assessment, "Some Name", "0");
 
         using var unsure = await team.Browser.Submit(report, "form[action$='/delete']");
         Assert.Equal(HttpStatusCode.NotFound, unsure.StatusCode);
@@ -204,7 +204,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var (assessment, other) = (await team.Assesses(Choice), await team.Assesses(Choice));
-        var report = await team.Hears(assessment, "Some Name", "0");
+        var report = await team.AddAttempt(assessment, "Some Name", "0");
         var stranger = await HiringTeam.Create(app);
         var mixed = assessment.Replace($"{team.Id}", $"{stranger.Id}", StringComparison.Ordinal);
 
@@ -226,7 +226,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        await team.Hears(assessment, "Some Name", "0");
+        await team.AddAttempt(assessment, "Some Name", "0");
         using var created = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
         var link = new Uri((await created.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
         var manager = app.CreateClient();

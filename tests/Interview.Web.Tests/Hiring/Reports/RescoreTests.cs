@@ -17,7 +17,7 @@ public sealed class RescoreTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var id = await team.Writes($"{Head}- [x] FTP\n- [ ] Raft\n");
         var assessment = await team.Assesses(id);
-        await team.Hears(assessment, "Knows Raft", "1");
+        await team.AddAttempt(assessment, "Knows Raft", "1");
         await team.Writes($"{Head}- [x] The Raft protocol\n- [ ] FTP\n", id);
 
         var asking = await Link(team, assessment, "Re-score with the new text");
@@ -44,7 +44,7 @@ public sealed class RescoreTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses("replication/overlap", "replication/claim");
-        await team.Hears(assessment, "Some Name", "1", "false");
+        await team.AddAttempt(assessment, "Some Name", "1", "false");
         var leaving = await Link(team, assessment, "Exclude this question", "What W+R>N guarantees");
         var keying = leaving.Replace("leave=out", "key=0&key=1", StringComparison.Ordinal);
 

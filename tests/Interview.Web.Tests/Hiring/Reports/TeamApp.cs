@@ -66,7 +66,7 @@ public class TeamApp : SmallApp
     internal virtual async Task<(HttpClient Browser, Guid User)> Register()
     {
         var browser = CreateClient();
-        return (browser, (await Member.Of(this, browser, await browser.Register())).Id);
+        return (browser, (await Member.FindByEmail(this, browser, await browser.Register())).Id);
     }
 
     /// <summary>A new account with a confirmed address, made without a page or an email.</summary>

@@ -13,7 +13,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
     public AiConnectionTests()
     {
         _round.Skip(2);
-        _app.Server.Says = $$"""{"do": "ask", "text": "{{Question}}"}""";
+        _app.Server.Reply = $$"""{"do": "ask", "text": "{{Question}}"}""";
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -75,8 +75,8 @@ public sealed class AiConnectionTests : IAsyncDisposable
     [Fact]
     public async Task A_model_that_thinks_until_the_token_limit_is_reported()
     {
-        _app.Server.Says = "";
-        _app.Server.End = "length";
+        _app.Server.Reply = "";
+        _app.Server.FinishReason = "length";
 
         await _app.WarmUp(_round);
 
@@ -158,7 +158,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
 
     private Task<string> TakeTurn()
     {
-        _round.Hear("I'd take a counter, and write it in letters and digits.");
+        _round.RecordMessage("I'd take a counter, and write it in letters and digits.");
         return _app.Turn(_round);
     }
 }

@@ -19,7 +19,7 @@ public sealed class AiReviewTests : IAsyncDisposable
 
     public AiReviewTests()
     {
-        _round.Hear(Said);
+        _round.RecordMessage(Said);
         _line = _round.Round.Lines[^1].Number;
     }
 
@@ -91,9 +91,10 @@ public sealed class AiReviewTests : IAsyncDisposable
     [Fact]
     public async Task The_model_gets_the_first_line_of_a_talkative_round_and_the_arrows_but_no_private_notes()
     {
-        Enumerable.Range(0, 10).ToList().ForEach(_ => _round.Hear(new string('x', MockSessions.MaxMessageLength)));
+        Enumerable.Range(0, 10).ToList()
+            .ForEach(_ => _round.RecordMessage(new string('x', MockSessions.MaxMessageLength)));
         _round.Draw("API → Redis: GET code");
-        _round.Write(MockPaper.Private, "Forgot the hot keys.");
+        _round.Write(MockDocument.Private, "Forgot the hot keys.");
 
         await Review("");
 
@@ -132,7 +133,7 @@ public sealed class AiReviewTests : IAsyncDisposable
 
     private Task<ModelReview?> Review(string says)
     {
-        _app.Server.Says = says;
+        _app.Server.Reply = says;
         return _app.Review(_round);
     }
 

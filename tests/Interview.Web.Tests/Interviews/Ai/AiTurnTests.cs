@@ -21,9 +21,9 @@ public sealed class AiTurnTests : IAsyncDisposable
     [Fact]
     public async Task The_model_takes_a_question_that_matching_would_ask_back_about_and_only_picks_the_facts()
     {
-        _round.Hear("how many?");
+        _round.RecordMessage("how many?");
         Assert.Equal(CueKind.Offer, Cue.Parse(_round.Turn()[0].Text).Cue.Move);
-        _app.Server.Says = Json("say", "A billion.", "scale");
+        _app.Server.Reply = Json("say", "A billion.", "scale");
 
         Assert.Equal(_round.Round.Script.Find("scale")!.Says, await _app.Turn(_round));
     }
@@ -31,7 +31,7 @@ public sealed class AiTurnTests : IAsyncDisposable
     [Fact]
     public async Task A_clear_question_is_answered_without_the_model()
     {
-        _round.Hear("Do links expire?");
+        _round.RecordMessage("Do links expire?");
 
         Assert.StartsWith("Links don't expire", await _app.Turn(_round), StringComparison.Ordinal);
         Assert.Empty(_app.Server.Request);
@@ -115,8 +115,8 @@ public sealed class AiTurnTests : IAsyncDisposable
 
         foreach (var minute in new[] { 1, 2, 3, 4, 7, 9 })
         {
-            _round.Until(TimeSpan.FromMinutes(minute));
-            _round.Hear("Then it goes on to the next part.");
+            _round.AdvanceTo(TimeSpan.FromMinutes(minute));
+            _round.RecordMessage("Then it goes on to the next part.");
             await _app.Turn(_round);
         }
 
@@ -130,13 +130,13 @@ public sealed class AiTurnTests : IAsyncDisposable
     [Fact]
     public async Task The_rules_take_over_where_the_requests_are_used_up()
     {
-        _app.Server.Says = Json("wait", "");
+        _app.Server.Reply = Json("wait", "");
         _round.Skip(3);
         var said = "";
 
         for (var turn = 0; turn <= AiRateLimiter.MaxPerVisitor && said.Length == 0; turn++)
         {
-            _round.Hear(Codes);
+            _round.RecordMessage(Codes);
             said = await _app.Turn(_round);
         }
 
@@ -149,22 +149,22 @@ public sealed class AiTurnTests : IAsyncDisposable
         _round.Skip(2);
         _round.Draw("User → Server, Server → Redis: GET code");
         _round.Say("The server asks Redis.");
-        _round.UntilDue();
-        _app.Server.Says = Json("ask", "You've drawn Redis. What's in it?");
+        _round.AdvanceUntilDue();
+        _app.Server.Reply = Json("ask", "You've drawn Redis. What's in it?");
 
         Assert.Equal("You've drawn Redis. What's in it?", await _app.Turn(_round));
         Assert.Equal("board", Sent().GetProperty("now").GetString());
-        Assert.Contains("That's our time. Thanks, I enjoyed this.", _round.Until(TimeSpan.FromMinutes(46)));
+        Assert.Contains("That's our time. Thanks, I enjoyed this.", _round.AdvanceTo(TimeSpan.FromMinutes(46)));
     }
 
     [Fact]
     public async Task The_model_gets_arrows_open_points_level_minutes_and_the_whole_conversation_as_data()
     {
         _round.Say("Do links expire?");
-        _round.Write(MockPaper.Notes, "Shard links\n  by \"code\".");
-        _round.Write(MockPaper.Private, "Forgot the hot keys.");
+        _round.Write(MockDocument.Notes, "Shard links\n  by \"code\".");
+        _round.Write(MockDocument.Private, "Forgot the hot keys.");
         _round.Draw("API → Redis: GET code, Queue");
-        _round.Until(TimeSpan.FromSeconds(61));
+        _round.AdvanceTo(TimeSpan.FromSeconds(61));
         Enumerable.Range(0, 5).ToList().ForEach(_ => _round.Say(new string('x', 3000)));
 
         await InDive(Json("wait", ""));
@@ -190,10 +190,10 @@ public sealed class AiTurnTests : IAsyncDisposable
         await InDive(Json("wait", ""));
         var prefix = Message(1).Split(Codes)[0] + Codes;
 
-        _round.Write(MockPaper.Notes, "Shard links.");
+        _round.Write(MockDocument.Notes, "Shard links.");
         _round.Draw("API → Redis");
-        _round.Until(TimeSpan.FromMinutes(2));
-        _round.Hear("Then it goes on to the next part.");
+        _round.AdvanceTo(TimeSpan.FromMinutes(2));
+        _round.RecordMessage("Then it goes on to the next part.");
         await _app.Turn(_round);
 
         Assert.Equal(system, Message(0));
@@ -207,8 +207,8 @@ public sealed class AiTurnTests : IAsyncDisposable
     private Task<string> InDive(string? says)
     {
         _round.Skip(3);
-        _round.Hear(Codes);
-        _app.Server.Says = says;
+        _round.RecordMessage(Codes);
+        _app.Server.Reply = says;
         return _app.Turn(_round);
     }
 

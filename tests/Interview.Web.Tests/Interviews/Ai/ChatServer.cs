@@ -26,10 +26,10 @@ internal sealed class ChatServer : IAsyncDisposable
     public string Address => $"{_site.Urls.Single()}/v1";
 
     /// <summary>The model's reply.</summary>
-    public string? Says { get; set; }
+    public string? Reply { get; set; }
 
     /// <summary>The finish reason.</summary>
-    public string End { get; set; } = "stop";
+    public string FinishReason { get; set; } = "stop";
 
     /// <summary>The model's refusal message, if any.</summary>
     public string? Refusal { get; set; }
@@ -97,8 +97,8 @@ internal sealed class ChatServer : IAsyncDisposable
             new
             {
                 index = 0,
-                finish_reason = End,
-                message = new { role = "assistant", content = Says, refusal = Refusal, reasoning = "Is {it} sharded?" },
+                finish_reason = FinishReason,
+                message = new { role = "assistant", content = Reply, refusal = Refusal, reasoning = "Is {it} sharded?" },
             },
         },
     };

@@ -144,12 +144,12 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         const string Estimate = "writes = 6M / day";
         var id = await Marked();
         var person = await Person(id, "candidate_id");
-        await Documents.Write(person, id, MockPaper.Notes, Notes, basedOn: null, Cancel);
-        await Documents.Write(person, id, MockPaper.Sizing, Estimate, basedOn: null, Cancel);
+        await Documents.Write(person, id, MockDocument.Notes, Notes, basedOn: null, Cancel);
+        await Documents.Write(person, id, MockDocument.Sizing, Estimate, basedOn: null, Cancel);
         await Documents.Write(
             person,
             id,
-            MockPaper.Board,
+            MockDocument.Board,
             $$"""{"boxes":[{"id":"b1","x":0,"y":0,"w":220,"h":66,"text":"{{Label}}"}],"texts":[],"arrows":[]}""",
             basedOn: null,
             Cancel);

@@ -167,7 +167,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
             Text(page.QuerySelector(".model-note p")));
         Assert.Equal(1, server.ReviewCount);
         var line = Weak.Value.Round.Lines.First(line => line.Words == Saves).Number;
-        (server.Status, server.Says) = (200, $$"""
+        (server.Status, server.Reply) = (200, $$"""
             {"points": [{"id": "p6", "line": {{line}}, "quote": "{{Saves}}"}], "dives": [{"id": "d1", "level": "none"}]}
             """);
         using var again = await browser.Submit($"{room}/report", ".model-note form");

@@ -96,7 +96,7 @@ public sealed class AccessTests(App app)
 
         using var deleted = await _other.Submit("/account/data", "main form", ("sure", "on"));
 
-        Assert.False(await open.GoesOn());
+        Assert.False(await open.WaitForChange());
     }
 
     [Fact]

@@ -5,7 +5,7 @@ namespace Interview.Web.Tests.Interviews.Room;
 /// <summary>A subscription to a room's change stream.</summary>
 internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -16,14 +16,14 @@ internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) :
             new Uri($"{room}/changes", UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, Cancel);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         var open = new OpenRoom(answer, new StreamReader(await answer.Content.ReadAsStreamAsync(Cancel)));
-        Assert.True(await open.GoesOn());
+        Assert.True(await open.WaitForChange());
         return open;
     }
 
     /// <summary>Waits for the next event. Returns true for a change, or false if the stream ends.</summary>
-    public async Task<bool> GoesOn()
+    public async Task<bool> WaitForChange()
     {
-        while (await lines.ReadLineAsync(Cancel).AsTask().WaitAsync(Patience, Cancel) is { } line)
+        while (await lines.ReadLineAsync(Cancel).AsTask().WaitAsync(WaitTimeout, Cancel) is { } line)
         {
             if (line.StartsWith("data:", StringComparison.Ordinal))
             {

@@ -10,12 +10,12 @@ internal static class Rehearsal
     /// <summary>The mock's file name.</summary>
     public const string Slug = "rate-limiter";
 
-    private const string Door = $"/mock/{Slug}";
+    private const string SetupUrl = $"/mock/{Slug}";
 
     /// <summary>Starts an interview, solo by default, and returns its URL.</summary>
     public static async Task<string> StartMock(this HttpClient browser, params (string Name, string Value)[] fields)
     {
-        using var answer = await browser.Submit(Door, "main form[action='/mock/start']", fields);
+        using var answer = await browser.Submit(SetupUrl, "main form[action='/mock/start']", fields);
         return answer.Target()!;
     }
 
@@ -23,7 +23,7 @@ internal static class Rehearsal
     public static async Task<HttpResponseMessage> Send(
         this HttpClient browser, string address, params (string Name, string Value)[] fields)
     {
-        var token = (await browser.Page(Door)).QuerySelector("main [name=__RequestVerificationToken]")!;
+        var token = (await browser.Page(SetupUrl)).QuerySelector("main [name=__RequestVerificationToken]")!;
         return await browser.Post(
             address, [(token.GetAttribute("name")!, token.GetAttribute("value")!), .. fields]);
     }

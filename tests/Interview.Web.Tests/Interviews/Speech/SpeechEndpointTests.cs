@@ -37,6 +37,6 @@ public sealed class SpeechEndpointTests
         configuration["Interviewer:SpeechEndpoint"] = url;
         configuration["Interviewer:TranscriptionModel"] = transcriptionModel;
         configuration["Interviewer:VoiceModel"] = "tts";
-        return new SpeechClient(SpeechSettings.Of(configuration), NullLogger<SpeechClient>.Instance);
+        return new SpeechClient(SpeechSettings.Load(configuration), NullLogger<SpeechClient>.Instance);
     }
 }

@@ -30,7 +30,7 @@ public sealed class SpeechSettingsTests
         Assert.StartsWith(
             says, Assert.Throws<SettingException>(() => Read(settings)).Message, StringComparison.Ordinal);
 
-    private static SpeechSettings? Read(string settings) => SpeechSettings.Of(new ConfigurationBuilder()
+    private static SpeechSettings? Read(string settings) => SpeechSettings.Load(new ConfigurationBuilder()
         .AddCommandLine([.. settings.Trim().Split(' ').Select(value => $"Interviewer:{value}")])
         .Build());
 }

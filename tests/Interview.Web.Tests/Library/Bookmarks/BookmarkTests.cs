@@ -51,7 +51,7 @@ public sealed class BookmarkTests(App app)
     [Fact]
     public async Task A_note_that_is_too_long_is_not_saved_and_stays_in_its_field()
     {
-        var text = new string('x', KeptItems.MaxNoteLength + 1);
+        var text = new string('x', SavedItemStore.MaxNoteLength + 1);
 
         using var answer = await _browser.Submit($"/bookmarks/note/{Question}", "main form", ("note", text));
 

@@ -14,7 +14,7 @@ public sealed class RunScriptTests
     [InlineData(".", "-")]
     public void Steps_that_do_not_matter_fold_when_they_are_two_or_more_but_never_the_last(string steps, string folds)
     {
-        var script = CodeRunModel.Of(Broken([.. steps.Select(step => Step(1, matters: step == '!'))]), "", Check);
+        var script = CodeRunModel.Build(Broken([.. steps.Select(step => Step(1, matters: step == '!'))]), "", Check);
 
         Assert.Equal(folds, string.Join(' ', script.Steps.Select(step => step.Fold is { } fold ? $"{fold}" : "-")));
     }
@@ -22,7 +22,7 @@ public sealed class RunScriptTests
     [Fact]
     public void Threads_get_columns_as_they_come_to_matter_and_badges_that_differ()
     {
-        var script = CodeRunModel.Of(Broken(Step(0), Step(1, matters: false), Step(3), Step(2), Step(0)), "", Check);
+        var script = CodeRunModel.Build(Broken(Step(0), Step(1, matters: false), Step(3), Step(2), Step(0)), "", Check);
 
         Assert.Equal(
             [("Ch", 0), ("C1", 0), ("R2", 2), ("R3", 1)],
@@ -39,7 +39,7 @@ public sealed class RunScriptTests
         };
 
         var (shown, hidden) =
-            (CodeRunModel.Of(Broken(inCheck), "x", Check), CodeRunModel.Of(Broken(inCheck), "x", null));
+            (CodeRunModel.Build(Broken(inCheck), "x", Check), CodeRunModel.Build(Broken(inCheck), "x", null));
 
         Assert.Equal("assert SECRET", shown.FindSourceLine(shown.Steps[0]));
         Assert.Null(hidden.FindSourceLine(hidden.Steps[0]));
@@ -52,7 +52,7 @@ public sealed class RunScriptTests
     {
         var run = Broken([.. Enumerable.Range(1, 5_000).Select(number => Step(1, matters: number % 2 == 0))]);
 
-        var script = CodeRunModel.Of(run, "", Check);
+        var script = CodeRunModel.Build(run, "", Check);
 
         Assert.Equal((5_000, 400), (script.Length, script.Steps.Length));
         Assert.Equal((4_202, 5_000), (script.Steps[0].Number, script.Steps[^1].Number));
@@ -91,7 +91,7 @@ public sealed class RunScriptTests
         var summary = Step(0) with { Details = [Step(0), Step(0)] };
         var judgment = Broken(summary, Step(0, matters: false), Step(0, matters: false), Step(0));
 
-        var steps = CodeRunModel.Of(judgment, "", null).Steps;
+        var steps = CodeRunModel.Build(judgment, "", null).Steps;
 
         Assert.Equal([null, 0, 0, 3, 3, null], steps.Select(step => step.Fold));
         Assert.Equal([1, 1, 1, 2, 3, 4], steps.Select(step => step.Number));

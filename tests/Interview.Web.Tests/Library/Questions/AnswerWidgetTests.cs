@@ -64,7 +64,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     public async Task It_stays_hidden_while_another_try_is_open()
     {
         var user = await FindOwner(Guid.Parse((await _browser.StartQuiz()).Split('/')[^1]));
-        var wishes = new PracticeWishes(Wish.Best, 1, [], []) { Questions = [ReadQuorum] };
+        var wishes = new PracticeOptions(Wish.Best, 1, [], []) { Questions = [ReadQuorum] };
         var picker = app.Services.GetRequiredService<QuestionPicker>();
         var session = (await picker.Start(user, wishes, asksCertainty: false))!.Value;
         var url = $"/quiz/{(await Sessions.Find(user, session, Cancel))!.Quiz}/{session}";

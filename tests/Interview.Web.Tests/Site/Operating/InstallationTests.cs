@@ -59,7 +59,7 @@ public sealed class InstallationTests(App app) : IClassFixture<App>
         var trouble = Assert.Single(SiteProblemDetector.Detect(new SiteSnapshot(), [node], DateTimeOffset.UnixEpoch));
 
         Assert.StartsWith("/scratch isn't writable", trouble.Detail, StringComparison.Ordinal);
-        var manual = DocOutline.Of(App.WholeBank.Value.Docs.Single(document => document.Slug == "operating"));
+        var manual = DocOutline.Build(App.WholeBank.Value.Docs.Single(document => document.Slug == "operating"));
         Assert.Contains(manual.Sections, section => trouble.GetHelpUrl() == $"/docs/operating#{section.Place}");
     }
 
@@ -107,7 +107,7 @@ public sealed class InstallationTests(App app) : IClassFixture<App>
     }
 
     private static SiteUrl ReadAddress(string? address) =>
-        SiteUrl.Of(new ConfigurationBuilder().AddInMemoryCollection([new("Site:Address", address)]).Build());
+        SiteUrl.Read(new ConfigurationBuilder().AddInMemoryCollection([new("Site:Address", address)]).Build());
 
     private static SiteNodeStatus Node(NodeMetrics figures) => new("node", figures, TimeSpan.Zero, IsLocal: false);
 }

@@ -18,7 +18,8 @@ internal sealed class OperatedApp : App
     public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Refreshes the site monitor, which normally runs every ten seconds.</summary>
-    public Task Look() => Services.GetRequiredService<SiteMonitor>().Refresh(TestContext.Current.CancellationToken);
+    public Task RefreshMonitor() =>
+        Services.GetRequiredService<SiteMonitor>().Refresh(TestContext.Current.CancellationToken);
 
     /// <summary>A browser in which the operator has signed up, but not confirmed the address.</summary>
     public async Task<HttpClient> SignUp()

@@ -76,7 +76,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
     {
         var (browser, other) = (await _app.OperatorsBrowser(), _app.CreateClient());
         await other.Register();
-        await _app.Look();
+        await _app.RefreshMonitor();
         await _app.Query("ALTER TABLE accounts RENAME TO gone");
 
         // The first request hits the failure, and the second finds the outage already recorded.
@@ -95,11 +95,11 @@ public sealed class OperatingPageTests : IAsyncDisposable
     public async Task Without_the_database_a_sign_in_that_had_ended_opens_nothing()
     {
         var browser = await _app.OperatorsBrowser();
-        await _app.Look();
+        await _app.RefreshMonitor();
         await _app.Query("DELETE FROM sign_ins");
-        await _app.Look();
+        await _app.RefreshMonitor();
         await _app.Query("ALTER TABLE accounts RENAME TO gone");
-        await _app.Look();
+        await _app.RefreshMonitor();
 
         var page = await browser.Page(Page, HttpStatusCode.InternalServerError);
 
@@ -124,7 +124,7 @@ public sealed class OperatingPageTests : IAsyncDisposable
 
         using var again = await browser.Submit(Page, Form, ("message", Text), ("end", Tomorrow));
         Assert.Equal(1L, await _app.Query("UPDATE announcements SET ends_at = 0 RETURNING 1"));
-        await _app.Look();
+        await _app.RefreshMonitor();
         Assert.Empty(Texts(await reader.Page("/guides"), ".announcement"));
     }
 

@@ -24,7 +24,7 @@ public sealed class OverloadTestsOnPostgreSql(OwnServer server)
         await first.OpenAsync(Cancel);
         await using var confirm = new NpgsqlCommand("UPDATE accounts SET email_confirmed = true", first);
         await confirm.ExecuteNonQueryAsync(Cancel);
-        await app.Look();
+        await app.RefreshMonitor();
         await second.OpenAsync(Cancel);
 
         var during = await Task.WhenAll(

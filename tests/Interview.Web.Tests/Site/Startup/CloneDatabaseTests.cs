@@ -12,7 +12,7 @@ public sealed class CloneDatabaseTests : IDisposable
 {
     private readonly string _bin = Directory.CreateTempSubdirectory("interview-bin-").FullName;
     private readonly string _home = Directory.CreateTempSubdirectory("interview-home-").FullName;
-    private readonly StringWriter _said = new();
+    private readonly StringWriter _output = new();
 
     private string InBin => Path.Combine(_bin, "interview.db");
 
@@ -22,7 +22,7 @@ public sealed class CloneDatabaseTests : IDisposable
 
     public void Dispose()
     {
-        _said.Dispose();
+        _output.Dispose();
         Directory.Delete(_bin, recursive: true);
         Directory.Delete(_home, recursive: true);
     }
@@ -31,7 +31,7 @@ public sealed class CloneDatabaseTests : IDisposable
     public async Task A_clone_has_a_file_of_its_own_in_the_data_folder()
     {
         Assert.Equal(Own, await Place(LaunchProfile()));
-        Assert.Empty(_said.ToString());
+        Assert.Empty(_output.ToString());
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class CloneDatabaseTests : IDisposable
         await using var moved = await Open(Own);
         Assert.Equal("saved", await Run(moved, "SELECT answer FROM kept"));
         Assert.Empty(Directory.GetFiles(_bin, "interview.db*"));
-        Assert.Equal($"Your answers moved from {InBin} to {Own}.", _said.ToString().TrimEnd());
+        Assert.Equal($"Your answers moved from {InBin} to {Own}.", _output.ToString().TrimEnd());
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class CloneDatabaseTests : IDisposable
 
         Assert.Equal("first", await File.ReadAllTextAsync(Own, TestContext.Current.CancellationToken));
         Assert.True(File.Exists(InBin));
-        Assert.StartsWith($"{InBin} isn't used, because {Own} exists.", _said.ToString(), StringComparison.Ordinal);
+        Assert.StartsWith($"{InBin} isn't used, because {Own} exists.", _output.ToString(), StringComparison.Ordinal);
     }
 
     /// <summary>The variables that <c>dotnet run</c> sets, as settings.</summary>
@@ -113,7 +113,7 @@ public sealed class CloneDatabaseTests : IDisposable
     {
         var settings =
             AppLauncher.CreateBuilder([.. words, $"--{AppSettings.FolderKey}={_bin}"], configure: null).Configuration;
-        await DevelopmentDatabase.Use(settings, Data, _said);
+        await DevelopmentDatabase.Use(settings, Data, _output);
         return settings.GetDatabaseOptions().DescribeLocation();
     }
 

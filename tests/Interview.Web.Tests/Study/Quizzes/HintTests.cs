@@ -54,7 +54,7 @@ public sealed class HintTests(App app)
         var cancel = TestContext.Current.CancellationToken;
         var question = Of<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().First(question => fits(question));
         var user = await Of<VisitorAccounts>().Create(cancel);
-        var wishes = new PracticeWishes(Wish.Best, 1, [], []) { Questions = [question.Id] };
+        var wishes = new PracticeOptions(Wish.Best, 1, [], []) { Questions = [question.Id] };
         var id = await Of<QuestionPicker>().Start(user, wishes, asksCertainty: false);
         var session = await Of<QuizSessions>().Find(user, id!.Value, cancel);
         return new QuizRun(

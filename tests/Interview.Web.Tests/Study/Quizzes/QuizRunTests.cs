@@ -168,7 +168,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         var user = await app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel);
         var session = await app.Services.GetRequiredService<PracticeSessions>().Start(
             user,
-            new PracticeWishes(Wish.Best, Length: 1, [], []),
+            new PracticeOptions(Wish.Best, Length: 1, [], []),
             asksCertainty: false,
             new ChosenQuestion(
                 app.Services.GetRequiredService<QuestionBank>().Find(question)!,

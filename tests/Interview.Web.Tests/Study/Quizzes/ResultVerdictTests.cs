@@ -26,7 +26,7 @@ public sealed class ResultVerdictTests
     [InlineData("c? r?", "0 of 2", "")]
     public void A_result_claims_what_its_answers_bear_out(string answers, string headline, string basis)
     {
-        var verdict = ResultVerdict.Of(Session(answers), Bank);
+        var verdict = ResultVerdict.Compute(Session(answers), Bank);
 
         Assert.Equal((headline, basis), (verdict.Headline, verdict.Basis));
     }
@@ -34,7 +34,7 @@ public sealed class ResultVerdictTests
     [Fact]
     public void What_cost_the_most_comes_first_with_the_topics_that_were_missed()
     {
-        var costly = ResultVerdict.Of(Session("r- c- c- l+"), Bank).Weakest;
+        var costly = ResultVerdict.Compute(Session("r- c- c- l+"), Bank).Weakest;
 
         Assert.Equal(["consensus", "replication"], costly.Select(module => module.Module.Slug));
         Assert.All(costly[0].MissedTopics, topic => Assert.Equal("consensus", topic.Module.Slug));
@@ -42,7 +42,7 @@ public sealed class ResultVerdictTests
 
     [Fact]
     public void A_module_with_one_miss_in_twenty_is_no_place_to_start() => Assert.Empty(
-        ResultVerdict.Of(Session(string.Join(' ', Enumerable.Repeat("c+", 19).Append("c-"))), Bank).Weakest);
+        ResultVerdict.Compute(Session(string.Join(' ', Enumerable.Repeat("c+", 19).Append("c-"))), Bank).Weakest);
 
     private static double? ScoreOf(string answer) => answer[1] switch { '+' => 1, '-' => 0, _ => null };
 

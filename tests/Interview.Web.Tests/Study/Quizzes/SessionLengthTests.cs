@@ -115,11 +115,11 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         }
     }
 
-    private PracticeWishes CreateWishes(string kind, int length) => kind switch
+    private PracticeOptions CreateWishes(string kind, int length) => kind switch
     {
         "best" => new(Wish.Best, length, [], ["single-choice"]),
         "cram" => new(Wish.Cram, length, [], ["single-choice"]),
-        _ => new(Wish.Best, PracticeWishes.MaxQuestions, [], [])
+        _ => new(Wish.Best, PracticeOptions.MaxQuestions, [], [])
         {
             Questions =
                 [.. Get<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().Take(length).Select(item => item.Id)],

@@ -68,17 +68,18 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         var replay = new StudyHistory(answers, [.. Get<SpokenQuestions>().ListActivities(answers)], []);
 
         var (summary, history) = await Get<CoachProjection>()
-            .Read(user, empty, new Standing(syllabus, goal), planMadeAt: null, existing, Cancel);
+            .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, Cancel);
 
-        var expected = Standing.Of(syllabus, goal, replay, day => day < app.Today);
-        var actual = Standing.Of(syllabus, goal, history, day => day < app.Today);
+        var expected = StudyProgress.Of(syllabus, goal, replay, day => day < app.Today);
+        var actual = StudyProgress.Of(syllabus, goal, history, day => day < app.Today);
         Assert.NotEmpty(answers);
         Assert.Equal(answers.Count, summary.Count);
         Assert.Equal(expected.Cards, actual.Cards);
         Assert.Equal(expected.Gaps, actual.Gaps);
         Assert.Equal(expected.StudiedOn, actual.StudiedOn);
         Assert.All(replay.Deeds, deed =>
-            Assert.Equal(expected.DidOn(deed.Kind, deed.Subject), actual.DidOn(deed.Kind, deed.Subject)));
+            Assert.Equal(
+                expected.FindActionDate(deed.Kind, deed.Subject), actual.FindActionDate(deed.Kind, deed.Subject)));
         Assert.Equal(ListItems(replay), ListItems(history));
 
         IEnumerable<string> ListItems(StudyHistory source) => Coach.Plan(syllabus, goal, source, app.Today).List.Items

@@ -24,7 +24,7 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
             home.QuerySelectorAll(".sheet h2").Select(Text));
         Assert.Equal(10, home.QuerySelectorAll(".sheet tbody tr").Length);
         Assert.Null(home.QuerySelector("header .due"));
-        var warmUp = await student.Sees(await Send("/", "form[action$='warm-up']"));
+        var warmUp = await student.GetSession(await Send("/", "form[action$='warm-up']"));
         Assert.Equal(Wish.Cram, warmUp.Wishes!.Wish);
     }
 

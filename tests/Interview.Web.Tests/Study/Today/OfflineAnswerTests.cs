@@ -67,7 +67,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
     {
         using var otherBrowser = App.CreateClient();
         using var started = await otherBrowser.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(10)));
-        var onlineUser = (await Student.Of(App)).User;
+        var onlineUser = (await Student.FindLatest(App)).User;
         var offlineUser = (await Start(10)).User;
         var question = await FindListedQuestion(offlineUser);
 

@@ -34,7 +34,7 @@ public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
     private protected async Task<Student> Start(int days, params (string Name, string Value)[] more)
     {
         Assert.Equal("/", await Send(Plan, $"form[action='{Plan}/start']", [("date", In(days)), .. more]));
-        return await Student.Of(app);
+        return await Student.FindLatest(app);
     }
 
     /// <summary>Takes the core out of the way, as if it had been checked off yesterday.</summary>

@@ -55,7 +55,7 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
     public async Task A_follower_of_a_released_fixed_plan_keeps_their_progress()
     {
         await Send(Plan, StartForm, ("date", ""), ("preset", "one-week"));
-        var user = (await Student.Of(App)).User;
+        var user = (await Student.FindLatest(App)).User;
         var plans = App.Services.GetRequiredService<FollowedPlans>();
         await plans.Follow(user, "one-week", new StudyDates(App.Today, Weekdays.All), null, "UTC", Cancel);
         await plans.UpdateCompleted(

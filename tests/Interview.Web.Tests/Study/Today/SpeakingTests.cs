@@ -76,7 +76,8 @@ public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
         Assert.Empty(page.QuerySelectorAll("[name=points], .verdict"));
         var day = await App.Services.GetRequiredService<DayReader>()
             .Load(student.User, TestContext.Current.CancellationToken);
-        Assert.Contains(new Deed(App.Today, DeedKind.Said, "replication/quorum-limits"), day!.History.Deeds);
+        Assert.Contains(
+            new StudyAction(App.Today, StudyActionKind.Said, "replication/quorum-limits"), day!.History.Deeds);
     }
 
     [Fact]
@@ -85,6 +86,6 @@ public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
         var activities = App.Services.GetRequiredService<SpokenQuestions>()
             .ListActivities([new DayAnswer(App.Today, "guides/replication-lag", true)]);
 
-        Assert.Equal([new Deed(App.Today, DeedKind.Said, "replication/lag")], activities);
+        Assert.Equal([new StudyAction(App.Today, StudyActionKind.Said, "replication/lag")], activities);
     }
 }

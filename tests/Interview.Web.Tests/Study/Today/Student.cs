@@ -31,7 +31,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Returns the learner with the most recently started plan.</summary>
-    public static async Task<Student> Of(App app) => new(
+    public static async Task<Student> FindLatest(App app) => new(
         app.Services, Guid.Parse((string)(await app.Query("SELECT user_id FROM study_plans ORDER BY rowid DESC"))!));
 
     /// <summary>Returns a correct response, or one that scores under 80%.</summary>
@@ -50,7 +50,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         _ => throw new ArgumentException($"{question.Id} is of another kind.", nameof(question)),
     };
 
-    public async Task<Session> Sees(string address) => (await _sessions.Find(user, IdOf(address), Cancel))!;
+    public async Task<Session> GetSession(string address) => (await _sessions.Find(user, IdOf(address), Cancel))!;
 
     /// <summary>Goes through a practice session to its end, and reveals the answers that it misses.</summary>
     public async Task<Session> Practice(string address)
@@ -58,7 +58,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         var picker = services.GetRequiredService<QuestionPicker>();
         do
         {
-            var session = await Sees(address);
+            var session = await GetSession(address);
             var item = session.Items[^1];
             var isNew = session.Items.Count(other => other.Question.Id == item.Question.Id) == 1;
             await (item.IsSettled ? Task.CompletedTask
@@ -66,16 +66,16 @@ internal sealed class Student(IServiceProvider services, Guid user)
                     ? services.GetRequiredService<PracticeSessions>().Show(user, session.Id, item.Index, Cancel)
                     : Answer(session, item, isRight: true));
         }
-        while (await picker.AskNext(user, await Sees(address)));
+        while (await picker.AskNext(user, await GetSession(address)));
 
         await _sessions.Finish(user, IdOf(address), Cancel);
-        return await Sees(address);
+        return await GetSession(address);
     }
 
     /// <summary>Answers an exam: the first ones wrong, and the very first with high confidence.</summary>
     public async Task TakeExam(string address, int wrong)
     {
-        var session = await Sees(address);
+        var session = await GetSession(address);
         foreach (var item in session.Items)
         {
             await Answer(session, item, item.Index >= wrong, item.Index == 0 ? Certainty.High : Certainty.Low);

@@ -23,7 +23,7 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
         var cookies = new CookieContainer();
         _berlin = CreateDevice(cookies, "Europe/Berlin");
         using var started = await _berlin.Submit(Plan, $"form[action='{Plan}/start']", ("date", In(10)));
-        _student = await Student.Of(App);
+        _student = await Student.FindLatest(App);
 
         var copiedCookies = new CookieContainer();
         copiedCookies.Add(cookies.GetAllCookies());

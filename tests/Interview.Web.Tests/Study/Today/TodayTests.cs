@@ -221,7 +221,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         await plans.SetCompleted(student.User, "topic technique/answer-shape", isDone: true, cancel);
         App.Pass(1);
 
-        var first = await student.Sees(await Open("NewTopics"));
+        var first = await student.GetSession(await Open("NewTopics"));
 
         Assert.Equal("Today, day 2 of 10", Text((await Home()).QuerySelector(".day header span")));
         Assert.DoesNotContain(
@@ -244,9 +244,9 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     public async Task Practice_takes_its_new_questions_from_todays_topics()
     {
         var student = await Start(10);
-        var listed = (await student.Sees(await Open())).Wishes!.Questions.Select(id => Bank.Find(id)!.Topic);
+        var listed = (await student.GetSession(await Open())).Wishes!.Questions.Select(id => Bank.Find(id)!.Topic);
 
-        var session = await student.Sees(await Send("/practice", "form[action='/practice/start']"));
+        var session = await student.GetSession(await Send("/practice", "form[action='/practice/start']"));
 
         Assert.Empty(session.Items.Select(item => item.Question.Topic).Except(listed));
     }

@@ -51,9 +51,9 @@ public sealed class LeaseNode(LeaseOptions options)
         int self, in LeaseProcess state, in Input<LeaseMessage> input, Effects<LeaseMessage> effects) =>
         (state, input.Kind) switch
         {
-            (LeaseGrantor one, InputKind.Deliver) => Grant(one, input.From, input.Message, effects),
+            (LeaseGrantor node, InputKind.Deliver) => Grant(node, input.From, input.Message, effects),
             (LeaseGrantor, _) => new LeaseGrantor(LeaseGrantor.Nobody),
-            (LeaseHolder one, InputKind.Deliver) => Count(one, input.From, input.Message),
+            (LeaseHolder node, InputKind.Deliver) => Count(node, input.From, input.Message),
             _ => input.Timer == RetryTimer ? Ask((LeaseHolder)state, effects) : Stop((LeaseHolder)state, effects),
         };
 
@@ -78,9 +78,9 @@ public sealed class LeaseNode(LeaseOptions options)
     /// <inheritdoc/>
     public void AddTo(in LeaseProcess state, Fingerprint digest)
     {
-        if (state is LeaseHolder one)
+        if (state is LeaseHolder node)
         {
-            digest.Add(one.Round).Add(unchecked((long)one.Grants)).Add(one.IsHolding ? 1 : 0);
+            digest.Add(node.Round).Add(unchecked((long)node.Grants)).Add(node.IsHolding ? 1 : 0);
         }
         else
         {
@@ -104,9 +104,10 @@ public sealed class LeaseNode(LeaseOptions options)
     /// <inheritdoc/>
     public void Describe(int self, in LeaseProcess state, ICollection<StateChange> into) => into.Add(state switch
     {
-        LeaseHolder one => new StateChange("leads", one.IsHolding ? "yes" : "no"),
-        LeaseGrantor { Promised: >= 0 } one => new StateChange("promised to", Lane(one.Promised).Id),
-        LeaseGrantor one => new StateChange("promised to", one.Promised == LeaseGrantor.Nobody ? "nobody" : "unknown"),
+        LeaseHolder node => new StateChange("leads", node.IsHolding ? "yes" : "no"),
+        LeaseGrantor { Promised: >= 0 } node => new StateChange("promised to", Lane(node.Promised).Id),
+        LeaseGrantor node =>
+            new StateChange("promised to", node.Promised == LeaseGrantor.Nobody ? "nobody" : "unknown"),
         _ => throw new InvalidOperationException($"{state.GetType().Name} isn't a process in the lease protocol."),
     });
 

@@ -56,14 +56,14 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
     /// <inheritdoc/>
     protected override void AddServerTo(PaxosServer server, Fingerprint digest)
     {
-        PaxosWords.AddTo(server.Ballot, digest);
-        PaxosWords.AddTo(server.Proposal, digest);
-        PaxosWords.AddTo(server.Accepted, digest);
+        PaxosText.AddTo(server.Ballot, digest);
+        PaxosText.AddTo(server.Proposal, digest);
+        PaxosText.AddTo(server.Accepted, digest);
         digest.Add(unchecked((long)server.Accepts)).Add(server.IsDecided ? 1 : 0);
         foreach (var promise in server.Promises)
         {
             digest.Add(promise is null ? 0 : 1);
-            PaxosWords.AddTo(promise?.Accepted, digest);
+            PaxosText.AddTo(promise?.Accepted, digest);
         }
     }
 
@@ -71,21 +71,21 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
     protected override void AddInternalTo(in PaxosMessage message, Fingerprint digest)
     {
         digest.Add((int)message.Kind);
-        PaxosWords.AddTo(message.Ballot, digest);
-        PaxosWords.AddTo(message.Accepted, digest);
-        PaxosWords.AddTo(message.Proposal, digest);
+        PaxosText.AddTo(message.Ballot, digest);
+        PaxosText.AddTo(message.Accepted, digest);
+        PaxosText.AddTo(message.Proposal, digest);
     }
 
     /// <inheritdoc/>
-    protected override string DescribeInternal(in PaxosMessage message) => PaxosWords.DescribeMessage(message);
+    protected override string DescribeInternal(in PaxosMessage message) => PaxosText.DescribeMessage(message);
 
     /// <inheritdoc/>
     protected override void DescribeServer(PaxosServer server, ICollection<StateChange> into) =>
-        PaxosWords.DescribeState(server, into);
+        PaxosText.DescribeState(server, into);
 
     /// <inheritdoc/>
     protected override string WhyIgnored(PaxosServer server, in RegisterMessage<PaxosMessage> message) =>
-        PaxosWords.WhyIgnored(server, message);
+        PaxosText.WhyIgnored(server, message);
 
     private PaxosServer Propose(
         int self, PaxosServer state, Proposal proposal, Effects<RegisterMessage<PaxosMessage>> effects)

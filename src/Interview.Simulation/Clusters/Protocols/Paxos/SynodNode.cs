@@ -76,7 +76,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         self < _options.Acceptors ? crashed : crashed with { Round = 0 };
 
     /// <inheritdoc/>
-    public void AddTo(in SynodProcess state, Fingerprint digest) => SynodWords.AddTo(state, digest);
+    public void AddTo(in SynodProcess state, Fingerprint digest) => SynodText.AddTo(state, digest);
 
     /// <inheritdoc/>
     public void AddTo(in SynodMessage message, Fingerprint digest) =>
@@ -88,18 +88,18 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         : new(self == FirstProposer ? "P1" : "P2", "proposer");
 
     /// <inheritdoc/>
-    public string Describe(in SynodMessage message) => SynodWords.DescribeMessage(message);
+    public string Describe(in SynodMessage message) => SynodText.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in SynodProcess state, ICollection<StateChange> into) =>
-        SynodWords.DescribeState(self < _options.Acceptors, state, into);
+        SynodText.DescribeState(self < _options.Acceptors, state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => "the back-off timer";
 
     /// <inheritdoc/>
     public string WhyIgnored(int self, in SynodProcess state, in Input<SynodMessage> input) =>
-        SynodWords.WhyIgnored(state, input.Message);
+        SynodText.WhyIgnored(state, input.Message);
 
     private static SynodProcess OnAcceptor(
         in SynodProcess state, int from, SynodMessage message, Effects<SynodMessage> effects)

@@ -56,36 +56,36 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         in Input<ReplicationMessage> input,
         Effects<ReplicationMessage> effects) => (state, input.Kind) switch
         {
-            (Replica one, InputKind.Deliver) => _replication.OnMessage(self, one, input.From, input.Message, effects),
-            (Replica one, _) => _replication.SendHeartbeat(one, effects),
-            (Monitor one, InputKind.Deliver) => MonitorAfter(one, input.From, input.Message, effects),
-            (Monitor one, _) => Seal(one, effects),
-            (ReplicationClient one, InputKind.Deliver) => ClientAfter(one, input.Message),
+            (Replica node, InputKind.Deliver) => _replication.OnMessage(self, node, input.From, input.Message, effects),
+            (Replica node, _) => _replication.SendHeartbeat(node, effects),
+            (Monitor node, InputKind.Deliver) => MonitorAfter(node, input.From, input.Message, effects),
+            (Monitor node, _) => Seal(node, effects),
+            (ReplicationClient node, InputKind.Deliver) => ClientAfter(node, input.Message),
             _ => Write((ReplicationClient)state, effects),
         };
 
     /// <inheritdoc/>
     public ReplicationProcess Restart(
         int self, in ReplicationProcess crashed, Effects<ReplicationMessage> effects) =>
-        crashed is Replica one ? new Replica(one.Epoch, one.LogEpoch, one.Log) : crashed;
+        crashed is Replica node ? new Replica(node.Epoch, node.LogEpoch, node.Log) : crashed;
 
     /// <inheritdoc/>
     public void AddTo(in ReplicationProcess state, Fingerprint digest)
     {
         switch (state)
         {
-            case Replica one:
-                digest.Add(one.Epoch).Add(one.LogEpoch).Add(one.IsPrimary ? 1 : 0).Add(one.Answered);
-                Add(one.Log, digest);
-                Add(one.Held, digest);
+            case Replica node:
+                digest.Add(node.Epoch).Add(node.LogEpoch).Add(node.IsPrimary ? 1 : 0).Add(node.Answered);
+                Add(node.Log, digest);
+                Add(node.Held, digest);
                 break;
-            case Monitor one:
-                digest.Add(one.Epoch).Add(one.Primary).Add((long)one.Heard).Add(one.Candidate).Add(one.LogEpoch)
-                    .Add(one.Count);
+            case Monitor node:
+                digest.Add(node.Epoch).Add(node.Primary).Add((long)node.Heard).Add(node.Candidate).Add(node.LogEpoch)
+                    .Add(node.Count);
                 break;
-            case ReplicationClient one:
-                digest.Add(one.Sent).Add(one.Target);
-                Add(one.Acknowledged, digest);
+            case ReplicationClient node:
+                digest.Add(node.Sent).Add(node.Target);
+                Add(node.Acknowledged, digest);
                 break;
         }
     }
@@ -103,11 +103,11 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         : self == Options.Monitor ? new("M", "monitor") : new("C", "client");
 
     /// <inheritdoc/>
-    public string Describe(in ReplicationMessage message) => ReplicationWords.DescribeMessage(message);
+    public string Describe(in ReplicationMessage message) => ReplicationText.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in ReplicationProcess state, ICollection<StateChange> into) =>
-        ReplicationWords.DescribeState(state, into);
+        ReplicationText.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch

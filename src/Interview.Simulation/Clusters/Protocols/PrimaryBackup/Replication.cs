@@ -89,7 +89,7 @@ internal sealed class Replication(ReplicationOptions options)
     private Replica Answer(Replica state, Effects<ReplicationMessage> effects)
     {
         var answered = state.Answered;
-        while (answered < state.Log.Count && state.Held.Count(held => held > answered) >= options.RequiredAcks)
+        while (answered < state.Log.Count && state.Held.Count(length => length > answered) >= options.RequiredAcks)
         {
             effects.Send(options.Client, new(ReplicationMessageKind.Written, state.Epoch, state.Log[answered]));
             answered++;
@@ -123,7 +123,7 @@ internal sealed class Replication(ReplicationOptions options)
         }
 
         var promoted = Lead(options.IsFenced ? state with { Epoch = epoch, LogEpoch = epoch } : state, effects);
-        effects.Note($"S{self + 1} is promoted with {SpokenFigure.Count(state.Log.Count, "write")}.");
+        effects.Note($"S{self + 1} is promoted with {ProseNumber.Count(state.Log.Count, "write")}.");
         Ship(self, promoted, effects);
         return promoted;
     }

@@ -28,14 +28,14 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         return shown;
     }
 
-    public override void Begin(TraceWriter telling)
+    public override void Begin(TraceWriter writer)
     {
         for (var i = 0; i < options.Servers; i++)
         {
-            telling.AddEvent(i, $"{Name(i)} starts.");
+            writer.AddEvent(i, $"{Name(i)} starts.");
             if (!Initial.IsUp(i))
             {
-                telling.AddEvent(i, TraceEventKind.Crash, $"{Name(i)} is down.");
+                writer.AddEvent(i, TraceEventKind.Crash, $"{Name(i)} is down.");
             }
         }
     }
@@ -72,7 +72,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var log = servers[follower].Log;
         return servers == group.Servers
             ? Cannot(name, group, "It has the log and knows what is committed.")
-            : Can(name, group with { Servers = servers }, telling => telling.Call(leader, follower, (
+            : Can(name, group with { Servers = servers }, writer => writer.Call(leader, follower, (
                 $"{from} sends {to} what it lacks, with commit index {group.Servers[leader].Commit}.",
                 log.Equals(group.Servers[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.",
                 $"{to} answers {from}.",
@@ -110,7 +110,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             : servers == group.Servers ? $"{char.ToUpperInvariant(reason[0])}{reason[1..]}." : null;
         return refusal is not null
             ? Cannot(name, group, refusal)
-            : Can(name, group with { Servers = servers }, telling => telling.Call(candidate, voter, (
+            : Can(name, group with { Servers = servers }, writer => writer.Call(candidate, voter, (
                 $"{from} asks {to} for its vote in term {term}.",
                 isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.",
                 $"{to} answers {from}.",

@@ -61,11 +61,11 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// </exception>
     public RaftLog Append(RaftEntry entry)
     {
-        var least = Math.Max(1, LastTerm);
-        return entry.Term >= least
+        var minTerm = Math.Max(1, LastTerm);
+        return entry.Term >= minTerm
             ? new RaftLog(this, entry)
             : throw new ArgumentOutOfRangeException(
-                nameof(entry), entry.Term, $"The term of the next entry must be at least {least}.");
+                nameof(entry), entry.Term, $"The term of the next entry must be at least {minTerm}.");
     }
 
     /// <summary>Returns the prefix of the log up to and including an index.</summary>

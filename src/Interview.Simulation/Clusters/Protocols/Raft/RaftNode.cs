@@ -28,7 +28,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
     private readonly RaftElections _elections;
     private readonly RaftRequests _requests;
     private readonly RaftClients _clients;
-    private readonly RaftWords _words;
+    private readonly RaftText _text;
 
     /// <summary>Creates a Raft node with the given options.</summary>
     /// <param name="options">The settings of a Raft group and its client workloads.</param>
@@ -56,7 +56,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
         _elections = new RaftElections(options, _replication);
         _requests = new RaftRequests(options, _replication);
         _clients = new RaftClients(options);
-        _words = new RaftWords(options);
+        _text = new RaftText(options);
     }
 
     /// <summary>The settings of a Raft group and its client workloads.</summary>
@@ -130,24 +130,24 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
     public void AddTo(in RaftMessage message, Fingerprint digest) => RaftDigest.Add(digest, message);
 
     /// <inheritdoc/>
-    public Lane Lane(int self) => _words.Lane(self);
+    public Lane Lane(int self) => _text.Lane(self);
 
     /// <inheritdoc/>
-    public string Describe(in RaftMessage message) => _words.DescribeMessage(message);
+    public string Describe(in RaftMessage message) => _text.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in RaftProcess state, ICollection<StateChange> into) =>
-        _words.DescribeState(state, into);
+        _text.DescribeState(state, into);
 
     /// <inheritdoc/>
-    public string DescribeTimer(int timer) => RaftWords.DescribeTimer(timer);
+    public string DescribeTimer(int timer) => RaftText.DescribeTimer(timer);
 
     /// <inheritdoc/>
-    public string DescribeOperation(long operation) => RaftWords.DescribeOperation(operation);
+    public string DescribeOperation(long operation) => RaftText.DescribeOperation(operation);
 
     /// <inheritdoc/>
     public string? WhyIgnored(int self, in RaftProcess state, in Input<RaftMessage> input) =>
-        RaftWords.WhyIgnored(state, input);
+        RaftText.WhyIgnored(state, input);
 }
 
 /// <summary>The context in which a server handles a message.</summary>

@@ -25,50 +25,50 @@ public static class RaftSafety
     /// <param name="processes">The states of all processes.</param>
     public static bool HasOneLeaderATerm(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes,
-        (one, other) => one.Term != other.Term || one.Role != RaftRole.Leader || other.Role != RaftRole.Leader);
+        (left, right) => left.Term != right.Term || left.Role != RaftRole.Leader || right.Role != RaftRole.Leader);
 
     /// <summary>
     /// Checks log matching: logs that share an entry's index and term are identical up to that index.
     /// </summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasMatchingLogs(ReadOnlySpan<RaftProcess> processes) => ForPairs(
-        processes, (one, other) => Match(one.Log, other.Log));
+        processes, (left, right) => Match(left.Log, right.Log));
 
     /// <summary>Checks leader completeness: a leader has every entry committed in its term or earlier.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool HasCompleteLeaders(ReadOnlySpan<RaftProcess> processes) => ForPairs(
-        processes, (one, other) => IsComplete(one, other) && IsComplete(other, one));
+        processes, (left, right) => IsComplete(left, right) && IsComplete(right, left));
 
     /// <summary>Checks state machine safety: any two servers agree on the entries that both have applied.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool AgreesOnCommitted(ReadOnlySpan<RaftProcess> processes) => ForPairs(
         processes,
-        (one, other) =>
+        (left, right) =>
         {
-            var both = Math.Min(one.Commit, other.Commit);
-            return one.Log.UpTo(both).Equals(other.Log.UpTo(both));
+            var both = Math.Min(left.Commit, right.Commit);
+            return left.Log.UpTo(both).Equals(right.Log.UpTo(both));
         });
 
-    private static bool Match(RaftLog one, RaftLog other)
+    private static bool Match(RaftLog left, RaftLog right)
     {
-        (one, other) = one.LastIndex <= other.LastIndex ? (one, other) : (other, one);
-        other = other.UpTo(one.LastIndex);
-        for (var index = one.LastIndex; index > 0; index--, one = one.UpTo(index), other = other.UpTo(index))
+        (left, right) = left.LastIndex <= right.LastIndex ? (left, right) : (right, left);
+        right = right.UpTo(left.LastIndex);
+        for (var index = left.LastIndex; index > 0; index--, left = left.UpTo(index), right = right.UpTo(index))
         {
-            if (one.LastTerm == other.LastTerm)
+            if (left.LastTerm == right.LastTerm)
             {
-                return one.Equals(other);
+                return left.Equals(right);
             }
         }
 
         return true;
     }
 
-    private static bool IsComplete(RaftServer leader, RaftServer other) =>
+    private static bool IsComplete(RaftServer leader, RaftServer right) =>
         leader.Role != RaftRole.Leader
-        || leader.Term < other.Term
-        || (leader.Log.LastIndex >= other.Commit
-            && leader.Log.UpTo(other.Commit).Equals(other.Log.UpTo(other.Commit)));
+        || leader.Term < right.Term
+        || (leader.Log.LastIndex >= right.Commit
+            && leader.Log.UpTo(right.Commit).Equals(right.Log.UpTo(right.Commit)));
 
     private static bool ForPairs(ReadOnlySpan<RaftProcess> processes, Func<RaftServer, RaftServer, bool> holds)
     {
@@ -76,7 +76,7 @@ public static class RaftSafety
         {
             for (var j = i + 1; j < processes.Length; j++)
             {
-                if (processes[i] is RaftServer one && processes[j] is RaftServer other && !holds(one, other))
+                if (processes[i] is RaftServer left && processes[j] is RaftServer right && !holds(left, right))
                 {
                     return false;
                 }

@@ -22,7 +22,7 @@ public sealed class SagaNode(SagaOptions options)
     private const int ReadTimer = 1;
 
     private readonly SagaOrchestration _orchestration = new(options.Validate());
-    private readonly SagaServing _serving = new(options);
+    private readonly SagaHandlers _handlers = new(options);
 
     /// <summary>A saga's steps and injected failures.</summary>
     public SagaOptions Options { get; } = options;
@@ -58,8 +58,8 @@ public sealed class SagaNode(SagaOptions options)
                 return after is null ? state : SendCommand(after, effects);
             case SagaService service:
                 return input.Kind == InputKind.Timer
-                    ? SagaServing.OnTimer(self, service, input.Timer, effects)
-                    : _serving.OnMessage(self, service, input.From, input.Message, effects);
+                    ? SagaHandlers.OnTimer(self, service, input.Timer, effects)
+                    : _handlers.OnMessage(self, service, input.From, input.Message, effects);
             default:
                 return Read((SagaReader)state, input, effects);
         }
@@ -102,18 +102,18 @@ public sealed class SagaNode(SagaOptions options)
             : new("R", "reader");
 
     /// <inheritdoc/>
-    public string Describe(in SagaMessage message) => SagaWords.DescribeMessage(message);
+    public string Describe(in SagaMessage message) => SagaText.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in SagaProcess state, ICollection<StateChange> into) =>
-        SagaWords.DescribeState(state, into);
+        SagaText.DescribeState(state, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch
     {
         Resend => "the resend timer",
         ReadTimer => "the reading timer",
-        SagaServing.Succeeds => "the end of the compensation",
+        SagaHandlers.Succeeds => "the end of the compensation",
         _ => "the failure of the compensation",
     };
 

@@ -65,7 +65,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
             ballot++;
         }
 
-        effects.Note($"{CommitWords.Lane(self, options).Id} takes over in ballot {ballot}.");
+        effects.Note($"{CommitText.Lane(self, options).Id} takes over in ballot {ballot}.");
         Broadcast(self, new(CommitMessageKind.Join, CommitDecision.None, ballot), effects);
         SetTimeout(self, effects);
         var leads = state with
@@ -122,7 +122,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         }
 
         effects.CancelTimer(CommitNode.StepTimer);
-        effects.Note($"{CommitWords.Lane(self, options).Id} logs \"{CommitWords.Word(decision)}\".");
+        effects.Note($"{CommitText.Lane(self, options).Id} logs \"{CommitText.Format(decision)}\".");
         Broadcast(self, new(CommitMessageKind.Log, decision, state.Ballot), effects);
         SetTimeout(self, effects);
         var logged = state with

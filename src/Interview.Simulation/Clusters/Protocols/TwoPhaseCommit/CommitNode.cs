@@ -36,27 +36,27 @@ public sealed class CommitNode(CommitOptions options)
         int self, in CommitProcess state, in Input<CommitMessage> input, Effects<CommitMessage> effects) =>
         (state, input.Kind) switch
         {
-            (Coordinator one, InputKind.Deliver) =>
-                _coordinator.OnMessage(self, one, input.From, input.Message, effects),
-            (Coordinator one, _) => _coordinator.OnTimer(self, one, input.Timer, effects),
-            (Participant one, InputKind.Deliver) => _participant.OnMessage(one, input.From, input.Message, effects),
+            (Coordinator node, InputKind.Deliver) =>
+                _coordinator.OnMessage(self, node, input.From, input.Message, effects),
+            (Coordinator node, _) => _coordinator.OnTimer(self, node, input.Timer, effects),
+            (Participant node, InputKind.Deliver) => _participant.OnMessage(node, input.From, input.Message, effects),
             _ => _participant.OnTimer(self, (Participant)state, input.Timer, effects),
         };
 
     /// <inheritdoc/>
     public CommitProcess Restart(int self, in CommitProcess crashed, Effects<CommitMessage> effects) =>
-        crashed is Coordinator one
-            ? _coordinator.TakeOver(self, new Coordinator(one.Promised, one.LoggedIn, one.Logged), effects)
+        crashed is Coordinator node
+            ? _coordinator.TakeOver(self, new Coordinator(node.Promised, node.LoggedIn, node.Logged), effects)
             : _participant.Restart((Participant)crashed, effects);
 
     /// <inheritdoc/>
     public void AddTo(in CommitProcess state, Fingerprint digest)
     {
-        if (state is Coordinator one)
+        if (state is Coordinator node)
         {
-            digest.Add(one.Promised).Add(one.LoggedIn).Add((int)one.Logged).Add(one.Ballot).Add(one.Asked)
-                .Add((long)one.Votes).Add((int)one.Proposal).Add((long)one.Answers).Add(one.FoundIn)
-                .Add((int)one.Found).Add((int)one.Outcome).Add(one.IsAsked ? 1 : 0).Add(one.Told);
+            digest.Add(node.Promised).Add(node.LoggedIn).Add((int)node.Logged).Add(node.Ballot).Add(node.Asked)
+                .Add((long)node.Votes).Add((int)node.Proposal).Add((long)node.Answers).Add(node.FoundIn)
+                .Add((int)node.Found).Add((int)node.Outcome).Add(node.IsAsked ? 1 : 0).Add(node.Told);
         }
         else
         {
@@ -69,14 +69,14 @@ public sealed class CommitNode(CommitOptions options)
         digest.Add((int)message.Kind).Add((int)message.Decision).Add(message.Ballot).Add(message.LoggedIn);
 
     /// <inheritdoc/>
-    public Lane Lane(int self) => CommitWords.Lane(self, Options);
+    public Lane Lane(int self) => CommitText.Lane(self, Options);
 
     /// <inheritdoc/>
-    public string Describe(in CommitMessage message) => CommitWords.DescribeMessage(message);
+    public string Describe(in CommitMessage message) => CommitText.DescribeMessage(message);
 
     /// <inheritdoc/>
     public void Describe(int self, in CommitProcess state, ICollection<StateChange> into) =>
-        CommitWords.DescribeState(state, Options, into);
+        CommitText.DescribeState(state, Options, into);
 
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch

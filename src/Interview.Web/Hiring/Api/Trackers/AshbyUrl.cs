@@ -11,7 +11,7 @@ internal sealed record AshbyUrl(Uri Update)
 
     /// <summary>Reads the setting.</summary>
     /// <exception cref="SettingException">The value isn't a valid URL.</exception>
-    public static AshbyUrl Of(IConfiguration configuration)
+    public static AshbyUrl Read(IConfiguration configuration)
     {
         var text = configuration[Setting] is { Length: > 0 } set ? set : DefaultUrl;
         return Uri.TryCreate($"{text.TrimEnd('/')}/assessment.update", UriKind.Absolute, out var address)

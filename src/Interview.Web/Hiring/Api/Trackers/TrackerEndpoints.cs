@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Api.Trackers;
 internal static class TrackerEndpoints
 {
     public static IServiceCollection AddTrackers(this IServiceCollection services) => services
-        .AddSingleton(provider => AshbyUrl.Of(provider.GetRequiredService<IConfiguration>()))
+        .AddSingleton(provider => AshbyUrl.Read(provider.GetRequiredService<IConfiguration>()))
         .AddSingleton<TrackerInvitationHandler>()
         .AddSingleton<TrackedResults>()
         .AddSingleton<TrackerClient>();

@@ -84,8 +84,8 @@ internal sealed class SetFolders(
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(
         string user, byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)
     {
-        using var late = new CancellationTokenSource(TotalTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancel);
+        using var timeout = new CancellationTokenSource(TotalTimeout, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
             var parse = new Computation<(ImportedSet?, ImmutableArray<string>)>(stop => ParseZip(zip, known, stop))

@@ -38,7 +38,7 @@ internal sealed partial class AiInterviewer(
             return events;
         }
 
-        var elapsed = MockTimes.Of(round.Session, time.GetUtcNow()).Total;
+        var elapsed = MockTimes.Compute(round.Session, time.GetUtcNow()).Total;
         var answer = await endpoint.RequestTurn(TurnPrompt.Build(round, proposal, elapsed), cancel);
         if (answer is null && warmUp.IsWarmingUp(round))
         {

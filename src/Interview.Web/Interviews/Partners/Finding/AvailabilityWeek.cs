@@ -21,7 +21,7 @@ internal sealed class AvailabilityWeek
         Zone = GetTimeZone(home);
         var zone = TimeZones.Find(Zone)!;
         var marked = FreeTime.Of(home.Hours, TimeZones.Find(home.TimeZone) ?? zone);
-        var earliest = now + Fit.ShortNotice;
+        var earliest = now + PartnerFit.ShortNotice;
         var first = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(earliest.AddHours(24 - LastHour), zone).Date);
         Days = [.. Enumerable.Range(0, 7).Select(first.AddDays)];
         _hours = Days.SelectMany(_ => Enumerable.Range(0, 24), (day, hour) => (day, hour))

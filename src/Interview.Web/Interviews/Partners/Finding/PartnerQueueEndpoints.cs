@@ -38,7 +38,7 @@ internal static class PartnerQueueEndpoints
         }
 
         var waited = time.GetUtcNow() - PartnerSearchEndpoints.ParseUnixTime(since) ?? TimeSpan.Zero;
-        var seconds = (int)Math.Ceiling((WaitingLine.MaxWait - waited).TotalSeconds);
+        var seconds = (int)Math.Ceiling((QueueMatching.MaxWait - waited).TotalSeconds);
         return TypedResults.Ok(new HeartbeatResponse
         {
             Go = place.Match is { } match ? MatchEndpoints.GetUrl(match) : null,

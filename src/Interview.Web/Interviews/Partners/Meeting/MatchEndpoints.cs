@@ -81,7 +81,7 @@ internal static class MatchEndpoints
             "note" when FormText.ParseEnum<PartnerNote>(value) is { } note => await matches.SendNote(user, id, note),
             "link" =>
                 await matches.SetLink(user, id, FormText.NormalizeLines(value) is { Length: > 0 } link ? link : null),
-            "excuse" when FormText.ParseEnum<Excuse>(value) is { } excuse =>
+            "excuse" when FormText.ParseEnum<NoShowReason>(value) is { } excuse =>
                 await matches.ExplainNoShow(user, id, excuse),
             "never" => await matches.SetBlocked(user, id, value == "yes"),
             _ => MatchOutcome.InvalidChoice,

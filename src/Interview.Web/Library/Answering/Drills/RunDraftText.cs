@@ -24,7 +24,7 @@ internal static class RunDraftText
             return null;
         }
 
-        var steps = limits.Steps is { } most ? $"Steps: {run.Step} of at most {most}." : "";
+        var steps = limits.Steps is { } max ? $"Steps: {run.Step} of at most {max}." : "";
         return limits.Faults == FaultBudget.Any
             ? steps
             : $"Injected so far: {FaultCount.InWords(FaultCount.Of(run.Trace))}. Limit: "

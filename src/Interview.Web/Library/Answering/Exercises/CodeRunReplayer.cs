@@ -8,13 +8,13 @@ namespace Interview.Web.Library.Answering.Exercises;
 /// <summary>Computes a report's runs one at a time, because its reader has only a few slots in the queue.</summary>
 internal sealed class CodeRunReplayer(ComputationScheduler scheduler) : IDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _lock = new(1);
 
     /// <summary>Judges submitted code again. Returns null if the judge is busy.</summary>
     public async Task<Judgment?> Replay(CodeQuestion exercise, string code, HttpContext request)
     {
         var cancel = request.RequestAborted;
-        await _turn.WaitAsync(cancel);
+        await _lock.WaitAsync(cancel);
         try
         {
             var computation = JudgedCode.CreateComputation(exercise, code);
@@ -22,9 +22,9 @@ internal sealed class CodeRunReplayer(ComputationScheduler scheduler) : IDisposa
         }
         finally
         {
-            _turn.Release();
+            _lock.Release();
         }
     }
 
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _lock.Dispose();
 }

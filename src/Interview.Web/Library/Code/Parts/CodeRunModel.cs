@@ -27,7 +27,7 @@ internal sealed record CodeRunModel(
     private const int ColorCount = 5;
 
     /// <summary>Creates the display model for a judgment that has a failing run.</summary>
-    public static CodeRunModel Of(Judgment judgment, string code, string? check)
+    public static CodeRunModel Build(Judgment judgment, string code, string? check)
     {
         var run = judgment.Run;
         var kept = run.SetItem(run.Length - 1, run[^1] with { Matters = true }).Index()

@@ -20,7 +20,8 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
         [("text", Question.Source), ("bookmark", IsBookmarked ? On : ""), ("note", Note)];
 
     /// <summary>Deletes a question, along with its bookmark and note.</summary>
-    public static async Task<DeletedQuestion> Delete(OwnQuestions own, KeptItems items, Guid user, Question question)
+    public static async Task<DeletedQuestion> Delete(
+        OwnQuestions own, SavedItemStore items, Guid user, Question question)
     {
         var deleted = new DeletedQuestion(question, IsBookmarked: false, Note: "");
         var kept = (await items.ListForUser(user)).FirstOrDefault(kept => kept.Item == deleted.Item);
@@ -41,7 +42,7 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
             : null;
 
     /// <summary>Restores the question, with its bookmark and note.</summary>
-    public async Task<OwnQuestionOutcome> Undo(OwnQuestions own, KeptItems items, Guid user)
+    public async Task<OwnQuestionOutcome> Undo(OwnQuestions own, SavedItemStore items, Guid user)
     {
         var outcome = await own.Add(user, [Question]);
         if (outcome == OwnQuestionOutcome.Succeeded)
@@ -52,7 +53,7 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
         return outcome;
     }
 
-    private async Task RestoreBookmark(KeptItems items, Guid user)
+    private async Task RestoreBookmark(SavedItemStore items, Guid user)
     {
         await items.Bookmark(user, Item, IsBookmarked);
         await items.SaveNote(user, Item, Note);

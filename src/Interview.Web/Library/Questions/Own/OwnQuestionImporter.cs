@@ -25,7 +25,7 @@ internal sealed class OwnQuestionImporter(
 
     private const int DefaultLevel = 3;
 
-    private static readonly long MaxCacheSize = Math.Min(100 << 20, Capped.AvailableMemory / 8);
+    private static readonly long MaxCacheSize = Math.Min(100 << 20, LimitedReader.AvailableMemory / 8);
     private static readonly TimeSpan ParseTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan TotalTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromHours(1);
@@ -63,8 +63,8 @@ internal sealed class OwnQuestionImporter(
     /// <param name="visitor">The requester's key. Each visitor's files are parsed one at a time.</param>
     public async Task<ImportPreview> QueueRead(string visitor, ImportFile file, CancellationToken cancel)
     {
-        using var late = new CancellationTokenSource(TotalTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancel);
+        using var timeout = new CancellationTokenSource(TotalTimeout, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
             var read = new Computation<ImportPreview>(stop => Read(file, stop)) { TimeLimit = ParseTimeout };
@@ -90,7 +90,7 @@ internal sealed class OwnQuestionImporter(
         var reader = new ImportReader(OwnQuestions.Module, defaults, count) { SheetOptions = file.SheetOptions };
         try
         {
-            var import = reader.Read(Capped.AsStream(file.Bytes), file.Name).WithoutPictures(
+            var import = reader.Read(LimitedReader.AsStream(file.Bytes), file.Name).WithoutPictures(
                 file.Team is null ? CreateImageValidator() : (_, _) => "A team's questions can't have pictures.");
             return BuildPreview(file, import, cancel);
         }

@@ -45,8 +45,8 @@ internal sealed partial class VirusScanner(EndPoint? server, TimeProvider time, 
             return null;
         }
 
-        using var late = new CancellationTokenSource(ScanTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancel);
+        using var timeout = new CancellationTokenSource(ScanTimeout, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         string answer;
         try
         {

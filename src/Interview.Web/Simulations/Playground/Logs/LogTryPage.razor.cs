@@ -46,6 +46,6 @@ public sealed partial class LogTryPage
     protected override LogReport Check(string text, CancellationToken cancel)
     {
         _runs = ShiVizLog.Read(text, Expression, Delimiter, cancel);
-        return LogReport.Of(_runs, RequestedRun ?? 1, From ?? 1);
+        return LogReport.Build(_runs, RequestedRun ?? 1, From ?? 1);
     }
 }

@@ -22,22 +22,22 @@ internal sealed partial class SiteMonitor(
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _lock = new(1);
     private readonly string[] _named = Array.ConvertAll(
         OperatorAuthorizer.ReadConfiguredEmails(configuration),
         email => new UpperInvariantLookupNormalizer().NormalizeEmail(email));
 
-    private volatile SiteSnapshot _view = new();
+    private volatile SiteSnapshot _snapshot = new();
 
     /// <summary>The latest snapshot, including any outage that has begun since it was read.</summary>
     public SiteSnapshot View =>
         database.Failure is { } failure
-            ? _view with { IsUnreachable = true, IsOverloaded = false, Failure = failure }
-            : _view;
+            ? _snapshot with { IsUnreachable = true, IsOverloaded = false, Failure = failure }
+            : _snapshot;
 
     /// <summary>The announcement that pages show now, or null.</summary>
     public Announcement? Announcement =>
-        _view.State?.Announcement is { } latest && latest.EndsAt > Time.GetUtcNow() ? latest : null;
+        _snapshot.State?.Announcement is { } latest && latest.EndsAt > Time.GetUtcNow() ? latest : null;
 
     /// <inheritdoc/>
     protected override TimeSpan InitialDelay => TimeSpan.Zero;
@@ -45,16 +45,16 @@ internal sealed partial class SiteMonitor(
     /// <summary>Refreshes now. A database failure is recorded in the snapshot instead of thrown.</summary>
     public async Task Refresh(CancellationToken cancel)
     {
-        await _turn.WaitAsync(cancel);
+        await _lock.WaitAsync(cancel);
         try
         {
-            var before = _view;
-            _view = await ReadAndReport(before, cancel);
-            LogChanges(before, _view);
+            var before = _snapshot;
+            _snapshot = await ReadAndReport(before, cancel);
+            LogChanges(before, _snapshot);
         }
         finally
         {
-            _turn.Release();
+            _lock.Release();
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed partial class SiteMonitor(
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        if (_view is { State: not null, Failure: null })
+        if (_snapshot is { State: not null, Failure: null })
         {
             // If it fails, the others report this node as silent.
             await states.Leave(node.Id, cancellationToken).WaitAsync(ShutdownTimeout, cancellationToken)
@@ -74,7 +74,7 @@ internal sealed partial class SiteMonitor(
     public override void Dispose()
     {
         base.Dispose();
-        _turn.Dispose();
+        _lock.Dispose();
     }
 
     /// <inheritdoc/>

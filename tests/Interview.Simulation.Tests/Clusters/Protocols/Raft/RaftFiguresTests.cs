@@ -21,7 +21,7 @@ public sealed class RaftFiguresTests
     {
         var run = new RaftScript(Options([.. Figure7.Select(log => Server(7, log))]) with { NoOpAtStart = true });
 
-        run.Stand(0).Deliver(0, 1, 2, 3, 4, 5, 6);
+        run.StartElection(0).Deliver(0, 1, 2, 3, 4, 5, 6);
 
         Assert.Equal(RaftRole.Leader, run[0].Role);
         for (var follower = 1; follower < Figure7.Length; follower++)
@@ -39,7 +39,7 @@ public sealed class RaftFiguresTests
     {
         var run = new RaftScript(Options([.. Figure7.Select(log => Server(7, log))]));
 
-        run.Stand(2).Deliver(0, 1, 2, 3, 4, 5, 6);
+        run.StartElection(2).Deliver(0, 1, 2, 3, 4, 5, 6);
 
         // Server (b) gets only its own vote and that of (f), whose log ends in term 3. Its log ends in term 4, and all
         // the others are newer or longer.
@@ -54,11 +54,11 @@ public sealed class RaftFiguresTests
         CommitRule rule, int committed)
     {
         var run = Figure8(rule, noOp: false);
-        run.Stand(0).Deliver(0, 1, 2);
+        run.StartElection(0).Deliver(0, 1, 2);
         Assert.Equal("1 2", run[2].Log.ToString());
         Assert.Equal(committed, run[0].Commit);
 
-        run.Crash(0).Restart(4).Stand(4).Stand(4).Deliver(1, 2, 3, 4);
+        run.Crash(0).Restart(4).StartElection(4).StartElection(4).Deliver(1, 2, 3, 4);
 
         Assert.Equal((RaftRole.Leader, 5), (run[4].Role, run[4].Term));
         Assert.Equal(rule == CommitRule.CurrentTerm, RaftSafety.HasCompleteLeaders(run.State.Nodes.Items.AsSpan()));
@@ -70,10 +70,10 @@ public sealed class RaftFiguresTests
     public void Figure_8_with_an_entry_of_its_own_term_on_a_majority_the_old_entry_stays()
     {
         var run = Figure8(CommitRule.CurrentTerm, noOp: true);
-        run.Stand(0).Deliver(0, 1, 2);
+        run.StartElection(0).Deliver(0, 1, 2);
         Assert.Equal(("1 2 4", 3), (run[2].Log.ToString(), run[0].Commit));
 
-        run.Crash(0).Restart(4).Stand(4).Stand(4).Deliver(1, 2, 3, 4);
+        run.Crash(0).Restart(4).StartElection(4).StartElection(4).Deliver(1, 2, 3, 4);
 
         Assert.Equal(RaftRole.Candidate, run[4].Role);
         Assert.Equal(0b_11000u, run[4].Votes);

@@ -18,7 +18,7 @@ internal sealed class RaftMonitor(int servers)
 
     /// <summary>Checks the states after a step.</summary>
     /// <returns>The name of the violated invariant, or null.</returns>
-    public string? Look(ReadOnlySpan<RaftProcess> processes)
+    public string? Check(ReadOnlySpan<RaftProcess> processes)
     {
         for (var i = 0; i < servers; i++)
         {
@@ -26,7 +26,7 @@ internal sealed class RaftMonitor(int servers)
             {
                 _before[i] = processes[i];
                 var server = (RaftServer)processes[i];
-                if (Look(i, server) is { } broken)
+                if (Check(i, server) is { } broken)
                 {
                     return broken;
                 }
@@ -41,7 +41,7 @@ internal sealed class RaftMonitor(int servers)
         return null;
     }
 
-    private string? Look(int self, RaftServer server)
+    private string? Check(int self, RaftServer server)
     {
         if (server.Role == RaftRole.Leader)
         {

@@ -23,7 +23,8 @@ internal sealed class RaftScript
 
     public RaftServer this[int server] => (RaftServer)State.Nodes[server];
 
-    public RaftScript Stand(int server) => Take(new(ClusterActionKind.FireTimer, server, RaftNode.ElectionTimer));
+    public RaftScript StartElection(int server) =>
+        Take(new(ClusterActionKind.FireTimer, server, RaftNode.ElectionTimer));
 
     public RaftScript Heartbeat(int server) => Take(new(ClusterActionKind.FireTimer, server, RaftNode.HeartbeatTimer));
 

@@ -23,7 +23,7 @@ public sealed class RaftSearchTests
     [Fact]
     public void Elections_of_three_servers_are_safe_up_to_term_1_with_two_crashes()
     {
-        var search = Search(new RaftNode(new(Servers)), OfElections(1), RaftSafety.Properties);
+        var search = Search(new RaftNode(new(Servers)), ElectionBound(1), RaftSafety.Properties);
 
         Assert.All(search.Verdicts, verdict => Assert.Equal(Outcome.Holds, verdict.Outcome));
     }
@@ -37,7 +37,7 @@ public sealed class RaftSearchTests
     {
         var search = Search(
             new RaftNode(OneWrite),
-            OfEntries(5, clients: 1),
+            EntryBound(5, clients: 1),
             [
                 .. RaftSafety.Properties,
                 Reachable("the entry is committed in term 1", server => server is { Term: 1, Commit: 1 }),
@@ -56,7 +56,7 @@ public sealed class RaftSearchTests
     {
         var search = Search(
             new RaftNode(new(Servers) { NoOpAtStart = true }),
-            OfEntries(4, clients: 0),
+            EntryBound(4, clients: 0),
             [
                 .. RaftSafety.Properties,
                 Reachable("both entries are committed", server => server is { Term: 2, Commit: 2 }),
@@ -75,13 +75,13 @@ public sealed class RaftSearchTests
                 ? server with { VotedFor = -1 }
                 : server,
         },
-        OfElections(1));
+        ElectionBound(1));
 
     [Fact]
     public void A_server_that_does_not_store_its_vote_lets_two_lead_a_term() => Finds(
         "at most one leader in a term",
         new RaftMutant(new(Servers)) { Keeps = server => server with { VotedFor = -1 } },
-        OfElections(1));
+        ElectionBound(1));
 
     /// <summary>Three servers as in figure 8: S1 has an entry of term 2, S3 one of term 3.</summary>
     [Theory]
@@ -142,14 +142,14 @@ public sealed class RaftSearchTests
         Assert.Equal(Outcome.Violated, Search(node, bound, [broken], stops: true).Verdicts[0].Outcome);
     }
 
-    private static Bound OfElections(int terms) => new(
+    private static Bound ElectionBound(int terms) => new(
         Servers, Network.UnorderedDuplicating, Crashes: 2, state => StandInTurn(state, (_, term) => term <= terms));
 
-    private static Bound OfEntries(int underWay, int clients) => new(
+    private static Bound EntryBound(int maxInFlight, int clients) => new(
         Servers + clients,
         Network.Unordered,
         Crashes: 1,
-        state => state.InFlight.Count <= underWay
+        state => state.InFlight.Count <= maxInFlight
             && StandInTurn(state, (server, term) => server < 2 && term == server + 1));
 
     /// <summary>

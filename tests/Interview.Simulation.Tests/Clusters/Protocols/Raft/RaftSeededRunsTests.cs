@@ -75,7 +75,7 @@ public sealed class RaftSeededRunsTests
         var monitor = new RaftMonitor(options.Servers);
         while (run.Now < Microseconds && run.Step())
         {
-            if (monitor.Look(run.States) is { } broken)
+            if (monitor.Check(run.States) is { } broken)
             {
                 return (broken, monitor);
             }

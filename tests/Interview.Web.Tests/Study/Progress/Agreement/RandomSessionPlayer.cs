@@ -25,7 +25,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     /// <summary>Plays to the end, or sometimes stops early.</summary>
     public async Task Play(string url)
     {
-        var session = await _student.Sees(url);
+        var session = await _student.GetSession(url);
         var expected = new ExpectedSession(url, model.MorningList.Day, session.Mode == QuizMode.Exam);
         var stopAt = random.Next(4) == 0 ? random.Next(1, 6) : int.MaxValue;
         var asked = new HashSet<string>(StringComparer.Ordinal);
@@ -37,8 +37,8 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
             {
                 var (first, last) = await (expected.IsExam ? AnswerInExam(session, item) : Practice(session, item));
                 outcome = (model.Answer(item.Question.Id, first) ? "correct" : "missed", last);
-                await services.GetRequiredService<QuestionPicker>().AskNext(user, await _student.Sees(url));
-                session = await _student.Sees(url);
+                await services.GetRequiredService<QuestionPicker>().AskNext(user, await _student.GetSession(url));
+                session = await _student.GetSession(url);
             }
 
             if (asked.Add(item.Question.Id))

@@ -1,0 +1,174 @@
+using System.Collections.Immutable;
+using Interview.Data.Model;
+using Interview.Data.Plans;
+using Interview.Data.Writing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
+
+namespace Interview.Data.Bookmarks;
+
+/// <summary>Stores bookmarks, private notes, and read marks for learners, with or without an account.</summary>
+public sealed class SavedItemStore
+{
+    /// <summary>The maximum length of a note, in characters.</summary>
+    public const int MaxNoteLength = 4000;
+
+    private readonly ITransactionRunner _transactions;
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly FollowedPlans _plans;
+    private readonly TimeProvider _time;
+
+    private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _find = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user, string item) => db.KeptItems
+            .Where(row => row.UserId == user && row.Item == item)
+            .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
+            .FirstOrDefault());
+
+    private readonly Func<InterviewDb, Guid, IAsyncEnumerable<SavedItem>> _all = EF.CompileAsyncQuery(
+        (InterviewDb db, Guid user) => db.KeptItems
+            .Where(row => row.UserId == user)
+            .OrderByDescending(row => row.ChangedAt)
+            .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null)));
+
+    internal SavedItemStore(
+        ITransactionRunner transactions,
+        IDbContextFactory<InterviewDb> contexts,
+        FollowedPlans plans,
+        TimeProvider time)
+    {
+        _transactions = transactions;
+        _contexts = contexts;
+        _plans = plans;
+        _time = time;
+    }
+
+    /// <summary>Lists a learner's bookmarked, read, or annotated items, most recently changed first.</summary>
+    /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
+    public async Task<ImmutableArray<SavedItem>> ListForUser(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is null)
+        {
+            return [];
+        }
+
+        var ticks = (await _plans.FindLatest(user.Value, cancel))?.Ticks.Keys ?? [];
+        var readInPlan = ticks.Select(PlanReadMarks.FindItem).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var stored = await _all(db, user.Value).ToListAsync(cancel);
+        return
+        [
+            .. stored.Select(kept => readInPlan.Contains(kept.Item) ? kept with { IsRead = true } : kept)
+                .Concat(readInPlan.Select(item => new SavedItem(item, false, IsRead: true, false)))
+                .DistinctBy(kept => kept.Item, StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>Returns the last change time of each item that has a stored read mark.</summary>
+    public async Task<IReadOnlyDictionary<string, DateTimeOffset>> GetReadTimes(
+        Guid user, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.KeptItems.Where(row => row.UserId == user && row.IsRead)
+            .Select(row => new { row.Item, row.ChangedAt })
+            .ToDictionaryAsync(row => row.Item, row => row.ChangedAt, StringComparer.Ordinal, cancel);
+    }
+
+    /// <summary>
+    /// Returns a learner's bookmark, read mark, and note status for an item, or null if there's none.
+    /// </summary>
+    public async Task<SavedItem?> Find(Guid user, string item)
+    {
+        await using var db = await _contexts.CreateDbContextAsync();
+        return await _find(db, user, item);
+    }
+
+    /// <summary>Returns a learner's notes on the given items, keyed by item.</summary>
+    public async Task<IReadOnlyDictionary<string, string>> GetNotes(
+        Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
+    {
+        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        return await db.KeptItems
+            .Where(row => row.UserId == user && items.Contains(row.Item) && row.Note != null)
+            .ToDictionaryAsync(row => row.Item, row => row.Note!, StringComparer.Ordinal, cancel);
+    }
+
+    /// <summary>Adds or removes a bookmark.</summary>
+    public Task Bookmark(Guid user, string item, bool isBookmarked, CancellationToken cancel = default) =>
+        _transactions.Run(
+            db => Change(db, user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked)), cancel);
+
+    /// <summary>Marks items as read, or as not read.</summary>
+    public Task MarkRead(
+        Guid user, IReadOnlyCollection<string> items, bool isRead, CancellationToken cancel = default) =>
+        _transactions.Run(
+            async db =>
+            {
+                var deleted = await Change(db, user, items, row => row.SetProperty(kept => kept.IsRead, isRead));
+                if (!isRead)
+                {
+                    await PlanReadMarks.Remove(db, user, items);
+                }
+
+                return deleted;
+            },
+            cancel);
+
+    /// <summary>Saves a note, replacing any previous one. Blank text deletes the note.</summary>
+    public async Task<NoteOutcome> SaveNote(Guid user, string item, string note, CancellationToken cancel = default)
+    {
+        if (note.Length > MaxNoteLength)
+        {
+            return NoteOutcome.TooLong;
+        }
+
+        var text = string.IsNullOrWhiteSpace(note) ? null : note;
+        await _transactions.Run(
+            db => Change(db, user, [item], row => row.SetProperty(kept => kept.Note, text)), cancel);
+        return NoteOutcome.Succeeded;
+    }
+
+    /// <summary>
+    /// If a visitor and an account both have a row for an item, merges them into the account's, so no note is lost.
+    /// </summary>
+    internal static async Task Merge(InterviewDb db, Guid visitor, Guid account)
+    {
+        var own = db.KeptItems.Where(row => row.UserId == account);
+        var common = db.KeptItems.Where(
+            row => row.UserId == visitor && own.Select(known => known.Item).Contains(row.Item));
+        foreach (var kept in await common.ToListAsync())
+        {
+            var joined = own.Where(row => row.Item == kept.Item);
+            var note = await joined.Select(row => row.Note).SingleAsync();
+            note = note is null || kept.Note is null || note == kept.Note
+                ? note ?? kept.Note
+                : $"{note}\n\n{kept.Note}";
+            await joined.ExecuteUpdateAsync(row => row
+                .SetProperty(known => known.IsBookmarked, known => known.IsBookmarked || kept.IsBookmarked)
+                .SetProperty(known => known.IsRead, known => known.IsRead || kept.IsRead)
+                .SetProperty(known => known.Note, note));
+        }
+
+        await common.ExecuteDeleteAsync();
+    }
+
+    private async Task<int> Change(
+        InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)
+    {
+        // Another device may update the same item concurrently.
+        await db.LockUser(user);
+        var now = _time.GetNow();
+        var rows = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));
+        var known = await rows.Select(row => row.Item).ToListAsync();
+        db.KeptItems.AddRange(items.Except(known, StringComparer.Ordinal)
+            .Select(item => new KeptItemRow { UserId = user, Item = item, ChangedAt = now }));
+        await db.SaveChangesAsync();
+        await rows.ExecuteUpdateAsync(row =>
+        {
+            change(row);
+            row.SetProperty(kept => kept.ChangedAt, now);
+        });
+        return await rows
+            .Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null)
+            .ExecuteDeleteAsync();
+    }
+}

@@ -1,7 +1,0 @@
-namespace Interview.Data.Code;
-
-/// <summary>A learner's progress on an attempted coding exercise.</summary>
-/// <param name="Attempts">The number of recorded attempts.</param>
-/// <param name="IsSolved">Whether any attempt passed.</param>
-/// <param name="LastAt">The time of the latest attempt.</param>
-public sealed record ExerciseStanding(int Attempts, bool IsSolved, DateTimeOffset LastAt);

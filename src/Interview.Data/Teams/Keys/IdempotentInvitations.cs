@@ -1,0 +1,195 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Keys;
+
+/// <summary>
+/// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
+/// the result are stored in the same transaction as the invitations.
+/// </summary>
+public sealed class IdempotentInvitations
+{
+    private static readonly TimeSpan Retention = TimeSpan.FromHours(24);
+
+    private readonly TeamAuthorizer _authorizer;
+    private readonly EmailQueue _emails;
+    private readonly QuestionSets _sets;
+
+    internal IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue emails, QuestionSets sets)
+    {
+        (_authorizer, _emails, _sets) = (authorizer, emails, sets);
+    }
+
+    /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public Task<TeamResult<InvitationAnswer>> Invite(
+        Guid user, Guid organization, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
+    {
+        var batch = Prepare(inviting, $"{assessment}");
+        return _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (batch is null)
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (!await work.QueryAssessment(assessment).AnyAsync())
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            return await Add(work, assessment, batch);
+        }, cancel);
+    }
+
+    /// <summary>Atomically publishes a set, creates its assessment, and invites people.</summary>
+    /// <param name="organization">The organization. If it requires approval, the set must already be approved.</param>
+    /// <param name="first">The set and the terms.</param>
+    /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
+    public async Task<TeamResult<InvitationAnswer>> InviteFirst(
+        Guid user,
+        Guid organization,
+        FirstAssessment first,
+        InvitationRequest inviting,
+        CancellationToken cancel = default)
+    {
+        var batch = Prepare(inviting with { InvitesAgain = true }, first.Set.Title);
+        await _sets.PreloadQuestions(user, organization, cancel);
+        return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
+        {
+            if (batch is null)
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            if (await FindReplay(work, batch) is { } replay)
+            {
+                return replay;
+            }
+
+            var assessment = await Assessments.Add(work, _sets, first);
+            if (!assessment.Succeeded)
+            {
+                return assessment.Outcome;
+            }
+
+            return await Add(work, assessment.Value, batch);
+        }, cancel);
+    }
+
+    /// <summary>Returns the response to an earlier request with the same idempotency key, or null.</summary>
+    private static async Task<InvitationAnswer?> FindReplay(TeamContext work, Batch batch)
+    {
+        // The lock lets a concurrent request for the same person see this invitation.
+        await work.Lock();
+        return await FindStoredResponse(work, batch.Request.Name) is { } stored
+            ? new InvitationAnswer(stored.Body == batch.Body ? stored.Links : null, IsRepeated: true, stored.Emails)
+            {
+                Assessment = stored.Assessment,
+            }
+            : null;
+    }
+
+    private static async Task<InvitationAnswer> Add(TeamContext work, Guid assessment, Batch batch)
+    {
+        var inviting = batch.Request;
+        if (!inviting.InvitesAgain && await ListAlreadyInvited(work, assessment, inviting.People) is [_, ..] known)
+        {
+            return new InvitationAnswer(Links: null, IsRepeated: false) { Known = known, Assessment = assessment };
+        }
+
+        var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
+        var ids = links.Select(link => link.Candidate).ToList();
+        EmailState? state = null;
+        if (inviting.WantsEmails)
+        {
+            state = await EncryptedInvitation.Enqueue(work, ids, batch.Emails);
+        }
+
+        StoreResponse(work, inviting.Name, new StoredResponse(batch.Body, [.. links], state, assessment));
+        await work.Db.SaveChangesAsync();
+        return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
+    }
+
+    /// <summary>
+    /// Lists duplicate or already invited emails, ignoring withdrawn invitations and, as mail servers do, case.
+    /// </summary>
+    private static async Task<List<string>> ListAlreadyInvited(
+        TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people)
+    {
+        var invited = await work.Db.Candidates
+            .Where(row => row.AssessmentId == assessment && row.KeyHash != null && row.Email != null)
+            .Select(row => row.Email!)
+            .ToListAsync();
+        var seen = invited.ToHashSet(StringComparer.OrdinalIgnoreCase);
+        return
+        [
+            .. people.Select(person => person.Email.Trim())
+                .Where(address => address.Length > 0 && !seen.Add(address))
+                .Distinct(StringComparer.OrdinalIgnoreCase),
+        ];
+    }
+
+    private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? request)
+    {
+        if (request is null)
+        {
+            return null;
+        }
+
+        var (user, hash, since) = (work.User, LinkKey.Hash(request), work.Now - Retention);
+        await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
+        var known = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
+        return known is null
+            ? null
+            : JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(known.Answer, request));
+    }
+
+    private static void StoreResponse(TeamContext work, string? request, StoredResponse answer)
+    {
+        if (request is not null)
+        {
+            work.Db.ApiAnswers.Add(new ApiAnswerRow
+            {
+                By = work.User,
+                RequestHash = LinkKey.Hash(request),
+                OrganizationId = work.Organization,
+                Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(answer), request),
+                At = work.Now,
+            });
+        }
+    }
+
+    /// <summary>Does the slow work before the transaction. Returns null if the invitees are invalid.</summary>
+    private Batch? Prepare(InvitationRequest inviting, string target)
+    {
+        if (!Candidates.AreValid(inviting.People))
+        {
+            return null;
+        }
+
+        var keys = inviting.People.Select(_ => LinkKey.Generate()).ToList();
+        var emails = inviting is { WantsEmails: true, Write: { } write }
+            ? inviting.People.Zip(keys, (candidate, key) => EncryptedInvitation.Of(_emails, write(candidate, key), key))
+                .ToList()
+            : null;
+        var body = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
+        return new Batch(inviting, body, keys, emails);
+    }
+
+    private sealed record Batch(
+        InvitationRequest Request, string Body, List<string> Keys, List<EncryptedInvitation>? Emails);
+
+    private sealed record StoredResponse(
+        string Body, ImmutableArray<CandidateLink> Links, EmailState? Emails, Guid Assessment);
+}

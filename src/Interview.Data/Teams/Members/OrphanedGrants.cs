@@ -1,0 +1,98 @@
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Webhooks;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Members;
+
+/// <summary>Lets owners keep or withdraw the keys, links, and rules of former, demoted, or blocked members.</summary>
+public sealed class OrphanedGrants
+{
+    private readonly TeamAuthorizer _authorizer;
+
+    internal OrphanedGrants(TeamAuthorizer authorizer)
+    {
+        _authorizer = authorizer;
+    }
+
+    /// <summary>
+    /// Lists the keys, links, webhooks, and rules that outlived their creator's role and need an owner's decision.
+    /// </summary>
+    public Task<IReadOnlyList<OrphanedGrant>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<OrphanedGrant>>(
+            user, organization, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
+
+    /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+        _authorizer.Write(
+            user,
+            organization,
+            TeamRight.Manage,
+            work => ResolveAll(work, member, grant => grant.Kind switch
+            {
+                GrantKind.Key => ApiKeys.Withdraw(work, grant.Id),
+                GrantKind.ReportLink => ReportLinks.Withdraw(work, grant.Id),
+                GrantKind.Webhook => WebhookEndpoints.Remove(work, grant.Id),
+                _ => JoinRules.Remove(work, grant.Id),
+            }),
+            cancel);
+
+    /// <summary>Approves keeping the access that a former, demoted, or blocked member created.</summary>
+    public Task<TeamOutcome> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+        _authorizer.Write(
+            user,
+            organization,
+            TeamRight.Manage,
+            work => ResolveAll(
+                work, member, grant => work.WriteAuditEntry(TeamAction.KeptLeftover, grant.Id, $"{grant.Kind}")),
+            cancel);
+
+    private static async Task<TeamOutcome> ResolveAll(TeamContext work, Guid member, Func<OrphanedGrant, Task> decide)
+    {
+        var unresolved = await ListUnresolved(work, CancellationToken.None);
+        var theirs = unresolved.FindAll(grant => grant.Maker.Id == member);
+        foreach (var grant in theirs)
+        {
+            await decide(grant);
+        }
+
+        return theirs.Count > 0 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+    }
+
+    /// <summary>
+    /// Lists the leftovers that need a decision. An owner's decision counts only while they remain an owner, so no one
+    /// can keep their own key for later.
+    /// </summary>
+    private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext work, CancellationToken cancel)
+    {
+        var roles = await work.Db.Members
+            .Where(row => row.OrganizationId == work.Organization)
+            .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
+            .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
+        var kept = await work.Db.AuditEntries
+            .Where(row => row.OrganizationId == work.Organization && row.Act == TeamAction.KeptLeftover)
+            .ToListAsync(cancel);
+        return (await ListActive(work, cancel)).FindAll(grant =>
+            !HasRight(grant.Maker.Id, grant.Kind == GrantKind.ReportLink ? TeamRight.Curate : TeamRight.Manage)
+            && !kept.Exists(entry => entry.Subject == grant.Id && HasRight(entry.By, TeamRight.Manage)));
+
+        bool HasRight(Guid person, TeamRight right) => roles.TryGetValue(person, out var role) && role.Allows(right);
+    }
+
+    private static async Task<List<OrphanedGrant>> ListActive(TeamContext work, CancellationToken cancel)
+    {
+        var makers = await CreatorLookup.Load(work, cancel);
+        var links = await ReportLinks.QueryForTeam(work).Where(row => row.ExpiresAt > work.Now).ToListAsync(cancel);
+        return
+        [
+            .. await LoadGrants(GrantKind.Key, ApiKeys.QueryActive(work).Select(row => row.Id)),
+            .. links.Select(link => new OrphanedGrant(link.Id, GrantKind.ReportLink, makers.GetCreator(link))),
+            .. await LoadGrants(GrantKind.Webhook, WebhookEndpoints.QueryWebhooks(work).Select(row => row.Id)),
+            .. await LoadGrants(GrantKind.JoinRule, JoinRules.QueryForTeam(work).Select(row => row.Id)),
+        ];
+
+        async Task<List<OrphanedGrant>> LoadGrants(GrantKind kind, IQueryable<Guid> ids) =>
+            (await ids.ToListAsync(cancel)).ConvertAll(id => new OrphanedGrant(id, kind, makers.GetCreator(id)));
+    }
+}

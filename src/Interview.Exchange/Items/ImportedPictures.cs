@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Interview.Questions;
+
+namespace Interview.Exchange.Items;
+
+/// <summary>Collects imported images and gives each a unique file name.</summary>
+/// <param name="module">The name of the destination module.</param>
+internal sealed class ImportedPictures(string module)
+{
+    private const string Embedded = "data:";
+    private const string EmbeddedName = "picture";
+
+    private readonly Dictionary<string, (string Name, byte[] Bytes)> _pictures = new(StringComparer.Ordinal);
+
+    /// <summary>Decodes Base64, or returns null if the text is invalid.</summary>
+    public static byte[]? DecodeBase64(string text)
+    {
+        var bytes = new byte[(text.Length / 4 * 3) + 3];
+        return Convert.TryFromBase64String(text, bytes, out var length) ? bytes[..length] : null;
+    }
+
+    /// <summary>
+    /// Creates a function that imports each image once and returns its URL in the bank, or null if there is no image.
+    /// </summary>
+    /// <param name="find">Returns the file for a URL, or null. Not called for embedded images.</param>
+    public Func<string, string?> CreateImporter(Func<string, byte[]?> find)
+    {
+        var known = new Dictionary<string, string?>(StringComparer.Ordinal);
+        return address =>
+        {
+            if (!known.TryGetValue(address, out var kept))
+            {
+                kept = ImportPicture(address, find);
+                known[address] = kept;
+            }
+
+            return kept;
+        };
+    }
+
+    /// <summary>Imports an image from a data URL and returns its new URL, or null for any other URL.</summary>
+    public string? ImportEmbedded(string address) => ImportPicture(address, _ => null);
+
+    /// <summary>Returns the images for the given URLs, keyed by file name.</summary>
+    public ImmutableSortedDictionary<string, ReadOnlyMemory<byte>> GetPictures(
+        IEnumerable<string> addresses) => addresses
+        .Distinct(StringComparer.Ordinal)
+        .Where(_pictures.ContainsKey)
+        .Select(address => _pictures[address])
+        .ToImmutableSortedDictionary(
+            picture => picture.Name, picture => (ReadOnlyMemory<byte>)picture.Bytes, StringComparer.Ordinal);
+
+    private string? ImportPicture(string address, Func<string, byte[]?> find)
+    {
+        var isEmbedded = address.StartsWith(Embedded, StringComparison.OrdinalIgnoreCase);
+        var bytes = isEmbedded ? DecodeDataUrl(address[Embedded.Length..]) : find(address);
+        if (bytes is null || DetectExtension(bytes) is not { } ending)
+        {
+            return null;
+        }
+
+        // The hash separates different images with the same name, and merges identical ones.
+        var name = isEmbedded
+            ? ""
+            : FileNames.Slugify(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
+        var sum = Convert.ToHexStringLower(SHA256.HashData(bytes))[..8];
+        var file = name.EndsWith(sum, StringComparison.Ordinal)
+            ? name + ending
+            : $"{(name.Length > 0 ? name : EmbeddedName)}-{sum}{ending}";
+        var kept = PictureFile.AddressOf(module, file);
+        _pictures[kept] = (file, bytes);
+        return kept;
+    }
+
+    // What follows "data:" is the type, perhaps ";base64", a comma, and the picture.
+    private static byte[]? DecodeDataUrl(string data)
+    {
+        var comma = data.IndexOf(',', StringComparison.Ordinal);
+        if (comma < 0)
+        {
+            return null;
+        }
+
+        var text = Uri.UnescapeDataString(data[(comma + 1)..]);
+        return data[..comma].EndsWith(";base64", StringComparison.OrdinalIgnoreCase)
+            ? DecodeBase64(text)
+            : Encoding.UTF8.GetBytes(text);
+    }
+
+    // Detect the image type from its signature, not its name.
+    private static string? DetectExtension(ReadOnlySpan<byte> bytes) =>
+        bytes.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G']) ? ".png"
+        : bytes.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]) ? ".jpg"
+        : bytes.StartsWith("GIF8"u8) ? ".gif"
+        : bytes.StartsWith("RIFF"u8) && bytes[4..].IndexOf("WEBP"u8) == 4 ? ".webp"
+        : bytes[..Math.Min(bytes.Length, 1024)].IndexOf("<svg"u8) >= 0 ? ".svg"
+        : null;
+}

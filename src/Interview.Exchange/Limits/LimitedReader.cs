@@ -1,0 +1,106 @@
+using System.IO.Compression;
+using ZstdSharp;
+
+namespace Interview.Exchange.Limits;
+
+/// <summary>Reads untrusted input with size limits, so that a small file can't exhaust memory.</summary>
+internal static class LimitedReader
+{
+    public const string NotEnoughMemory = "The file is too large for the available memory. Split it.";
+
+    private const int MaxEntries = 10_000;
+    private const int MaxRatio = 200;
+
+    /// <summary>The size of the heap, in bytes.</summary>
+    public static long AvailableMemory { get; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
+    /// <summary>The maximum size of a file, packed or not: 64 MB, or a twelfth of a small heap.</summary>
+    public static int MaxBytes { get; } = (int)Math.Min(64, (AvailableMemory / 12) >> 20) << 20;
+
+    /// <summary>The bytes of a file.</summary>
+    public static byte[] Bytes(Stream input)
+    {
+        if (input is MemoryStream { Position: 0, Length: > 0 } memory && memory.TryGetBuffer(out var buffer)
+            && buffer.Count == buffer.Array!.Length && buffer.Count <= MaxBytes)
+        {
+            return buffer.Array;
+        }
+
+        var capacity = input.CanSeek ? (int)Math.Min(input.Length, MaxBytes) : 0;
+        return ReadAll(new CappedStream(input, MaxBytes, $"The file is larger than {MaxBytes >> 20} MB."), capacity);
+    }
+
+    /// <summary>Wraps a file in a stream that <see cref="Bytes"/> doesn't have to copy.</summary>
+    public static MemoryStream AsStream(byte[] bytes) =>
+        new(bytes, 0, bytes.Length, writable: false, publiclyVisible: true);
+
+    /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
+    /// <param name="input">The file.</param>
+    /// <param name="collector">Receives a warning, with its line, if the encoding was guessed.</param>
+    public static string ReadText(Stream input, ImportCollector collector) => ReadText(Bytes(input), collector);
+
+    /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
+    public static string ReadText(byte[] bytes, ImportCollector collector) => SavedText.Read(bytes, collector.Note)
+        .Replace("\0", "", StringComparison.Ordinal)
+        .ReplaceLineEndings("\n");
+
+    /// <summary>The entries of a zip file by their names, in its order; those that are folders are left out.</summary>
+    public static IReadOnlyList<(string Name, byte[] Bytes)> ReadEntries(Stream input)
+    {
+        var packed = Bytes(input);
+        try
+        {
+            using var archive = new ZipArchive(new MemoryStream(packed), ZipArchiveMode.Read);
+            return archive.Entries.Count > MaxEntries
+                ? throw new UnreadableException($"The zip file has more than {MaxEntries} entries.")
+                : Unpack(archive, packed.Length);
+        }
+        catch (InvalidDataException)
+        {
+            throw new UnreadableException("This isn't a zip file, or it is damaged.");
+        }
+    }
+
+    /// <summary>Decompresses Zstandard data.</summary>
+    /// <param name="packed">The packed bytes.</param>
+    /// <param name="maxBytes">The maximum decompressed size, in bytes.</param>
+    public static byte[] DecompressZstandard(byte[] packed, long? maxBytes = null)
+    {
+        try
+        {
+            using var stream = new DecompressionStream(new MemoryStream(packed));
+            return ReadAll(new CappedStream(stream, maxBytes ?? MaxBytes,
+                "Part of this file is too large once it's unpacked."));
+        }
+        catch (Exception e) when (e is ZstdException or IOException)
+        {
+            throw new UnreadableException("A part of this file is damaged: it cannot be unpacked.");
+        }
+    }
+
+    private static List<(string Name, byte[] Bytes)> Unpack(ZipArchive archive, long packed)
+    {
+        // A header can lie about the length, so what comes out is counted, over all entries.
+        var left = Math.Min(MaxBytes, packed * MaxRatio);
+        var tooLarge = left == MaxBytes
+            ? $"The zip file unpacks to more than {MaxBytes >> 20} MB."
+            : "The zip file's compression ratio is too high.";
+        var entries = new List<(string, byte[])>();
+        foreach (var entry in archive.Entries.Where(entry => !entry.FullName.EndsWith('/')))
+        {
+            using var stream = entry.Open();
+            var bytes = ReadAll(new CappedStream(stream, left, tooLarge));
+            left -= bytes.Length;
+            entries.Add((entry.FullName, bytes));
+        }
+
+        return entries;
+    }
+
+    private static byte[] ReadAll(Stream stream, int capacity = 0)
+    {
+        using var memory = new MemoryStream(capacity);
+        stream.CopyTo(memory);
+        return memory.Length == memory.Capacity ? memory.GetBuffer() : memory.ToArray();
+    }
+}

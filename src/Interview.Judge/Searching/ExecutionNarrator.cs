@@ -1,0 +1,291 @@
+using Interview.Judge.Reading;
+using Interview.Judge.Running;
+using Interview.Judge.Running.Builtins;
+using Interview.Judge.Running.Compiling;
+using Interview.Judge.Running.Values;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>Narrates a machine's execution, using names from the judged code.</summary>
+internal sealed class ExecutionNarrator(
+    Machine machine, Sources sources, StateDisplay scene, ValueFormatter values, Transcript transcript)
+    : IObserver
+{
+    private const int MaxPrints = 100;
+    private const int MaxEventLength = 300;
+
+    private readonly CodeQuoter _quoter = new(sources.Code);
+    private readonly ClockAdvice _clockAdvice = new(machine, sources);
+    private readonly RunOutline _outline = new();
+
+    /// <summary>For each thread, its latest call of a service or a callback, and the number of lines then.</summary>
+    private readonly Dictionary<int, (string Name, int Lines)> _serviceCalls = [];
+    private int _prints;
+
+    public bool IsListening { get; set; }
+
+    public string Advice => _clockAdvice.Text;
+
+    public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
+
+    /// <summary>False inside an atomic call, unless the check has put that call around the judged code.</summary>
+    private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck);
+
+    private bool IsInAtomicCheck =>
+        machine.GetCallStack().SkipWhile(call => !call.Code.IsAtomic)
+            .ToList() is [{ Code.Author: Author.Check }, ..] outer
+        && outer.TrueForAll(call => call.Code.Author != Author.Learner);
+
+    /// <summary>The running instruction, if it's the judged code's own.</summary>
+    private Position? Direct => IsNarrating
+        && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Learner } call ? call : null;
+
+    /// <summary>The judged code's running instruction, or its call into the library that's running.</summary>
+    private Position? Caller => IsNarrating
+        && machine.GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library)
+            is { Code.Author: Author.Learner } call
+        ? call
+        : null;
+
+    private CallPhrases Phrases => field ??= new(machine, _quoter, values, transcript);
+
+    private (string Name, int Lines) ServiceCall => _serviceCalls.GetValueOrDefault(transcript.CurrentThread, ("", 0));
+
+    public void OnRead(Value value)
+    {
+        if (Direct is { } at && value.Tag != Tag.Definition && value.IsSet && !machine.HasAttributes(value))
+        {
+            Add(at, Importance.Decision, $"reads {values.Quote(value)} from {Quote(at)}");
+        }
+    }
+
+    public void OnWrite(Value value)
+    {
+        if (Direct is { } at && !(value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell))
+        {
+            var weight = at.Code.Name is "__init__" or "__post_init__" ? Importance.Routine : Importance.Change;
+            Add(at, weight, value.IsSet ? $"sets {Quote(at)} to {values.Quote(value)}" : $"deletes {Quote(at)}");
+            if (weight == Importance.Change)
+            {
+                _outline.AddChange(value.IsSet ? machine.Describe(value) : "del");
+            }
+        }
+    }
+
+    public void OnLocalAssigned()
+    {
+        if (Direct is { Code.Routine.Kind: RoutineKind.Function } at && transcript.FindOpenLine(at.Place) is { } line)
+        {
+            line.Locals = scene.GetLocals(at);
+        }
+    }
+
+    public void OnIndex(Value key)
+    {
+        if (Direct is { Syntax: Subscript subscript })
+        {
+            var text = machine.Heap.GetKind(key) is Kind.Immediate or Kind.Tuple ? values.Format(key) : null;
+            _quoter.RecordKey(transcript.CurrentThread, subscript, text);
+        }
+    }
+
+    public void OnPrint(Value[] items, Value separator)
+    {
+        if (!IsListening || _prints > MaxPrints
+            || machine.GetCallStack().FirstOrDefault() is not { Code.Author: Author.Learner } at)
+        {
+            return;
+        }
+
+        var phrase = ++_prints > MaxPrints
+            ? $"prints more, but a run shows only {MaxPrints} lines of output"
+            : $"prints {values.QuoteOutput(items, separator)}";
+        transcript.Add(at, Importance.Change, phrase).IsClosed = true;
+        transcript.CurrentCall?.CanFold = false;
+    }
+
+    public void OnTest(bool outcome)
+    {
+        // A test that follows from a call on the same line would say it twice.
+        if (Direct is { } at && !(at.Syntax is Call or Not(Call)
+            && transcript.GetLine(at).Actions.Exists(action => action.Weight > Importance.Aside)))
+        {
+            Add(at, Importance.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
+        }
+    }
+
+    public void OnUse(Value instance) => scene.Watch(instance);
+
+    public void OnCall(string method, Value result)
+    {
+        if (Direct is { } at && method != "__init__")
+        {
+            var reads = method is "get" or "copy" or "count" or "index" or "join" or "format";
+            Add(at, reads ? Importance.Decision : Importance.Change, Phrases.Describe(at, result));
+            if (!reads)
+            {
+                _outline.AddChange(method);
+            }
+        }
+    }
+
+    public void OnEnter(Code code, ReadOnlySpan<Value> arguments)
+    {
+        _clockAdvice.Inspect(code);
+        if (!IsListening)
+        {
+            return;
+        }
+
+        var callers = machine.GetCallStack().Skip(1);
+        if (code.Author == Author.Check && callers.FirstOrDefault() is { Code.Author: Author.Learner } caller)
+        {
+            transcript.SeparateRepeatedCall(caller);
+
+            // Other threads can run before a callback returns, so its start is a step.
+            if (!machine.IsAtomic)
+            {
+                transcript.Add(caller, Importance.OpenCall, $"calls {Quote(caller)}");
+            }
+
+            _serviceCalls[transcript.CurrentThread] = (code.Name, transcript.Lines.Count);
+        }
+        else if (Direct is not null && callers.All(call => call.Code.Author != Author.Learner))
+        {
+            var isPublic = code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
+            var target = arguments is [var first, ..] && code.Routine.Parameters[0].Name == "self"
+                && scene.FindLabel(values.Unwrap(first)) is { } label ? $" on {label}" : "";
+            transcript.CurrentCall = isPublic ? new(values.QuoteCall(code, arguments.ToArray()) + target) : null;
+        }
+    }
+
+    public void OnReturn(Position from, Value result)
+    {
+        if (from.Code is { Author: Author.Library, IsAtomic: true } && Caller is { } caller)
+        {
+            if (Phrases.DescribePrimitive(caller, from, result) is { } step)
+            {
+                Add(caller, step.Weight, step.Phrase, step.Outline);
+            }
+        }
+        else if (from.Code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true }
+            && Caller is { } at)
+        {
+            var phrase = Phrases.Describe(at, result, wasInterrupted: EndServiceCall(at));
+            Add(at, Importance.Change, phrase, outline: from.Code.Name);
+        }
+        else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsNarrating
+            && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Check })
+        {
+            ReturnToCheck(from, result);
+        }
+        else if (from.Code is { Author: Author.Check, IsAtomic: true } && IsNarrating
+            && ThreadRoster.FindSite(machine.GetCallStack()) is { } site)
+        {
+            // What a callback changes belongs to its step, and not to the next thread's.
+            transcript.FindOpenLine(site.Place)?.Fields = scene.GetFields();
+        }
+    }
+
+    public void OnRaise(Value error)
+    {
+        var name = machine.GetClass(error).Name;
+        var isInternal = name is "AttributeError" or "StopIteration" && Direct is null;
+        if (IsListening && !isInternal
+            && ThreadRoster.FindSite(machine.GetCallStack()) is { Code.Author: Author.Learner } at)
+        {
+            EndServiceCall(at);
+            var phrase = at.Syntax is Raise ? $"raises `{name}`" : $"gets `{name}` from {Quote(at)}";
+            Add(at, Importance.Failure, phrase, outline: name);
+            transcript.CurrentCall?.Outcome = $"raises `{name}`";
+        }
+    }
+
+    public void OnSay(string text)
+    {
+        if (IsListening && ThreadRoster.FindSite(machine.GetCallStack()) is { } at)
+        {
+            transcript.AddEvent(at, Sources.Shorten(text, MaxEventLength));
+        }
+    }
+
+    public void OnCrash()
+    {
+        if (IsListening && ThreadRoster.FindSite(machine.GetCallStack()) is { } at)
+        {
+            _outline.AddTurn(transcript.CurrentThread, "crash");
+            transcript.AddCrash(at, at.Code.Author == Author.Learner ? $"crashes in {Quote(at)}" : "crashes");
+        }
+    }
+
+    /// <summary>Ends the story of a broken run with its cause.</summary>
+    public void Fail(Failure failure)
+    {
+        var message = Judgments.Broken(failure).Message;
+        if (failure.Error.Length > 0 || ThreadRoster.FindSite(machine.GetCallStack()) is not { } at)
+        {
+            transcript.AddUncaught(failure.Place ?? new(Source.Code, 1), message);
+            return;
+        }
+
+        if (at is { Code.Author: Author.Learner, Syntax: Assert })
+        {
+            Add(at, Importance.Failure, "fails its `assert`");
+        }
+        else if (at.Code.Author == Author.Learner)
+        {
+            var service = ServiceCall.Name;
+            Add(at, Importance.Failure, $"{(EndServiceCall(at) ? "is in" : "calls")} {Quote(at)}", outline: service);
+        }
+
+        transcript.GetLine(at).Comments.Add(message);
+    }
+
+    /// <summary>Ends the story of a stuck run with what the threads wait for.</summary>
+    public void EndStuck(ThreadRoster cast, SortedDictionary<int, ThreadStanding> standings)
+    {
+        foreach (var (thread, standing) in standings.Where(entry => entry.Value.Place?.Source == Source.Code))
+        {
+            var what = standing.WaitsFor == "a lock"
+                ? _quoter.QuoteReceiver(thread, cast.GetSite(thread))
+                : standing.WaitsFor;
+            var phrase = what.Length > 0 ? $"waits forever for {what}" : "loops forever";
+            transcript.AddEndlessWait(thread, phrase, standings);
+        }
+    }
+
+    /// <summary>Merges a call's start into its end, or returns true if other steps came between them.</summary>
+    private bool EndServiceCall(Position at)
+    {
+        if (!_serviceCalls.Remove(transcript.CurrentThread, out var call))
+        {
+            return false;
+        }
+
+        transcript.FindOpenLine(at.Place)?.Actions.RemoveAll(action => action.Weight == Importance.OpenCall);
+        return transcript.Lines.Count > call.Lines;
+    }
+
+    private void ReturnToCheck(Position from, Value result)
+    {
+        var phrase = result == Value.None ? "returns" : $"returns {values.Quote(result)}";
+        if (result != Value.None || transcript.CurrentCall is { IsAnnounced: false })
+        {
+            Add(from, Importance.Routine, phrase);
+        }
+
+        if (machine.GetCallStack().All(call => call.Code.Author != Author.Learner))
+        {
+            transcript.CurrentCall?.Outcome = phrase;
+            transcript.CurrentCall = null;
+        }
+    }
+
+    private string Quote(Position at) => _quoter.Quote(transcript.CurrentThread, at);
+
+    private void Add(Position at, Importance weight, string phrase, string outline = "")
+    {
+        transcript.Add(at, weight, phrase);
+        _outline.AddTurn(transcript.CurrentThread, outline);
+    }
+}

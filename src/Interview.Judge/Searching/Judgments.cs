@@ -1,0 +1,70 @@
+using System.Globalization;
+using Interview.Judge.Reading;
+using Interview.Judge.Running;
+
+namespace Interview.Judge.Searching;
+
+/// <summary>Creates judgments with their explanatory messages.</summary>
+internal static class Judgments
+{
+    private const int MaxLength = 500;
+
+    public static Judgment Refused(RefusedException refusal, Place? place) =>
+        new(Verdict.Refused, place is null ? refusal.Message : $"{Capitalize(FormatLine(place))}: {refusal.Message}")
+        {
+            Place = place,
+            IsUnsupported = refusal is UnsupportedException,
+        };
+
+    public static Judgment OverLimit(string what, Place? place) =>
+        new(
+            Verdict.Unknown,
+            $"{(place is null ? "The code" : Capitalize(FormatLine(place)))} {what}.") { Place = place };
+
+    public static Judgment OutOfBudget(BreadthFirstSearch search, Place? place)
+    {
+        var states = search.Graph.Count;
+        var seen = string.Create(
+            CultureInfo.InvariantCulture,
+            $"The judge reached its limit on {search.ReachedLimit} after {states:N0} states. None of them failed.");
+
+        // A search that has hardly branched has followed one thread all along.
+        if (states < 2 * search.Graph.GetPath(states - 1).Count && place is not null)
+        {
+            return new(Verdict.Unknown, $"{seen} Does the loop around {FormatLine(place)} ever end?") { Place = place };
+        }
+
+        var threads = search.MaxThreads > 4
+            ? $" With {search.MaxThreads} threads at once, each access to shared data multiplies the states, too."
+            : "";
+        return new(Verdict.Unknown, $"{seen} Look for a counter or a list that grows with each retry.{threads}");
+    }
+
+    public static Judgment Broken(Failure failure)
+    {
+        var text = failure.Message.Length > MaxLength ? failure.Message[..MaxLength] + "…" : failure.Message;
+        var where = failure.Place is null ? "" : $" on {FormatLine(failure.Place)}";
+        var message = failure.Error.Length > 0 ? $"`{failure.Error}`{where}{(text.Length > 0 ? $": {text}" : ".")}"
+            : text.Length > 0 ? text
+            : $"The `assert`{where} fails.";
+        return new(Verdict.Broken, message) { Place = failure.Place };
+    }
+
+    /// <summary>Creates the judgment for a stuck run, describing what each thread is doing.</summary>
+    public static Judgment Stuck(List<(string Name, ThreadStanding Standing)> threads)
+    {
+        // Omit the check's own thread, which is obviously waiting for the others.
+        var inCode = threads.FindAll(each => each.Standing.Place?.Source == Source.Code);
+        var sentences = (inCode.Count > 0 ? inCode : threads).Select(each => $"{each.Name} "
+            + (each.Standing.Status == ThreadStatus.Waiting ? $"waits for {each.Standing.WaitsFor}" : "loops forever")
+            + (each.Standing.Place is { Source: Source.Code } place ? $" on line {place.Line}." : "."));
+        var only = inCode.Count == 1 ? inCode[0].Standing.Place : null;
+        return new(Verdict.Stuck, string.Join(' ', sentences)) { Place = only };
+    }
+
+    public static string Capitalize(string text) =>
+        text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+
+    private static string FormatLine(Place? place) =>
+        $"line {place?.Line}{(place?.Source == Source.Check ? " of the check" : "")}";
+}

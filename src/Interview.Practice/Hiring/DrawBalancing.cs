@@ -1,0 +1,35 @@
+namespace Interview.Practice.Hiring;
+
+/// <summary>Evens out the difficulty of random draws by balancing them and adjusting total scores.</summary>
+internal static class DrawBalancing
+{
+    /// <summary>How many random draws are made for one candidate.</summary>
+    public const int Draws = 5;
+
+    /// <summary>The weight of a question's prior, in answers.</summary>
+    private const double PriorAnswers = 10;
+
+    /// <summary>The draw whose expected points are closest to the pool's average; of equal ones, the first.</summary>
+    public static T Balanced<T>(IEnumerable<T> draws, Func<T, double> expected, double average) =>
+        draws.MinBy(draw => Math.Round(Math.Abs(expected(draw) - average), 9))!;
+
+    /// <summary>The share of its points that a question is expected to give.</summary>
+    /// <param name="level">The level, from 1 to 5, which sets a prior of 80% down to 40%.</param>
+    /// <param name="answers">How many have answered it.</param>
+    /// <param name="share">Their mean share of its points.</param>
+    public static double Expected(int level, int answers, double share) =>
+        ((answers * share) + (PriorAnswers * (0.9 - (0.1 * level)))) / (answers + PriorAnswers);
+
+    /// <summary>How much easier each drawn question is than the others, as a share of its points.</summary>
+    /// <param name="answers">
+    /// Each answer's score fraction, minus that candidate's fraction on the common questions.
+    /// </param>
+    public static Dictionary<string, double> ComputeEase(IReadOnlyCollection<(string Question, double Lead)> answers)
+    {
+        var usual = answers.Select(answer => answer.Lead).DefaultIfEmpty().Average();
+        return answers.GroupBy(answer => answer.Question, answer => answer.Lead, StringComparer.Ordinal).ToDictionary(
+            leads => leads.Key,
+            leads => leads.Count() / (leads.Count() + PriorAnswers) * (leads.Average() - usual),
+            StringComparer.Ordinal);
+    }
+}

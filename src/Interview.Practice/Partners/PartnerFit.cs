@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+
+namespace Interview.Practice.Partners;
+
+/// <summary>Determines which users can be partners, and when. Topic preferences never block a match.</summary>
+/// <remarks>src/docs/reference/mocks.md has the rules of this folder in words.</remarks>
+internal static class PartnerFit
+{
+    private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    /// <summary>The minimum notice for two users who have no later time in common.</summary>
+    public static TimeSpan ShortNotice { get; } = TimeSpan.FromHours(2);
+
+    /// <summary>Determines whether two users may meet. A team's members never meet its candidates.</summary>
+    public static bool MayMeet(Seeker seeker, Seeker other) =>
+        seeker.Id != other.Id
+        && Share(seeker.Circles, other.Circles)
+        && !Share(seeker.Teams, other.Applications)
+        && !Share(other.Teams, seeker.Applications);
+
+    /// <summary>Returns the number of rounds that two users would have, or 0 if they're incompatible.</summary>
+    public static int CountRounds(Seeker seeker, Seeker other) =>
+        (seeker.Languages & other.Languages) != 0
+        && MayMeet(seeker, other)
+        && !seeker.Avoids.Contains(other.Id)
+        && !other.Avoids.Contains(seeker.Id)
+            ? (seeker.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && seeker.WantsToAnswer ? 1 : 0)
+            : 0;
+
+    /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
+    public static Offer? FindOffer(Seeker seeker, Seeker other, DateTimeOffset now)
+    {
+        if (CountRounds(seeker, other) is not (> 0 and var rounds)
+            || seeker.Free.Intersect(other.Free) is not { Periods: [_, ..] } both)
+        {
+            return null;
+        }
+
+        return (FindBest(both, rounds, now + GetNotice(seeker, other))
+            ?? FindBest(both, rounds, now + ShortNotice)) is { } slot
+            ? new Offer(seeker, other, slot) { LastStart = both.Periods.Last(time => time.Length >= Hour).End - Hour }
+            : null;
+    }
+
+    /// <summary>Returns an offer for each compatible partner, best first.</summary>
+    public static IEnumerable<Offer> FindOffers(Seeker seeker, IEnumerable<Seeker> others, DateTimeOffset now) =>
+        others.Select(other => FindOffer(seeker, other, now)).OfType<Offer>().OrderBy(offer => offer.Rank);
+
+    /// <summary>Returns the advance notice that two users need for a match.</summary>
+    public static TimeSpan GetNotice(Seeker seeker, Seeker other) =>
+        TimeSpan.FromHours(seeker.GetsEmails && other.GetsEmails ? 4 : 12);
+
+    /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
+    public static IEnumerable<Slot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>
+        from period in free.Periods
+        let rest = From(period, earliest)
+        from hours in Enumerable.Range(0, Math.Max(0, (int)rest.Length.TotalHours))
+        select Slot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
+
+    private static Slot? FindBest(FreeTime free, int rounds, DateTimeOffset earliest)
+    {
+        Slot? best = null;
+        foreach (var period in free.Periods)
+        {
+            var slot = Slot.Within(From(period, earliest), rounds);
+            best = slot?.Minutes > (best?.Minutes ?? 0) ? slot : best;
+        }
+
+        return best;
+    }
+
+    /// <summary>The rest of a period, from the next :00 or :30 of UTC on.</summary>
+    private static Period From(Period period, DateTimeOffset earliest)
+    {
+        var ticks = Math.Max(period.Start.UtcTicks, earliest.UtcTicks) + HalfHour.Ticks - 1;
+        return period with { Start = new DateTimeOffset(ticks - (ticks % HalfHour.Ticks), TimeSpan.Zero) };
+    }
+
+    /// <summary>Determines whether two arrays overlap. Uses a loop: 1,000 users mean a million calls.</summary>
+    private static bool Share<T>(ImmutableArray<T> some, ImmutableArray<T> others)
+    {
+        for (var place = 0; place < some.Length; place++)
+        {
+            if (others.Contains(some[place]))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

@@ -1,0 +1,28 @@
+namespace Interview.Practice.Partners;
+
+/// <summary>The matching rules for users queued for an immediate partner.</summary>
+internal static class QueueMatching
+{
+    /// <summary>The maximum wait before the app acts as the interviewer.</summary>
+    public static TimeSpan MaxWait { get; } = TimeSpan.FromMinutes(3);
+
+    /// <summary>The time that both users have to accept a match.</summary>
+    public static TimeSpan AcceptTimeout { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Returns the allowed level difference, which grows by one per minute of waiting.</summary>
+    public static int Reach(DateTimeOffset since, DateTimeOffset now) => Math.Max(0, (int)(now - since).TotalMinutes);
+
+    /// <summary>
+    /// The best partner in the line, or null. <see cref="Seeker.Since"/> is when each one got in line.
+    /// </summary>
+    public static Offer? Offer(Seeker seeker, IEnumerable<Seeker> line, DateTimeOffset now) =>
+        (from other in line
+         let rounds = PartnerFit.CountRounds(seeker, other)
+         where rounds > 0
+         let free = new FreeTime([new(now, now.AddHours(2))]).Without(seeker.Taken.Concat(other.Taken))
+         let slot = free.Periods is [var first, ..] && first.Start == now ? Slot.Within(first, rounds) : null
+         where slot is not null
+         select new Offer(seeker, other, slot.Value))
+        .Where(offer => offer.Gap <= Math.Min(Reach(seeker.Since, now), Reach(offer.Partner.Since, now)))
+        .MinBy(offer => offer.Rank);
+}

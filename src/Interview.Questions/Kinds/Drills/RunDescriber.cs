@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Net;
+using Interview.Simulation.Kernel;
+using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Scenarios;
+using Interview.Simulation.Scenarios.Drills;
+
+namespace Interview.Questions.Kinds.Drills;
+
+/// <summary>Describes runs in text, with a replay link.</summary>
+internal static class RunDescriber
+{
+    private const int MaxShown = 30;
+
+    /// <summary>A run of a drill: the settings that were changed, or the steps one by one.</summary>
+    public static RichText Describe(BreakDrill drill, RunId run, DrillQuestion question)
+    {
+        var words = drill.Refuse(run) is null ? DescribeParts(drill, run, question) : [$"A run of {run.Scenario}"];
+        var link = $"/scenarios/{Uri.EscapeDataString(run.Scenario)}?run={RunLink.Write(run)}";
+        var items = string.Concat(words.Select(word => $"<li>{WebUtility.HtmlEncode(word)}</li>"));
+        return new RichText(
+            $"<ol class=\"run-steps\">{items}</ol><p><a href=\"{WebUtility.HtmlEncode(link)}\">Play this run</a></p>",
+            string.Join('\n', words));
+    }
+
+    /// <summary>A count with its noun, such as "1 step".</summary>
+    public static string FormatCount(long number, string singular, string plural) => string.Create(
+        CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? singular : plural)}");
+
+    private static IEnumerable<string> DescribeParts(BreakDrill drill, RunId run, DrillQuestion question)
+    {
+        var parts = drill is RunDrill
+            ? DescribeSteps((IPlayableScenario)drill.Scenario, drill.Settings, run).Select(question.Phrases.Reword)
+            : DescribeChanges(drill, run, question.SettingWords);
+        var shown = parts.Take(MaxShown).ToList();
+        var rest = run.Choices.Length - MaxShown;
+        return rest > 0 ? shown.Append($"and {FormatCount(rest, "more step", "more steps")}") : shown;
+    }
+
+    private static IEnumerable<string> DescribeSteps(IPlayableScenario scenario, Settings settings, RunId run)
+    {
+        var playback = scenario.Steered(settings, []);
+        foreach (var choice in run.Choices)
+        {
+            yield return playback.Options.First(option => option.Choice == choice).Name;
+            playback.Choose(choice);
+        }
+    }
+
+    private static List<string> DescribeChanges(BreakDrill drill, RunId run, SettingWords named)
+    {
+        var settings = Settings.Read(drill.Scenario, run.Parameters).Settings;
+        var changes = drill.Scenario.Parameters
+            .Where(parameter => settings.Text(parameter.Name) != drill.Settings.Text(parameter.Name))
+            .Select(parameter => named.Describe(parameter, settings.Text(parameter.Name)))
+            .ToList();
+        return changes.Count > 0 ? changes : ["Nothing changed"];
+    }
+}

@@ -1,0 +1,67 @@
+namespace Interview.Simulation.Clusters.Protocols.Saga;
+
+/// <summary>A service's handlers for saga commands.</summary>
+internal sealed class SagaHandlers(SagaOptions options)
+{
+    public const int Succeeds = 2;
+    public const int Fails = 3;
+
+    public SagaService OnMessage(
+        int self, SagaService state, int from, in SagaMessage message, Effects<SagaMessage> effects)
+    {
+        switch (message.Kind)
+        {
+            case SagaMessageKind.Do when self == options.FailingStep:
+                effects.Send(from, new(SagaMessageKind.Refused, self));
+                return state;
+            case SagaMessageKind.Do when state.Effect != SagaEffect.Undone:
+                effects.Send(from, new(SagaMessageKind.Done, self));
+                return state.Effect == SagaEffect.Nothing
+                    ? state with { Effect = options.PendingStates ? SagaEffect.Pending : SagaEffect.Done }
+                    : state;
+            case SagaMessageKind.Undo when state.IsInForce:
+                return Attempt(self, state, effects);
+            case SagaMessageKind.Undo:
+                effects.Send(from, new(SagaMessageKind.Undone, self));
+                return state;
+            case SagaMessageKind.Confirm when state.IsInForce:
+                effects.Send(from, new(SagaMessageKind.Confirmed, self));
+                return state with { Effect = SagaEffect.Done };
+            case SagaMessageKind.Read:
+                effects.Send(from, new(SagaMessageKind.Seen, self, state.Effect));
+                return state;
+            default:
+                return state;
+        }
+    }
+
+    public static SagaService OnTimer(int self, SagaService state, int timer, Effects<SagaMessage> effects)
+    {
+        effects.CancelTimer(timer == Succeeds ? Fails : Succeeds);
+        effects.Send(0, new(timer == Succeeds ? SagaMessageKind.Undone : SagaMessageKind.UndoFailed, self));
+        return timer == Succeeds
+            ? state with { Effect = SagaEffect.Undone, IsUndoing = false }
+            : state with { Failures = state.Failures + 1, IsUndoing = false };
+    }
+
+    /// <summary>
+    /// Starts a compensation by racing two timers. Success takes a fixed time, and the failure timer's range is sized
+    /// to win with the configured probability. In an untimed run, either can win.
+    /// </summary>
+    private SagaService Attempt(int self, SagaService state, Effects<SagaMessage> effects)
+    {
+        if (state.IsUndoing)
+        {
+            return state;
+        }
+
+        effects.SetTimer(Succeeds, SagaOptions.AttemptMicroseconds, SagaOptions.AttemptMicroseconds);
+        if (options.CanFail(self) && state.Failures < options.MostFailures)
+        {
+            var span = Math.Min(SagaOptions.AttemptMicroseconds / options.FailureChance, int.MaxValue);
+            effects.SetTimer(Fails, 0, (long)Math.Round(span) - 1);
+        }
+
+        return state with { IsUndoing = true };
+    }
+}

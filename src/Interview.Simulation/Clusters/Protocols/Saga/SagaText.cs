@@ -1,0 +1,58 @@
+using Interview.Simulation.Traces;
+using static Interview.Simulation.InvariantText;
+
+namespace Interview.Simulation.Clusters.Protocols.Saga;
+
+/// <summary>Trace text for sagas.</summary>
+internal static class SagaText
+{
+    public static string DescribeMessage(in SagaMessage message) => message.Kind switch
+    {
+        SagaMessageKind.Do => Text($"\"do step {message.Step}\""),
+        SagaMessageKind.Done => Text($"that step {message.Step} is done"),
+        SagaMessageKind.Refused => Text($"that step {message.Step} cannot be done"),
+        SagaMessageKind.Undo => Text($"\"compensate step {message.Step}\""),
+        SagaMessageKind.Undone => Text($"that step {message.Step} is compensated"),
+        SagaMessageKind.UndoFailed => Text($"that the compensation of step {message.Step} failed"),
+        SagaMessageKind.Confirm => Text($"\"step {message.Step} is final\""),
+        SagaMessageKind.Confirmed => Text($"that step {message.Step} is marked as final"),
+        SagaMessageKind.Read => Text($"the question what step {message.Step} did"),
+        _ => Text($"\"{Format(message.Effect)}\""),
+    };
+
+    public static void DescribeState(SagaProcess state, ICollection<StateChange> into)
+    {
+        switch (state)
+        {
+            case SagaOrchestrator one:
+                into.Add(new StateChange("saga", Format(one.Stage)));
+                into.Add(new StateChange("step", one.IsOver ? "none" : Text($"{one.Step}")));
+                break;
+            case SagaService one:
+                into.Add(new StateChange("effect", Format(one.Effect)));
+                into.Add(new StateChange("failures", Text($"{one.Failures}")));
+                break;
+            default:
+                into.Add(new StateChange("acted", ((SagaReader)state).HasActed ? "yes" : "no"));
+                break;
+        }
+    }
+
+    private static string Format(SagaStage stage) => stage switch
+    {
+        SagaStage.Forward => "goes forward",
+        SagaStage.Backward => "goes back",
+        SagaStage.Confirming => "confirms",
+        SagaStage.Done => "all done",
+        SagaStage.Compensated => "all compensated",
+        _ => "given up",
+    };
+
+    private static string Format(SagaEffect effect) => effect switch
+    {
+        SagaEffect.Nothing => "nothing",
+        SagaEffect.Pending => "pending",
+        SagaEffect.Done => "done",
+        _ => "undone",
+    };
+}

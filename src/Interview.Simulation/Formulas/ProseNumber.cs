@@ -1,0 +1,59 @@
+using System.Globalization;
+
+namespace Interview.Simulation.Formulas;
+
+/// <summary>Culture-invariant number formatting for prose: <c>300,000</c>, <c>26.4%</c>.</summary>
+internal static class ProseNumber
+{
+    private const int MaxDecimals = 10;
+
+    /// <summary>The tolerance for floating-point equality.</summary>
+    private const double Tolerance = 1e-10;
+
+    /// <summary>Formats a count with thousands separators.</summary>
+    public static string Of(long count) => count.ToString("#,0", CultureInfo.InvariantCulture);
+
+    /// <summary>Formats a number with thousands separators and at most the given decimal places.</summary>
+    public static string Of(double number, int digits) => number.ToString(Format(digits), CultureInfo.InvariantCulture);
+
+    /// <summary>Formats a number with thousands separators and at most the given decimal places.</summary>
+    public static string Of(decimal number, int digits) =>
+        number.ToString(Format(digits), CultureInfo.InvariantCulture);
+
+    /// <summary>Formats a fraction such as 0.264 as <c>26.4%</c>, with at most the given decimal places.</summary>
+    public static string Percent(double share, int digits) => $"{Of(100 * share, digits)}%";
+
+    /// <summary>
+    /// Formats a number with one decimal place (<c>18.4</c>), or more if needed to show two significant digits or to
+    /// avoid rounding onto a limit.
+    /// </summary>
+    /// <param name="limits">Thresholds that the result must remain distinguishable from.</param>
+    public static string Rounded(double number, params ReadOnlySpan<double> limits)
+    {
+        var step = Math.Abs(number) / 10;
+        foreach (var limit in limits)
+        {
+            var distance = Math.Abs(number - limit);
+            step = distance > Tolerance ? Math.Min(step, distance) : step;
+        }
+
+        // Rounding to a step moves a number by half of it at most, so never as far as the nearest limit.
+        return Of(number, step == 0 ? 1 : Math.Clamp((int)Math.Ceiling(-Math.Log10(step)), 1, MaxDecimals));
+    }
+
+    /// <summary>Formats a fraction as a percentage, without rounding it to 100% or onto the limit.</summary>
+    /// <param name="share">The share, from 0 to 1.</param>
+    /// <param name="limit">The share that it is compared with.</param>
+    public static string RoundedPercent(double share, double limit) => $"{Rounded(100 * share, 100 * limit, 100)}%";
+
+    /// <summary>Formats a count with a singular or plural noun: <c>1 phone</c>, <c>2,500 phones</c>.</summary>
+    /// <param name="noun">The noun in the singular; its plural ends in s.</param>
+    public static string Count(long count, string noun) => Count(Of(count), noun);
+
+    /// <summary>Appends a singular or plural noun to a number: <c>1 minute</c>, <c>0.5 minutes</c>.</summary>
+    /// <param name="number">The formatted number.</param>
+    /// <param name="noun">The noun in the singular; its plural ends in s.</param>
+    public static string Count(string number, string noun) => $"{number} {noun}{(number == "1" ? "" : "s")}";
+
+    private static string Format(int digits) => $"#,0.{new string('#', digits)}";
+}

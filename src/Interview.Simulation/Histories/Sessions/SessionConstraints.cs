@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+
+namespace Interview.Simulation.Histories.Sessions;
+
+/// <summary>The constraints that session guarantees impose on the order of writes.</summary>
+/// <param name="operations">Reads and writes.</param>
+/// <param name="sources">
+/// The index of the write that each operation performs or reads, or -1 for a read of the initial value.
+/// </param>
+internal sealed class SessionConstraints(Operation<Request, string>[] operations, int[] sources)
+{
+    private const int First = -1;
+
+    /// <summary>Describes the shortest cycle of constraints, or returns empty if there is none.</summary>
+    public ImmutableArray<string> FindCycle(SessionGuarantee guarantee)
+    {
+        Demand[] demands = [.. DemandsOf(guarantee)];
+        var leaving = demands.ToLookup(demand => demand.Before);
+        var shortest = ImmutableArray<Demand>.Empty;
+        foreach (var demand in demands)
+        {
+            var way = demand.After == First ? [demand] : ShortestCycleFrom(demand, leaving);
+            shortest = shortest.IsEmpty || (way.Length > 0 && way.Length < shortest.Length) ? way : shortest;
+        }
+
+        return [.. shortest.Select(Explain)];
+    }
+
+    private IEnumerable<Demand> DemandsOf(SessionGuarantee guarantee)
+    {
+        var earlierIsWrite = guarantee is SessionGuarantee.ReadYourWrites or SessionGuarantee.MonotonicWrites;
+        var laterIsWrite = guarantee is SessionGuarantee.MonotonicWrites or SessionGuarantee.WritesFollowReads;
+        return
+            from earlier in Enumerable.Range(0, operations.Length)
+            from later in Enumerable.Range(0, operations.Length)
+            where IsAnswered(earlier, earlierIsWrite) && IsAnswered(later, laterIsWrite)
+            let operation = operations[earlier]
+            let other = operations[later]
+            where operation.Client == other.Client && operation.Return < other.Call
+            where laterIsWrite || operation.Input.Key == other.Input.Key
+            where sources[earlier] != First && (sources[earlier] != sources[later] || laterIsWrite)
+            select new Demand(sources[earlier], sources[later], earlier, later);
+    }
+
+    private bool IsAnswered(int operation, bool isWrite) =>
+        operations[operation].End == OperationEnd.Returned
+        && operations[operation].Input.Verb == (isWrite ? Verb.Write : Verb.Read);
+
+    /// <summary>Returns the shortest cycle that starts with a given constraint.</summary>
+    private static ImmutableArray<Demand> ShortestCycleFrom(Demand start, ILookup<int, Demand> leaving)
+    {
+        var ways = new Queue<ImmutableArray<Demand>>([[start]]);
+        var seen = new HashSet<int> { start.After };
+        while (ways.TryDequeue(out var way))
+        {
+            if (way[^1].After == start.Before)
+            {
+                return way;
+            }
+
+            foreach (var next in leaving[way[^1].After].Where(next => seen.Add(next.After)))
+            {
+                ways.Enqueue(way.Add(next));
+            }
+        }
+
+        return [];
+    }
+
+    private string Explain(Demand demand)
+    {
+        var (earlier, later) = (operations[demand.Earlier], operations[demand.Later]);
+        return demand.After == First
+            ? $"{Describe(earlier)} and later read {later.Input.Key} as it was before any write."
+            : $"{Describe(earlier)} and later {DescribeAction(later)}, so {Quote(demand.Before)} comes before "
+                + $"{Quote(demand.After)}.";
+    }
+
+    private static string Describe(Operation<Request, string> operation) =>
+        $"{operation.Client} {DescribeAction(operation)}";
+
+    private static string DescribeAction(Operation<Request, string> operation) => operation.Input.Verb == Verb.Write
+        ? $"wrote {operation.Input.Value} to {operation.Input.Key}"
+        : $"read {operation.Result} from {operation.Input.Key}";
+
+    private string Quote(int write) => $"\"{operations[write].Input}\"";
+
+    /// <summary>A constraint that one write precedes another, with the two session operations that imply it.</summary>
+    [StructLayout(LayoutKind.Auto)]
+    private readonly record struct Demand(int Before, int After, int Earlier, int Later);
+}

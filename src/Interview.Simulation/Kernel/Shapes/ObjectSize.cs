@@ -1,0 +1,112 @@
+using System.Runtime.CompilerServices;
+
+namespace Interview.Simulation.Kernel.Shapes;
+
+/// <summary>Adds up the bytes of the objects that a value refers to, as a 64-bit process lays them out.</summary>
+internal static class ObjectSize
+{
+    private const int Header = 16;
+
+    /// <summary>Up to here, it's cheaper to count a shared object twice than to find out that it's shared.</summary>
+    private const int LightBytes = 1_024;
+
+    private const int LightDepth = 32;
+
+    /// <summary>For each system or node, the objects that all its states may share.</summary>
+    private static readonly ConditionalWeakTable<object, HashSet<object>> Constants = [];
+
+    /// <summary>Estimates the total size of the objects that a value references, in bytes.</summary>
+    /// <param name="owner">The system or node that created the value.</param>
+    /// <param name="constant">Returns the root of the owner's shared objects, which aren't counted.</param>
+    public static int Measure<T, TOwner>(in T value, TOwner owner, Func<TOwner, object?> constant)
+        where TOwner : class
+    {
+        if (!RuntimeHelpers.IsReferenceOrContainsReferences<T>() || value is null)
+        {
+            return 0;
+        }
+
+        var (whole, bytes) = ((object)value, 0L);
+        if (!TryAddLight(whole, ref bytes, depth: 0))
+        {
+            bytes = Walk(whole, new(ReferenceEqualityComparer.Instance), ConstantsOf(owner, constant));
+        }
+
+        return (int)Math.Min(bytes, int.MaxValue / 2);
+    }
+
+    private static HashSet<object> ConstantsOf<TOwner>(TOwner owner, Func<TOwner, object?> constant)
+        where TOwner : class
+    {
+        if (!Constants.TryGetValue(owner, out var known))
+        {
+            known = new(ReferenceEqualityComparer.Instance);
+            Walk(constant(owner), known, skipped: []);
+            Constants.AddOrUpdate(owner, known);
+        }
+
+        return known;
+    }
+
+    private static bool TryAddLight(object? value, ref long bytes, int depth)
+    {
+        if (value is null)
+        {
+            return true;
+        }
+
+        var shape = Shape.Of(value.GetType());
+        bytes += ShallowSize(value, shape);
+        var isLight = bytes <= LightBytes && depth < LightDepth;
+        for (var i = 0; isLight && i < shape.Links.Length; i++)
+        {
+            isLight = TryAddLight(shape.Links[i].GetValue(value), ref bytes, depth + 1);
+        }
+
+        if (isLight && shape.HasLinkedItems)
+        {
+            foreach (var item in (Array)value)
+            {
+                isLight = isLight && TryAddLight(item, ref bytes, depth + 1);
+            }
+        }
+
+        return isLight;
+    }
+
+    private static long Walk(object? root, HashSet<object> met, HashSet<object> skipped)
+    {
+        var (open, bytes) = (new Stack<object?>([root]), 0L);
+        while (open.TryPop(out var value))
+        {
+            if (value is null || (value is not ValueType && (skipped.Contains(value) || !met.Add(value))))
+            {
+                continue;
+            }
+
+            var shape = Shape.Of(value.GetType());
+            bytes += ShallowSize(value, shape);
+            foreach (var link in shape.Links)
+            {
+                open.Push(link.GetValue(value));
+            }
+
+            foreach (var item in shape.HasLinkedItems ? (Array)value : Array.Empty<object>())
+            {
+                open.Push(item);
+            }
+        }
+
+        return bytes;
+    }
+
+    /// <summary>Returns an object's shallow size, or 0 for a struct, which is counted with its container.</summary>
+    private static long ShallowSize(object value, Shape shape) => shape.IsValue ? 0 : Rounded(value switch
+    {
+        string text => Header + 6 + (2L * text.Length),
+        Array array => Header + 8 + (array.LongLength * shape.ItemBytes),
+        _ => Header + Math.Max(shape.Bytes, 8),
+    });
+
+    private static long Rounded(long bytes) => (bytes + 7) & ~7;
+}

@@ -1,0 +1,48 @@
+using Interview.Simulation.Kernel.Commands;
+
+namespace Interview.Simulation.Scenarios.LeaseAndFence;
+
+/// <summary>Display text for the states and disabled commands of <see cref="LeaseSystem"/>.</summary>
+internal static class LeaseText
+{
+    public static string Describe(HolderStep step) => step switch
+    {
+        HolderStep.Waits => "waits for the lease",
+        HolderStep.Paused => "paused",
+        HolderStep.Written or HolderStep.Done => "done",
+        HolderStep.Stuck => "waits for an answer",
+        HolderStep.Crashed => "crashed",
+        _ => "runs",
+    };
+
+    /// <summary>Describes a stored value by naming the client that wrote it.</summary>
+    public static string ValueOf(string? writer) => writer is null ? "no value yet" : $"the value of {writer}";
+
+    public static string Time(long atMs) => $"{LeaseAndFenceScenario.Text(atMs)} s";
+
+    public static IEnumerable<GuardedCommand<LeaseState>> WhyNotA(LeaseState state, long due) => state.A switch
+    {
+        HolderStep.Paused =>
+            [Not("A writes", $"A is paused until {Time(due)}: it can't tell whether its lease has expired.", state)],
+        HolderStep.Crashed => [Not("A writes", "A has crashed.", state)],
+        HolderStep.Works or HolderStep.Resumed => [Not("A writes", "Something else has to happen first.", state)],
+        _ => [],
+    };
+
+    public static IEnumerable<GuardedCommand<LeaseState>> WhyNotB(LeaseState state, long due) => state.B switch
+    {
+        HolderStep.Waits =>
+        [
+            Not(
+                $"B acquires the lease with token {LeaseStory.TokenOfB}",
+                $"A's lease lasts until {Time(due)}.",
+                state),
+        ],
+        HolderStep.Works => [Not("B writes", $"B is processing what it read until {Time(due)}.", state)],
+        HolderStep.Crashed => [Not("B writes", "B has crashed.", state)],
+        _ => [],
+    };
+
+    private static GuardedCommand<LeaseState> Not(string name, string reason, LeaseState state) =>
+        new(name, reason, state, _ => { });
+}

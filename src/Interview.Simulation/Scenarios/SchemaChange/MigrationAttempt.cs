@@ -1,0 +1,33 @@
+namespace Interview.Simulation.Scenarios.SchemaChange;
+
+/// <summary>One ALTER TABLE attempt in <c>schema-change</c>, and the requests that it blocks.</summary>
+/// <param name="StartMs">When it asks for its lock, in milliseconds.</param>
+/// <param name="EndMs">When it gives up or is done, in milliseconds.</param>
+/// <param name="GetsLock">Whether it gets its lock.</param>
+/// <param name="Rate">The requests per second that use the table.</param>
+internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock, int Rate)
+{
+    private const long Second = 1000;
+
+    /// <summary>The zero-based number of the first blocked request.</summary>
+    public long First => FirstFrom(StartMs);
+
+    /// <summary>How many requests wait.</summary>
+    public long Waiting => FirstFrom(EndMs) - First;
+
+    /// <summary>The first blocked request's wait in seconds, or 0 if no request is blocked.</summary>
+    public Fraction LongestWait =>
+        Waiting == 0 ? Fraction.Of(0, 1) : Fraction.Of((EndMs * Rate) - (First * Second), Second * Rate);
+
+    /// <summary>Returns a blocked request's arrival time, in microseconds.</summary>
+    /// <param name="place">The request's zero-based position in the queue.</param>
+    public long ArrivesAtMicroseconds(long place) => (First + place) * Second * Second / Rate;
+
+    /// <summary>Returns the seconds from the start of the attempt to a blocked request's arrival.</summary>
+    /// <param name="place">The request's zero-based position in the queue.</param>
+    public Fraction SecondsUntil(long place) =>
+        Fraction.Of(((First + place) * Second) - (StartMs * Rate), Second * Rate);
+
+    /// <summary>Returns the number of the first request that arrives at or after the given time.</summary>
+    private long FirstFrom(long atMs) => ((atMs * Rate) + Second - 1) / Second;
+}
