@@ -10,7 +10,8 @@ var known = KnownMeasurements.All.Select(item => item.Name).ToArray();
 if (chosen.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
 {
     Console.Error.WriteLine($"There is no measurement \"{unknown}\". There are: "
-        + $"{string.Join(", ", known)}, and {KnownMeasurements.Load} for the first {KnownMeasurements.LoadTests.Length}.");
+        + $"{string.Join(", ", known)}, and {KnownMeasurements.Load} for the first "
+        + $"{KnownMeasurements.LoadTests.Length}.");
     return 1;
 }
 

@@ -16,7 +16,8 @@ public sealed class DatabaseCommandTests(EmptyMachine machine)
 
         Assert.Equal((1, ""), (ended.ExitCode, ended.Output));
         Assert.StartsWith(
-            $"'{Path.Combine(machine.WorkFolder, file)}' cannot be copied to '{Path.Combine(machine.WorkFolder, "copy.db")}'",
+            $"'{Path.Combine(machine.WorkFolder, file)}' cannot be copied to "
+            + $"'{Path.Combine(machine.WorkFolder, "copy.db")}'",
             ended.Error,
             StringComparison.Ordinal);
     }

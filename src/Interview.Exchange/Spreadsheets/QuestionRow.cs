@@ -82,7 +82,8 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         }
 
         var correct = FindCorrect(style) ?? throw new UnreadableException(
-            $"Its answer, {ImportCollector.QuoteName(Answer)}, matches no option. Answers are read as {AnswerKey.Describe(style)}.");
+            $"Its answer, {ImportCollector.QuoteName(Answer)}, matches no option. Answers are read as "
+            + $"{AnswerKey.Describe(style)}.");
         return AnswerKey.RemoveLetters(Options)
             .Select((text, index) => new ItemPart(Convert(text), correct.Contains(index)))
             .Concat(wrong);

@@ -22,7 +22,8 @@ internal static class GuideHeadings
         [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
 
     private static readonly string Advice =
-        $"The headings of a guide are {FormatList(ShortHeadings)}, in this order. The last may also be \"## {AvoidInFull}\". "
+        $"The headings of a guide are {FormatList(ShortHeadings)}, in this order. The last may also be \"## "
+        + $"{AvoidInFull}\". "
         + $"A long guide also has {FormatList(LongOnlyHeadings)} before \"## {Say}\".";
 
     /// <summary>Whether a guide has a section that only long ones have.</summary>

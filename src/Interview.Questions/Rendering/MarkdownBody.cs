@@ -10,7 +10,7 @@ namespace Interview.Questions.Rendering;
 
 /// <summary>A parsed Markdown document. All of the bank's text is rendered through this class.</summary>
 /// <remarks>
-/// Raw HTML is escaped, custom attributes aren't supported, and <see cref="MarkdownSanitizer"/> sanitizes the whole tree before
+/// Raw HTML is escaped, custom attributes aren't supported, and <see cref="MarkdownSanitizer"/> cleans the tree before
 /// rendering.
 /// </remarks>
 internal sealed class MarkdownBody

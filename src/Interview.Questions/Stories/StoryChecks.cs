@@ -93,7 +93,8 @@ internal static class StoryChecks
 
         if (situation.Stage.Any(row => row.Nodes.Length > (row.IsCircle ? MaxCircleNodes : MaxRowNodes)))
         {
-            yield return ("a row is too long.", $"A row has up to {MaxRowNodes} nodes, a circle up to {MaxCircleNodes}.");
+            yield return ("a row is too long.",
+                $"A row has up to {MaxRowNodes} nodes, a circle up to {MaxCircleNodes}.");
         }
 
         foreach (var name in situation.Moments.SelectMany(moment => moment.Actions).SelectMany(ListNames)

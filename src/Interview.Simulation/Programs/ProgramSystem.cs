@@ -184,7 +184,8 @@ public sealed class ProgramSystem
     /// <summary>Describes how a final state violates the postcondition.</summary>
     internal string Broken(ProgramState state) => _broken?.Invoke(state) ?? (Program.Promise.IsEmpty
         ? $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on."
-        : $"The promise that {ProgramText.Format(Program.Promise)} is broken: {string.Join(", ", PromisedValues(state))}.");
+        : $"The promise that {ProgramText.Format(Program.Promise)} is broken: "
+            + $"{string.Join(", ", PromisedValues(state))}.");
 
     internal static Sequence<long> Zeros(int count) => Sequence.Repeat(count, 0L);
 

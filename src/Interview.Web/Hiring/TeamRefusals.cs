@@ -1,4 +1,4 @@
-using System.Collections.Frozen;
+using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
@@ -18,82 +18,81 @@ namespace Interview.Web.Hiring;
 /// <summary>Explains why a command on a team's data was refused, for pages and the API.</summary>
 internal static class TeamRefusals
 {
-    private static readonly FrozenDictionary<TeamOutcome, string> Messages = new Dictionary<TeamOutcome, string>
+    [SuppressMessage("Design", "MA0051", Justification = "It's a table with one message for each outcome.")]
+    public static string DescribeForTeam(TeamOutcome refusal) => refusal switch
     {
-        [TeamOutcome.Withdrawn] = "This invitation was withdrawn. Give the candidate a new link first.",
-        [TeamOutcome.DataDeleted] = "This candidate withdrew by deleting their data.",
-        [TeamOutcome.NotStarted] = "This candidate hasn't started yet.",
-        [TeamOutcome.AlreadyStarted] = "This candidate has already started.",
-        [TeamOutcome.StillRunning] = "This attempt is running. You can add time in the list of invitations.",
-        [TeamOutcome.AlreadyFinished] = "This attempt has ended. You can reopen it in the candidate's report.",
-        [TeamOutcome.AlreadyDecided] = "First change the decision to “Not decided yet”.",
-        [TeamOutcome.InvalidMinutes] = $"Enter 0 to {Candidates.MaxExtraMinutes} minutes.",
-        [TeamOutcome.InvalidDeadline] =
+        TeamOutcome.Withdrawn => "This invitation was withdrawn. Give the candidate a new link first.",
+        TeamOutcome.DataDeleted => "This candidate withdrew by deleting their data.",
+        TeamOutcome.NotStarted => "This candidate hasn't started yet.",
+        TeamOutcome.AlreadyStarted => "This candidate has already started.",
+        TeamOutcome.StillRunning => "This attempt is running. You can add time in the list of invitations.",
+        TeamOutcome.AlreadyFinished => "This attempt has ended. You can reopen it in the candidate's report.",
+        TeamOutcome.AlreadyDecided => "First change the decision to “Not decided yet”.",
+        TeamOutcome.InvalidMinutes => $"Enter 0 to {Candidates.MaxExtraMinutes} minutes.",
+        TeamOutcome.InvalidDeadline =>
             "The deadline has to be in the future, between the assessment's opening and closing times.",
-        [TeamOutcome.InvalidPerson] = "Each person needs a valid name and email address.",
-        [TeamOutcome.InvalidChoice] = "That option isn't available. Reload the page, and choose again.",
-        [TeamOutcome.EditConflict] = "Someone else changed this in the meantime. Read it again, then decide.",
-        [TeamOutcome.InvalidTeamName] =
+        TeamOutcome.InvalidPerson => "Each person needs a valid name and email address.",
+        TeamOutcome.InvalidChoice => "That option isn't available. Reload the page, and choose again.",
+        TeamOutcome.EditConflict => "Someone else changed this in the meantime. Read it again, then decide.",
+        TeamOutcome.InvalidTeamName =>
             $"Give your team a name of up to {Organizations.MaxNameLength} characters, without a link.",
-        [TeamOutcome.TooManyTeams] =
+        TeamOutcome.TooManyTeams =>
             $"You can own up to {Organizations.MaxOwned} teams. Hand one over to a colleague first.",
-        [TeamOutcome.LastOwner] = "A team needs an owner. Make someone else an owner first.",
-        [TeamOutcome.UnverifiedDomain] = "Sign in with your company account for this domain first.",
-        [TeamOutcome.InvalidTitle] = $"Enter a title of up to {QuestionSets.MaxTitleLength} characters.",
-        [TeamOutcome.SetHasErrors] = "This question set has errors. Fix them in the editor first.",
-        [TeamOutcome.InvalidQuestionId] = "Each question needs a valid ID of its own.",
-        [TeamOutcome.InvalidExercise] = "A coding exercise didn't pass its checks.",
-        [TeamOutcome.TooManyQuestions] =
+        TeamOutcome.LastOwner => "A team needs an owner. Make someone else an owner first.",
+        TeamOutcome.UnverifiedDomain => "Sign in with your company account for this domain first.",
+        TeamOutcome.InvalidTitle => $"Enter a title of up to {QuestionSets.MaxTitleLength} characters.",
+        TeamOutcome.SetHasErrors => "This question set has errors. Fix them in the editor first.",
+        TeamOutcome.InvalidQuestionId => "Each question needs a valid ID of its own.",
+        TeamOutcome.InvalidExercise => "A coding exercise didn't pass its checks.",
+        TeamOutcome.TooManyQuestions =>
             $"A team can have up to {Numbers.FormatCount(OwnQuestions.MaxQuestions)} questions.",
-        [TeamOutcome.ApprovalRequired] = "A second person on your team has to approve this first.",
-        [TeamOutcome.SelfApproval] = "You can't approve your own work. Ask a colleague to review it.",
-        [TeamOutcome.StepNotAllowed] = "That step is no longer available to you. Reload the page to see the status.",
-        [TeamOutcome.CommentRequired] = "Write a comment first.",
-        [TeamOutcome.CommentTooLong] =
+        TeamOutcome.ApprovalRequired => "A second person on your team has to approve this first.",
+        TeamOutcome.SelfApproval => "You can't approve your own work. Ask a colleague to review it.",
+        TeamOutcome.StepNotAllowed => "That step is no longer available to you. Reload the page to see the status.",
+        TeamOutcome.CommentRequired => "Write a comment first.",
+        TeamOutcome.CommentTooLong =>
             $"A comment can have up to {Numbers.FormatCount(TeamItems.MaxCommentLength)} characters.",
-        [TeamOutcome.InvalidTerms] = "The assessment's settings aren't valid.",
-        [TeamOutcome.RulesLocked] = "These settings can't be saved. Once a candidate has started, the time limit, "
+        TeamOutcome.InvalidTerms => "The assessment's settings aren't valid.",
+        TeamOutcome.RulesLocked => "These settings can't be saved. Once a candidate has started, the time limit, "
             + "what they may use, and what's recorded are locked.",
-        [TeamOutcome.InvalidCandidateLimit] =
+        TeamOutcome.InvalidCandidateLimit =>
             $"Enter a limit from 1 to {Numbers.FormatCount(Assessments.MaxPublicCandidates)}.",
-        [TeamOutcome.TooMuchEvidence] = "This attempt has reached its limit of recorded events.",
-        [TeamOutcome.UnconfirmedEmail] = "Confirm your email address first.",
-        [TeamOutcome.TooManySamples] = $"You can send up to {InvitationEmails.SamplesPerDay} tests a day.",
-        [TeamOutcome.InvalidMessage] =
+        TeamOutcome.TooMuchEvidence => "This attempt has reached its limit of recorded events.",
+        TeamOutcome.UnconfirmedEmail => "Confirm your email address first.",
+        TeamOutcome.TooManySamples => $"You can send up to {InvitationEmails.SamplesPerDay} tests a day.",
+        TeamOutcome.InvalidMessage =>
             $"Write a message of up to {Numbers.FormatCount(DecisionMessages.MaxMessageLength)} characters, "
             + "without a link.",
-        [TeamOutcome.TooManyDecisionEmails] =
+        TeamOutcome.TooManyDecisionEmails =>
             $"You can email up to {Numbers.FormatCount(InvitationEmails.PerDay)} decisions a day.",
-        [TeamOutcome.InvalidEstimate] = $"Enter an estimate from 0 to {EstimateOverview.OutOf}.",
-        [TeamOutcome.EstimatesComplete] = "You've finished your estimates. You can change them, but not withdraw them.",
-        [TeamOutcome.InvalidPassingScore] = "Enter a passing score above 0 and up to the maximum score.",
-        [TeamOutcome.GradeNotNeeded] = "This answer doesn't need another grade.",
-        [TeamOutcome.InvalidGrades] = "Grade each written answer against its rubric.",
-        [TeamOutcome.AlreadySubmitted] = "You've already submitted this form.",
-        [TeamOutcome.StillJudging] = "This candidate's code is still being tested. Try again in a moment.",
-        [TeamOutcome.InvalidSelection] = $"Select 1 to {Candidates.PageSize} candidates.",
-        [TeamOutcome.InvalidDecisionReason] =
+        TeamOutcome.InvalidEstimate => $"Enter an estimate from 0 to {EstimateOverview.OutOf}.",
+        TeamOutcome.EstimatesComplete => "You've finished your estimates. You can change them, but not withdraw them.",
+        TeamOutcome.InvalidPassingScore => "Enter a passing score above 0 and up to the maximum score.",
+        TeamOutcome.GradeNotNeeded => "This answer doesn't need another grade.",
+        TeamOutcome.InvalidGrades => "Grade each written answer against its rubric.",
+        TeamOutcome.AlreadySubmitted => "You've already submitted this form.",
+        TeamOutcome.StillJudging => "This candidate's code is still being tested. Try again in a moment.",
+        TeamOutcome.InvalidSelection => $"Select 1 to {Candidates.PageSize} candidates.",
+        TeamOutcome.InvalidDecisionReason =>
             $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.",
-        [TeamOutcome.InvalidCorrectionReason] = $"Enter a reason of up to {Corrections.MaxReasonLength} characters.",
-        [TeamOutcome.InvalidCorrection] = "This correction doesn't apply to the question as it's scored now.",
-        [TeamOutcome.NotLatestCorrection] = "You can undo only a question's latest correction.",
-        [TeamOutcome.InvalidInterview] = "Use the link to a finished interview that you held with this candidate.",
-        [TeamOutcome.AlreadyAttached] = "This interview is already in a report.",
-        [TeamOutcome.NotesTooLong] =
+        TeamOutcome.InvalidCorrectionReason => $"Enter a reason of up to {Corrections.MaxReasonLength} characters.",
+        TeamOutcome.InvalidCorrection => "This correction doesn't apply to the question as it's scored now.",
+        TeamOutcome.NotLatestCorrection => "You can undo only a question's latest correction.",
+        TeamOutcome.InvalidInterview => "Use the link to a finished interview that you held with this candidate.",
+        TeamOutcome.AlreadyAttached => "This interview is already in a report.",
+        TeamOutcome.NotesTooLong =>
             $"Notes can have up to {Numbers.FormatCount(CandidateInterviews.MaxNotesLength)} characters.",
-        [TeamOutcome.TooManyOpeners] = $"Check up to {Openers.MaxCount} answers.",
-        [TeamOutcome.InvalidLifetime] = $"A link can last 1 to {ReportLinks.MaxDays} days.",
-        [TeamOutcome.InvalidKeyName] = $"Enter a name of up to {ApiKeys.MaxNameLength} characters.",
-        [TeamOutcome.InvalidScopes] = "Choose what the key can do.",
-        [TeamOutcome.TooManyKeys] = $"A team can have up to {ApiKeys.MaxKeys} API keys. Revoke one first.",
-        [TeamOutcome.InvalidUrl] =
+        TeamOutcome.TooManyOpeners => $"Check up to {Openers.MaxCount} answers.",
+        TeamOutcome.InvalidLifetime => $"A link can last 1 to {ReportLinks.MaxDays} days.",
+        TeamOutcome.InvalidKeyName => $"Enter a name of up to {ApiKeys.MaxNameLength} characters.",
+        TeamOutcome.InvalidScopes => "Choose what the key can do.",
+        TeamOutcome.TooManyKeys => $"A team can have up to {ApiKeys.MaxKeys} API keys. Revoke one first.",
+        TeamOutcome.InvalidUrl =>
             $"Enter a URL that starts with https:// and has up to {WebhookEndpoints.MaxUrlLength} characters.",
-        [TeamOutcome.TooManyWebhooks] =
+        TeamOutcome.TooManyWebhooks =>
             $"A team can have up to {WebhookEndpoints.MaxEndpoints} webhooks. Remove one first.",
-    }.ToFrozenDictionary();
-
-    public static string DescribeForTeam(TeamOutcome refusal) =>
-        Messages.GetValueOrDefault(refusal, "This is no longer available to you. Reload the page.");
+        _ => "This is no longer available to you. Reload the page.",
+    };
 
     /// <summary>Explains a refused decision on several candidates, where one of them can be the cause.</summary>
     public static string DescribeForSelection(TeamOutcome refusal) => refusal switch

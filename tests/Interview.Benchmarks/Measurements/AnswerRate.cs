@@ -53,7 +53,8 @@ internal static class AnswerRate
         var (rate, worst) = (all.Length / seconds, all.Quantile(1));
         return new Figure(
             $"durable answers, {count} writers, SQLite",
-            $"{rate:N0} a second; p50 {all.Quantile(0.5):0.0} ms, p99 {all.Quantile(0.99):0.0} ms, worst {worst:0.0} ms",
+            $"{rate:N0} a second; p50 {all.Quantile(0.5):0.0} ms, p99 {all.Quantile(0.99):0.0} ms, worst "
+            + $"{worst:0.0} ms",
             Goal.AtLeast(rate, 10_000, "a second"),
             Goal.AtMost(worst, 100, "ms", "worst"));
     }

@@ -41,7 +41,8 @@ internal static class ScenarioSpeed
         var slowest = scenarios.MaxBy(scenario => scenario.Ms);
         return new Figure(
             $"{scenarios.Length} scenarios, {what}",
-            $"median {scenarios.Select(scenario => scenario.Ms).Quantile(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
+            $"median {scenarios.Select(scenario => scenario.Ms).Quantile(0.5):0.0} ms, slowest "
+            + $"{slowest.Ms:0.0} ms ({slowest.Id})",
             Goal.AtMost(slowest.Ms, MaxMs, "ms"));
     }
 

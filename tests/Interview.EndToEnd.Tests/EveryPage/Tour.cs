@@ -132,7 +132,8 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         var quiz = Repository.MainQuiz;
         var asked = quiz with { Sections = [quiz.Sections[0] with { Questions = [question] }] };
-        return $"/quiz/{quiz.Slug}/{await GetService<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel)}";
+        var session = await GetService<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel);
+        return $"/quiz/{quiz.Slug}/{session}";
     }
 
     private async Task Rehearse()

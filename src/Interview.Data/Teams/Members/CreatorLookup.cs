@@ -8,7 +8,10 @@ namespace Interview.Data.Teams.Members;
 internal sealed class CreatorLookup
 {
     private static readonly List<TeamAction> CreationActions =
-        [TeamAction.InvitedMember, TeamAction.CreatedKey, TeamAction.SharedReport, TeamAction.AddedWebhook, TeamAction.SetJoinRule];
+    [
+        TeamAction.InvitedMember, TeamAction.CreatedKey, TeamAction.SharedReport, TeamAction.AddedWebhook,
+        TeamAction.SetJoinRule,
+    ];
 
     private readonly ILookup<Guid, CreationEntry> _entries;
 

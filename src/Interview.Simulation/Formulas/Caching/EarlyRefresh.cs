@@ -34,7 +34,8 @@ public sealed record EarlyRefresh
         return new(chance,
         [
             new("A request refreshes the value when -beta x delta x ln(random) is at least the time that remains.",
-                $"exp(-{Figure.Format(remainingSeconds)} / ({Figure.Format(Beta)} x {Figure.Format(ComputeSeconds)})) = "
+                $"exp(-{Figure.Format(remainingSeconds)} / ({Figure.Format(Beta)} x "
+                + $"{Figure.Format(ComputeSeconds)})) = "
                 + $"{Figure.Format(chance)}"),
         ]);
     }

@@ -34,7 +34,8 @@ public static class PhiAccrual
         return new(phi,
         [
             new("How many standard deviations the silence exceeds the mean interval by.",
-                $"y = ({Figure.Format(elapsed)} - {Figure.Format(mean)}) / {Figure.Format(deviation)} = {Figure.Format(y)}"),
+                $"y = ({Figure.Format(elapsed)} - {Figure.Format(mean)}) / {Figure.Format(deviation)} = "
+                + $"{Figure.Format(y)}"),
             new("A logistic curve approximates the normal distribution.",
                 $"e = exp(-y (1.5976 + 0.070566 y^2)) = exp({Figure.Format(-x)})"),
             new("Phi is the negative logarithm of the probability that a heartbeat arrives even later.",
@@ -54,7 +55,8 @@ public static class PhiAccrual
         return new(phi,
         [
             new("The chance that a heartbeat arrives even later is exp(-t / m).",
-                $"phi = t / (m ln 10) = {Figure.Format(elapsed)} / ({Figure.Format(mean)} x 2.302585) = {Figure.Format(phi)}"),
+                $"phi = t / (m ln 10) = {Figure.Format(elapsed)} / ({Figure.Format(mean)} x 2.302585) = "
+                + $"{Figure.Format(phi)}"),
         ]);
     }
 
@@ -73,7 +75,8 @@ public static class PhiAccrual
         return new(silence,
         [
             new("Phi grows linearly with the silence.",
-                $"t = phi m ln 10 = {Figure.Format(threshold)} x {Figure.Format(mean)} x 2.302585 = {Figure.Format(silence)}"),
+                $"t = phi m ln 10 = {Figure.Format(threshold)} x {Figure.Format(mean)} x 2.302585 = "
+                + $"{Figure.Format(silence)}"),
         ]);
     }
 }

@@ -57,7 +57,8 @@ public sealed record ServerPoolQueue
             [
                 new(
                     "The offered load: how many servers it would keep busy.",
-                    $"a = lambda / mu = {Figure.Format(ArrivalRate)} / {Figure.Format(ServiceRate)} = {Figure.Format(load)}"),
+                    $"a = lambda / mu = {Figure.Format(ArrivalRate)} / {Figure.Format(ServiceRate)} = "
+                    + $"{Figure.Format(load)}"),
                 new(
                     "Erlang B, computed recursively: the chance that all servers are busy if there's no queue.",
                     $"B({Servers}, {Figure.Format(load)}) = {Figure.Format(blocked)}"),

@@ -39,7 +39,8 @@ public sealed record ErrorBudget
             return new(minutes,
             [
                 new("The downtime that the SLO allows in the window.",
-                    $"(1 - {Figure.Format(Objective)}) x {WindowDays} x {MinutesPerDay} min = {Figure.Format(minutes)} min"),
+                    $"(1 - {Figure.Format(Objective)}) x {WindowDays} x {MinutesPerDay} min = "
+                    + $"{Figure.Format(minutes)} min"),
             ]);
         }
     }

@@ -44,7 +44,8 @@ public sealed record FanOut
                 ? new("The request is fast only if every call is.",
                     $"1 - (1 - p)^n = 1 - (1 - {Figure.Format(Slow)})^{Calls} = {Figure.Format(chance)}")
                 : new($"The request is fast if at most {Spare} of its calls {(Spare == 1 ? "is" : "are")} slow.",
-                    $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = {Figure.Format(chance)} "
+                    $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = "
+                    + $"{Figure.Format(chance)} "
                     + $"with p = {Figure.Format(Slow)}")]);
         }
     }

@@ -91,7 +91,8 @@ internal sealed class Contradiction
                 if (Needs(later) is { } value && Leaves(earlier) is { } other && other != value
                     && !CanBeStored(value, later, earlier.Call))
                 {
-                    return $"{DescribePast(later)} after {DescribeEarlier(earlier)}, and nothing wrote {value} in between.";
+                    return $"{DescribePast(later)} after {DescribeEarlier(earlier)}, and nothing wrote "
+                        + $"{value} in between.";
                 }
             }
         }

@@ -104,7 +104,8 @@ internal sealed class EventPairs
             ":dequeue" => new Request(Verb.Dequeue, key),
             _ => throw _text.Fault(
                 entry.At,
-                $"\"{entry.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, :dequeue, :get, :put "
+                $"\"{entry.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, "
+                + ":dequeue, :get, :put "
                 + "and :append."),
         };
     }

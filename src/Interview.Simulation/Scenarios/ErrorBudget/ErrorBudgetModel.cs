@@ -110,7 +110,8 @@ internal sealed class ErrorBudgetModel
             Number.ToFactValue(Left, 3),
             new FormulaStep(
                 "The budget minus what the incident and the dependencies use.",
-                $"{Figure.Format(Minutes.Value)} - {Figure.Format(Used.Value)} - {Figure.Format(UsedByDependencies.Value)} = "
+                $"{Figure.Format(Minutes.Value)} - {Figure.Format(Used.Value)} - "
+                + $"{Figure.Format(UsedByDependencies.Value)} = "
                 + Figure.Format(Left)));
     }
 

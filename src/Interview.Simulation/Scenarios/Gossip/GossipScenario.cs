@@ -129,7 +129,8 @@ public sealed class GossipScenario : IScenario
                 $"min({settings.Whole(Fanout)}, {nodes} - 1) = {contacts}"))
             .Verdict(
                 InTime, sure <= deadline,
-                $"After {ProseNumber.Count(deadline, "round")}, all nodes know with a chance of {FormatChance(chance)}; 99% "
+                $"After {ProseNumber.Count(deadline, "round")}, all nodes know with a chance of "
+                + $"{FormatChance(chance)}; 99% "
                 + $"takes {ProseNumber.Count(sure, "round")}, and the mean is {Figure.Format(mean.Value, 2)}.")
             .Verdict(
                 LoadConstant, holds: true,

@@ -73,7 +73,8 @@ internal sealed class HealthChecksModel
     public bool Holds =>
         ErrorShare.Numerator * _objective.Denominator <= _objective.Numerator * ErrorShare.Denominator;
 
-    public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the {Figure.Format(Detection)} s "
+    public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the "
+        + $"{Figure.Format(Detection)} s "
         + $"until it is removed. Clients see {FormatCount(Visible, "error")}, {ErrorShareText} of the "
         + $"{ProseNumber.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
         + $"the {Percent(_objective)} allowed.";

@@ -112,7 +112,8 @@ internal sealed class HeartbeatsModel
         var alarms = BetweenAlarms is not { } between
             ? "No heartbeat is lost, so there is no false alarm."
             : $"With a loss of {Text((double)_loss)}%, {InARow} lost once in "
-                + $"{ProseTime.Format(between.Value.ToDouble() * Interval)} on average, {(AlarmsTooOften ? "" : "not ")}"
+                + $"{ProseTime.Format(between.Value.ToDouble() * Interval)} on average, "
+                + $"{(AlarmsTooOften ? "" : "not ")}"
                 + "more often than once a day.";
         return $"{alarms} A pause of {Text(Pause)} s is {(SuspectsPause ? "suspected" : "not suspected")}: the "
             + $"detector waits {DetectionText} s.";

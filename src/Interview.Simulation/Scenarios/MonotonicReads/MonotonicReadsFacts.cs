@@ -79,7 +79,8 @@ internal static class MonotonicReadsFacts
 
     private static FormulaStep Difference(MonotonicReadsModel model) => new(
         "Switching to the staler replica goes backward if the lags differ by more than the time between reads.",
-        $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} {model.IntervalSeconds}");
+        $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} "
+        + $"{model.IntervalSeconds}");
 
     private static string Example(MonotonicReadsModel model) =>
         $"at second {MonotonicReadsModel.Start}: A shows {MonotonicReadsModel.Start - model.LagOf(0)}, "

@@ -85,7 +85,8 @@ internal sealed class StampedeModel
             new DecimalValue(_early.EarlyShare, 4),
             new FormulaStep(
                 "At least one request refreshes the value before it expires.",
-                $"1 - product of (1 - exp(-t / (beta x delta))) over the requests = {Figure.Format(_early.EarlyShare)}"));
+                "1 - product of (1 - exp(-t / (beta x delta))) over the requests = "
+                + $"{Figure.Format(_early.EarlyShare)}"));
         run.Fact(StampedeScenario.Spread, Number.ToFactValue(_spread.Seconds.Value, 2), _spread.Seconds.Steps);
         run.Fact(
             StampedeScenario.Expiries,
@@ -181,7 +182,8 @@ internal sealed class StampedeModel
             : $"{ProseNumber.Of(Keys)} keys expire at the same moment";
         var qualifier = _spread.Seconds.Value == 0 || Keys == 1 ? "" : "up to ";
         var each = ProseNumber.Count(IsComputedOnce ? "1" : FormatCount(Recomputes), "recomputation");
-        return $"{keys}, with {each} each: the store computes {qualifier}{ProseNumber.Count(FormatCount(StoreLoad), "value")} "
+        return $"{keys}, with {each} each: the store computes "
+            + $"{qualifier}{ProseNumber.Count(FormatCount(StoreLoad), "value")} "
             + $"at the same time, {(Survives ? "not more" : "more")} than the "
             + $"{ProseNumber.Of(Store)} it can.";
     }

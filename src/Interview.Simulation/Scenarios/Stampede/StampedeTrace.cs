@@ -38,7 +38,8 @@ internal sealed class StampedeTrace
         {
             run._trace.Add(
                 Store, TraceEventKind.Violation,
-                $"With all keys, the store computes {model.FormatCount(model.StoreLoad)} values at the worst moment; it can "
+                $"With all keys, the store computes {model.FormatCount(model.StoreLoad)} values at "
+                + "the worst moment; it can "
                 + $"compute {ProseNumber.Of(model.Store)}.");
         }
 

@@ -98,7 +98,8 @@ internal sealed class ChatServer : IAsyncDisposable
             {
                 index = 0,
                 finish_reason = FinishReason,
-                message = new { role = "assistant", content = Reply, refusal = Refusal, reasoning = "Is {it} sharded?" },
+                message =
+                    new { role = "assistant", content = Reply, refusal = Refusal, reasoning = "Is {it} sharded?" },
             },
         },
     };
