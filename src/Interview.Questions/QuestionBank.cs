@@ -172,6 +172,7 @@ public sealed class QuestionBank : IQuestionSource
     }
 
     /// <summary>Loads a bank whose files are parsed on first use. <see cref="Faults"/> parses them all.</summary>
+    /// <param name="manual">The content folder that holds the app's manual, if any.</param>
     internal static QuestionBank Open(IReadOnlyList<string> folders, string? manual)
     {
         ArgumentOutOfRangeException.ThrowIfZero(folders.Count, nameof(folders));

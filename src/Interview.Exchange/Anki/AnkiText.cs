@@ -9,7 +9,8 @@ namespace Interview.Exchange.Anki;
 /// <summary>Reads Anki and Quizlet text exports: optional settings, then one row per note.</summary>
 internal sealed class AnkiText(ImportCollector collector)
 {
-    /// <exception cref="UnreadableException">It is no such export.</exception>
+    /// <summary>Adds the export's notes to the import.</summary>
+    /// <exception cref="UnreadableException">The text isn't an Anki or Quizlet export.</exception>
     public void Read(string text)
     {
         var settings = AnkiSettings.Parse(text);

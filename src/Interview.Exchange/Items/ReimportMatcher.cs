@@ -10,6 +10,7 @@ internal sealed partial class ReimportMatcher
     private readonly FileNames _names;
     private readonly Dictionary<(string Stem, string Prompt), List<(string Name, HashSet<string> Answers)>> _unclaimed;
 
+    /// <summary>Indexes the existing questions that an import might replace.</summary>
     /// <param name="existing">The text of the existing questions, keyed by file name.</param>
     /// <param name="coming">The names that the new questions would have in an empty folder.</param>
     /// <param name="identified">The new names that come from stable IDs, and so never change.</param>

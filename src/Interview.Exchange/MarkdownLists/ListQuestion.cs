@@ -41,9 +41,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             && _lines.Take(first.Index).Count(line => !line.IsCode && line.Text.Length > 0) > MaxPromptLines;
         if (isProse)
         {
-            collector.Note(
-                lineNumber,
-                $"The lettered list in {ImportCollector.QuoteName(prompt)} was read as part of its answer.");
+            var name = ImportCollector.QuoteName(prompt);
+            collector.Note(lineNumber, $"The lettered list in {name} was read as part of its answer.");
             return ReadOpen(prompt, 0);
         }
 

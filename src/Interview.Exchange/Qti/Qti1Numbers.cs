@@ -34,7 +34,7 @@ internal static class Qti1Numbers
             rule.Tests(names).FirstOrDefault() is { } test ? QtiAnswers.ParseDecimal(test.Value) : null;
     }
 
-    /// <summary>A formula question of Canvas with the first set of numbers that was drawn for it.</summary>
+    /// <summary>Converts a Canvas formula question to a numeric one, using its first generated values.</summary>
     /// <param name="item">The question as parsed so far.</param>
     /// <param name="formula">The element with its variables.</param>
     /// <param name="html">Its text, with the names of the variables in brackets.</param>

@@ -5,7 +5,7 @@ namespace Interview.Questions.Checking;
 /// <summary>Finds named numeric mistakes that have the same value.</summary>
 internal static class MistakeValues
 {
-    /// <summary>Reports two mistakes with one value, in the question or in any variant of its family.</summary>
+    /// <summary>Reports the first number that two listed wrong answers share, in a question or its variants.</summary>
     public static IEnumerable<Fault> FindFaults(Question question) =>
         (question.Family?.Variants ?? [question]).OfType<NumericQuestion>()
             .SelectMany(variant => variant.Mistakes.GroupBy(mistake => mistake.Value.Value))

@@ -5,7 +5,7 @@ namespace Interview.Simulation.Programs;
 /// <summary>Finds the statements that a failed compare-and-set repeats.</summary>
 internal static class RetryPath
 {
-    /// <summary>All statements from the last read of the expected local up to the compare-and-set.</summary>
+    /// <summary>Returns the statements to repeat before a failed compare-and-set is retried.</summary>
     public static ImmutableArray<Statement> Find(ThreadProgram thread, CompareAndSet swap)
     {
         var all = thread.Steps.SelectMany(step => step.Statements).ToImmutableArray();

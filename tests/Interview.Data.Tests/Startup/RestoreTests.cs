@@ -2,7 +2,6 @@ using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Operating;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;

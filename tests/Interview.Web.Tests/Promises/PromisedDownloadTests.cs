@@ -3,7 +3,6 @@ using System.Text.Json;
 using Interview.Architecture.Tests;
 using Interview.Data.Accounts;
 using Interview.Data.Teams.Lines;
-using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Hiring.Records;

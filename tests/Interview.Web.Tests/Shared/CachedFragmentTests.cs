@@ -2,7 +2,6 @@ using System.Globalization;
 using Bunit;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Fragments;
-using Interview.Web.Tests.Library.Answering;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;

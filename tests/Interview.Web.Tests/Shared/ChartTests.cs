@@ -1,6 +1,5 @@
 using Bunit;
 using Interview.Web.Shared.Charts;
-using Interview.Web.Tests.Library.Answering;
 using MudBlazor;
 
 namespace Interview.Web.Tests.Shared;

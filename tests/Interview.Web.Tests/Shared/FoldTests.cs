@@ -1,6 +1,5 @@
 using Bunit;
 using Interview.Web.Shared.Controls;
-using Interview.Web.Tests.Library.Answering;
 
 namespace Interview.Web.Tests.Shared;
 

@@ -1,6 +1,5 @@
 using Bunit;
 using Interview.Web.Shared.Errors;
-using Interview.Web.Tests.Library.Answering;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

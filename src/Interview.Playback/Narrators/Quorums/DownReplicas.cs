@@ -22,7 +22,7 @@ internal sealed record DownReplicas(int Total, ImmutableSortedSet<int> Numbers)
         return new DownReplicas(total, [.. candidates.Take(count)]);
     }
 
-    /// <summary>For each replica, the query that takes it down or brings it back.</summary>
+    /// <summary>Returns, for each replica, the query string that takes it down or brings it back.</summary>
     public string[] ListToggles() =>
     [
         .. Enumerable.Range(1, Total)

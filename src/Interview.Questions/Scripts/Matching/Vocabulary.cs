@@ -14,6 +14,7 @@ internal sealed class Vocabulary
     /// <summary>The correctly spelled words, most frequent first.</summary>
     private readonly string[] _spelled;
 
+    /// <summary>Builds the vocabulary from sample texts and groups of synonyms.</summary>
     /// <param name="texts">Texts whose words are spelled right.</param>
     /// <param name="same">Groups of words; a later group wins.</param>
     /// <param name="vectors">Knows the words of everyday English.</param>

@@ -15,6 +15,7 @@ internal sealed class SettingsSpace
     private readonly Settings _settings;
     private readonly ImmutableArray<(string Name, ImmutableArray<string> Values)> _others;
 
+    /// <summary>Lists the alternative values of each parameter that can change.</summary>
     /// <param name="settings">The initial settings.</param>
     /// <param name="maySet">The names of the parameters that may have other values.</param>
     public SettingsSpace(IScenario scenario, Settings settings, ImmutableArray<string> maySet)

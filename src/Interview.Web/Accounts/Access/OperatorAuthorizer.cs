@@ -28,7 +28,7 @@ internal sealed class OperatorAuthorizer(IConfiguration configuration, UserManag
     public bool IsOperator(Account account) =>
         account.BlockedAt is null && (account.IsOperator || IsConfigured(account));
 
-    /// <summary>Whether the setting lists an account.</summary>
+    /// <summary>Determines whether <c>Site:Operators</c> lists the account's confirmed email address.</summary>
     public bool IsConfigured(Account account) =>
         account.EmailConfirmed && Addresses.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
 }

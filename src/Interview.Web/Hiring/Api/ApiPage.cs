@@ -32,6 +32,7 @@ internal static class Paging
     /// <param name="show">Converts an item to its API representation.</param>
     /// <param name="owner">The name of the parent resource, for the not-found message.</param>
     /// <typeparam name="TKey">The sort key's type. Its default value sorts before all items.</typeparam>
+    /// <typeparam name="TItem">The type of a stored item.</typeparam>
     /// <typeparam name="TShown">The type of an item in the response.</typeparam>
     public static async Task<Results<Ok<ApiPage<TShown>>, ProblemHttpResult>> LoadPage<TKey, TItem, TShown>(
         this PageQuery query,

@@ -1,6 +1,5 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Playback.Formatting;

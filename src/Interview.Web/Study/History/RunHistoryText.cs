@@ -26,7 +26,7 @@ internal static class RunHistoryText
         return $"{(count == 0 ? "No" : count)} {noun}{(count == 1 ? "" : "s")}{(quiz is null ? "" : $" of “{quiz}”")}";
     }
 
-    /// <summary>Formats a run's result, or its progress.</summary>
+    /// <summary>Formats a quiz session's score, or its progress if it's unfinished.</summary>
     public static string FormatScore(HistoryEntry run) => run.Score is { } score
         ? $"{ScoreFormatter.Format(score)} of {run.Questions}"
         : $"In progress, {FormatProgress(run)}";

@@ -53,9 +53,8 @@ internal sealed class DayReader(
         var timeZone = VisitorLocale.TimeZone ?? TimeZones.Find(settings.TimeZone ?? plan?.TimeZone);
         var empty = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
         var (ticks, today) = (new PlanLog(plan), empty.GetDay(time.GetUtcNow()));
-        var rounds =
-            (await mocks.ListForUser(user, cancel)).RemoveAll(
-                summary => summary is not { IsEnded: true, IsAssessed: false });
+        var rounds = (await mocks.ListForUser(user, cancel))
+            .RemoveAll(summary => summary is not { IsEnded: true, IsAssessed: false });
         var (timed, advice) = await LoadFinishedRounds(user, rounds, empty.GetDay, cancel);
         var all = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan));
         var goal = BuildGoal(plan, ticks, settings, today) with { Schedule = empty.Schedule };

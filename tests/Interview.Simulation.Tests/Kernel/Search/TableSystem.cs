@@ -9,6 +9,7 @@ internal sealed class TableSystem : ISystem<int, int>
 
     private readonly int[] _cells;
 
+    /// <summary>Creates a system from a transition table.</summary>
     /// <param name="cells">Arbitrary nonnegative numbers. Every three add a state.</param>
     public TableSystem(IEnumerable<int> cells)
     {

@@ -2,7 +2,6 @@ using Interview.Data.Sessions;
 using Interview.Questions;
 using Interview.Web.Study.History;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Study.Quizzes;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Library.Answering;

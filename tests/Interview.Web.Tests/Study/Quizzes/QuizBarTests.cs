@@ -1,7 +1,6 @@
 using Bunit;
 using Interview.Data.Sessions;
 using Interview.Web.Study.Quizzes;
-using Interview.Web.Tests.Library.Answering;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 

@@ -2,7 +2,6 @@ using Bunit;
 using Interview.Data.Sessions;
 using Interview.Practice;
 using Interview.Web.Study.Results;
-using Interview.Web.Tests.Library.Answering;
 using Interview.Web.Tests.Shared;
 
 namespace Interview.Web.Tests.Study.Quizzes;
