@@ -9,11 +9,11 @@ namespace Interview.Simulation;
 /// <typeparam name="T">The result type.</typeparam>
 public readonly record struct Explained<T>(T Value, ImmutableArray<FormulaStep> Steps)
 {
-    /// <summary>Formats the value, followed by one indented line for each step.</summary>
+    /// <summary>Formats the value and its steps' formulas, such as <c>2 [N - W = 5 - 3 = 2]</c>.</summary>
     public override string ToString()
     {
-        var lines = Steps.IsDefault ? [] : Steps.Select(step => $"\n  {step.Text} {step.Formula}");
-        return string.Create(CultureInfo.InvariantCulture, $"{Value}{string.Concat(lines)}");
+        var formulas = Steps.IsDefault ? [] : Steps.Select(step => step.Formula);
+        return string.Create(CultureInfo.InvariantCulture, $"{Value} [{string.Join("; ", formulas)}]");
     }
 }
 

@@ -12,11 +12,8 @@ internal static class Promised
     private const string Variable = "WRITE_PROMISES";
 
     /// <summary>The entries of a list beside the calling test.</summary>
-    public static string[] Entries(string list, [CallerFilePath] string test = "")
-    {
-        var file = Path.Combine(Path.GetDirectoryName(test)!, list);
-        return File.Exists(file) ? File.ReadAllLines(file) : [];
-    }
+    public static string[] Entries(string list, [CallerFilePath] string test = "") =>
+        File.ReadAllLines(Path.Combine(Path.GetDirectoryName(test)!, list));
 
     /// <summary>Fails with instructions if any listed entry no longer works.</summary>
     /// <param name="list">The name of the file beside the calling test.</param>

@@ -19,9 +19,8 @@ public class ValueFormatTests
     ];
 
     [Fact]
-    public void A_formula_prints_its_value_and_its_steps() => Assert.Equal(
-        "2\n  A write needs W live replicas. N - W = 5 - 3 = 2",
-        new QuorumSystem(5, 3, 3).WriteCrashesTolerated.ToString());
+    public void A_formula_prints_its_value_and_its_steps() =>
+        Assert.Equal("2 [N - W = 5 - 3 = 2]", new QuorumSystem(5, 3, 3).WriteCrashesTolerated.ToString());
 
     [Theory, MemberData(nameof(Rows))]
     public void A_clock_survives_a_round_trip_through_JSON(int row)

@@ -12,8 +12,11 @@ public enum MockOutcome
     /// <summary>The user is a participant, but their role doesn't allow this.</summary>
     WrongRole,
 
-    /// <summary>The interview's state doesn't allow this. For example, it hasn't started or has ended.</summary>
+    /// <summary>The interview's state doesn't allow this. For example, it hasn't started.</summary>
     WrongState,
+
+    /// <summary>The event is allowed only during the interview, which has ended.</summary>
+    Ended,
 
     /// <summary>The interview has only one participant.</summary>
     NoPartner,

@@ -34,7 +34,8 @@ internal static class MockRules
 
         if (!IsAllowedNow(session, next))
         {
-            return MockOutcome.WrongState;
+            var canFollowEnd = next.Kind is MockEventKind.Marked or MockEventKind.Reviewed or MockEventKind.Swapped;
+            return session.IsEnded && !canFollowEnd ? MockOutcome.Ended : MockOutcome.WrongState;
         }
 
         return IsAllowedForRole(session, next) ? null : MockOutcome.WrongRole;

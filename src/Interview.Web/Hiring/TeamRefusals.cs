@@ -33,7 +33,7 @@ internal static class TeamRefusals
             "The deadline has to be in the future, between the assessment's opening and closing times.",
         TeamOutcome.InvalidPerson => "Each person needs a valid name and email address.",
         TeamOutcome.InvalidChoice => "That option isn't available. Reload the page, and choose again.",
-        TeamOutcome.EditConflict => "Someone else changed this in the meantime. Read it again, then decide.",
+        TeamOutcome.EditConflict => "This has changed in the meantime. Read it again, then decide.",
         TeamOutcome.InvalidTeamName =>
             $"Give your team a name of up to {Organizations.MaxNameLength} characters, without a link.",
         TeamOutcome.TooManyTeams =>

@@ -10,6 +10,7 @@ internal static class MockRefusals
     {
         MockOutcome.WrongRole => "Only your partner can do that.",
         MockOutcome.WrongState => "That isn't possible at this point in the interview.",
+        MockOutcome.Ended => "Not sent: this interview has already ended.",
         MockOutcome.InvalidText => $"Enter 1 to {Numbers.FormatCount(MockSessions.MaxMessageLength)} characters.",
         MockOutcome.TooManyEvents => "This interview has reached its message limit. Start a new one to continue.",
         _ => "This interview is no longer available.",

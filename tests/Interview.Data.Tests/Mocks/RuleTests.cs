@@ -108,7 +108,7 @@ public abstract class RuleTests(Database database)
             MockOutcome.WrongState,
             await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, "4.1 lost-update"));
         await round.Clock(MockEventKind.Ended);
-        Assert.Equal(MockOutcome.WrongState, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
+        Assert.Equal(MockOutcome.Ended, await round.AddEvent(MockRole.Candidate, MockEventKind.Repaired, Text));
     }
 
     [Fact]

@@ -42,8 +42,8 @@ public sealed partial class RankingForm
     [SupplyParameterFromForm(FormName = "decide", Name = "reason")]
     private string? Reason { get; set; }
 
-    [SupplyParameterFromForm(FormName = "decide", Name = ShownScores.FieldName)]
-    private string? Scores { get; set; }
+    [SupplyParameterFromForm(FormName = "decide", Name = ShownResults.FieldName)]
+    private string? Shown { get; set; }
 
     [Inject]
     private CandidateDecisions Decisions { get; set; } = null!;
@@ -79,7 +79,8 @@ public sealed partial class RankingForm
             return;
         }
 
-        if (ShownScores.FindChange(Scores, Standing.Ranking.IntersectBy(Selected, row => row.Id)) is { } change)
+        var candidates = Standing.Ranking.IntersectBy(Selected, row => row.Id);
+        if (ShownResults.FindChange(Shown, candidates, decision) is { } change)
         {
             _error = change;
             return;

@@ -14,7 +14,7 @@ internal static class SettingNameChecker
     {
         ["Backups"] = ["Folder", "Keep"],
         ["ConnectionStrings"] = ["Interview"],
-        ["Content"] = ["Extra", "Path"],
+        ["Content"] = ["Extra", "LoadOnDemand", "Path"],
         ["Database"] = ["BackupFolder", "Provider"],
         ["Interview"] = ["Folder"],
         ["Interviewer"] =

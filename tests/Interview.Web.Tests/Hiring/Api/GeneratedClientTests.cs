@@ -50,7 +50,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
     [Trait("Category", "External")]
     public async Task A_client_in_TypeScript_compiles_and_runs()
     {
-        const string Packages = "../../../../node_modules";
+        const string Packages = "../../../node_modules";
         Assert.SkipUnless(Directory.Exists(Client("../node_modules")), "tests/run installs its generator with npm.");
         var folder = Directory.CreateDirectory(Client($"obj/{Guid.NewGuid():n}")).FullName;
         try
@@ -108,7 +108,7 @@ public sealed class GeneratedClientTests(GeneratedClientTests.ListeningApp app)
     }
 
     private static string Client(string file, [CallerFilePath] string test = "") =>
-        Path.GetFullPath(Path.Combine(test, "../../../clients", file));
+        Path.GetFullPath(Path.Combine(test, "../../../../clients", file));
 
     private static Assembly Compile(params string[] sources)
     {

@@ -121,7 +121,7 @@ public sealed class InvitationPageTests(SmallApp app)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task A_decision_is_refused_if_the_score_changed_after_the_page_showed_it(bool isOnReport)
+    public async Task A_decision_is_refused_if_the_page_showed_an_outdated_score_or_decision(bool isOnReport)
     {
         var team = await CreateTeam();
         var invited = await team.Invite();
@@ -134,12 +134,18 @@ public sealed class InvitationPageTests(SmallApp app)
         (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
 
         // The page showed candidate 1 with 1 point, but they now have none.
-        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("scores", "1:1")]);
+        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("shown", "1:1 1:Open")]);
 
         Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
         Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
         using var accepted = await owner.Submit(url, DecisionForm, fields);
         Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
+
+        fields[1] = ("decision", "Advance");
+        using var late = await owner.Submit(url, DecisionForm, [.. fields, ("shown", "1:0 1:Open")]);
+        var alert = (await late.Page()).QuerySelector("[role=alert][autofocus]");
+        Assert.Contains("has a newer decision", alert?.TextContent, StringComparison.Ordinal);
+        Assert.Single((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
     }
 
     private Task<object?> Finish(HiringTeam team) => app.Query(

@@ -6,6 +6,8 @@ namespace Interview.Web.Tests.Site.Startup;
 
 public sealed class SettingNameTests
 {
+    private const string SettingList = "../../Promises/settings.txt";
+
     [Theory]
     [InlineData("Site:Adress", "There is no setting Site:Adress. Did you mean Site:Address?")]
     [InlineData("ConnectionString:Interview", "There is no setting ConnectionString. Did you mean ConnectionStrings?")]
@@ -23,13 +25,13 @@ public sealed class SettingNameTests
 
     [Fact]
     public void Every_setting_of_a_release_is_known() =>
-        Assert.Empty(Promised.Entries("../Promises/settings.txt").SelectMany(line => Unknown(line.Split(" = ")[0])));
+        Assert.Empty(Promised.Entries(SettingList).SelectMany(line => Unknown(line.Split(" = ")[0])));
 
     [Fact]
     public void Every_setting_that_is_known_is_promised()
     {
         // Operators choose their providers' names.
-        var promised = Promised.Entries("../Promises/settings.txt")
+        var promised = Promised.Entries(SettingList)
             .Select(line => line.Split(" = ")[0].Split(':'))
             .Select(parts => $"{parts[0]}:{parts[^1]}");
 

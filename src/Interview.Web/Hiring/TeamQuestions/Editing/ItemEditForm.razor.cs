@@ -13,8 +13,8 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 /// <summary>Saves a team's question, unless that would overwrite changes that the author hasn't seen.</summary>
 public sealed partial class ItemEditForm
 {
-    private const string ConflictMessage = "Not saved yet: someone else changed this question while you were editing. "
-        + "Copy what you need from their version, then save again to replace it.";
+    private const string ConflictMessage = "Not saved yet: this question changed while you were editing it. "
+        + "Copy what you need from the saved version, then save again to replace it.";
 
     private string _id = "";
     private string _text = "";
