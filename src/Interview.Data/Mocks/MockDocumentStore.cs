@@ -16,8 +16,14 @@ internal static class MockDocumentStore
     public static async Task<MockVersionRow?> FindLatest(
         InterviewDb db, Guid id, MockDocument document, DateTimeOffset now) =>
         await Query(db, id, document).SingleOrDefaultAsync() is { } row
-            ? new() { SessionId = id, Paper = document, Number = row.Number, Text = row.LateText
-                ?? row.Text, Until = now }
+            ? new()
+            {
+                SessionId = id,
+                Paper = document,
+                Number = row.Number,
+                Text = row.LateText ?? row.Text,
+                Until = now,
+            }
             : null;
 
     /// <summary>Saves a document. The caller must hold the round's lock.</summary>
@@ -34,8 +40,14 @@ internal static class MockDocumentStore
         if (updated == 0)
         {
             db.MockPapers.Add(
-                new() { SessionId = id, Paper = document, Text = text
-                    ?? "", LateText = lateText, Number = saved.Number });
+                new()
+                {
+                    SessionId = id,
+                    Paper = document,
+                    Text = text ?? "",
+                    LateText = lateText,
+                    Number = saved.Number,
+                });
             await db.SaveChangesAsync();
         }
     }

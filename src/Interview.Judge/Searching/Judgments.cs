@@ -17,9 +17,10 @@ internal static class Judgments
         };
 
     public static Judgment OverLimit(string what, Place? place) =>
-        new(
-            Verdict.Unknown,
-            $"{(place is null ? "The code" : Capitalize(FormatLine(place)))} {what}.") { Place = place };
+        new(Verdict.Unknown, $"{(place is null ? "The code" : Capitalize(FormatLine(place)))} {what}.")
+        {
+            Place = place,
+        };
 
     public static Judgment OutOfBudget(BreadthFirstSearch search, Place? place)
     {

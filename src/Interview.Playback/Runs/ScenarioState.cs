@@ -144,8 +144,15 @@ public sealed record ScenarioState
 
     /// <summary>Returns to the state before the run.</summary>
     public ScenarioState WithoutRun() =>
-        this with { IsAsked =
-            false, PredictedValue = null, HasRun = false, Choices = null, At = null, Comparison = null };
+        this with
+        {
+            IsAsked = false,
+            PredictedValue = null,
+            HasRun = false,
+            Choices = null,
+            At = null,
+            Comparison = null,
+        };
 
     /// <summary>Shows a steered run at one of its steps.</summary>
     /// <param name="choices">The index chosen at each step.</param>

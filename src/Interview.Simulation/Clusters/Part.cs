@@ -29,8 +29,10 @@ internal sealed class Part<T>(T value, ulong digest) : IEquatable<Part<T>>
     /// <summary>Creates a part and measures its size.</summary>
     /// <param name="node">The node, whose own objects are shared and so aren't counted.</param>
     public static Part<T> CreateMeasured(T value, ulong digest, object node) =>
-        new(value, digest) { Bytes = OverheadBytes + Unsafe.SizeOf<T>()
-            + ObjectSize.Measure(value, node, static node => node) };
+        new(value, digest)
+        {
+            Bytes = OverheadBytes + Unsafe.SizeOf<T>() + ObjectSize.Measure(value, node, static node => node),
+        };
 
     public static Sequence<T> Values(Part<T>[] parts) =>
         Sequence.Over(ImmutableCollectionsMarshal.AsImmutableArray(Array.ConvertAll(parts, part => part.Value)));

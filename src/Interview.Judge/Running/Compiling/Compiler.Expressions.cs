@@ -31,10 +31,12 @@ internal sealed partial class Compiler
     {
         switch (expression)
         {
-            case Not(var operand): CompileConditional(
-                operand, new Literal(false), new Literal(true), TestNarration.Silently); break;
-            case Conditional(var test, var then, var otherwise): CompileConditional(
-                test, then, otherwise, TestNarration.AsItIs); break;
+            case Not(var operand):
+                CompileConditional(operand, new Literal(false), new Literal(true), TestNarration.Silently);
+                break;
+            case Conditional(var test, var then, var otherwise):
+                CompileConditional(test, then, otherwise, TestNarration.AsItIs);
+                break;
             case Logical logical: ShortCircuit(logical); break;
             case Chain chain: Compare(chain); break;
             case Walrus walrus: CompileWalrus(walrus); break;

@@ -40,17 +40,17 @@ internal static class RunGrader
         ? RunDescriber.FormatCount(drill.Search.Tried, "state", "states")
         : RunDescriber.FormatCount(drill.Search.Tried, "setting", "settings");
 
-    private static string CompareWithMinimum(
-        BreakDrill drill, BreakJudgement judged) => (drill, drill.Search.Least) switch
-    {
-        (_, null) => "The minimum is unknown: the search reached its limit.",
-        (RunDrill, { } min) when judged.Length > min =>
-            $"It takes {RunDescriber.FormatCount(judged.Length, "step", "steps")}; the minimum is {min}.",
-        (RunDrill, _) => "No run does it in fewer steps.",
-        (_, { } min) when judged.Length > min =>
-            $"You changed {RunDescriber.FormatCount(judged.Length, "setting", "settings")}; {min} would do.",
-        _ => "It can't be done with fewer changes.",
-    };
+    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged) =>
+        (drill, drill.Search.Least) switch
+        {
+            (_, null) => "The minimum is unknown: the search reached its limit.",
+            (RunDrill, { } min) when judged.Length > min =>
+                $"It takes {RunDescriber.FormatCount(judged.Length, "step", "steps")}; the minimum is {min}.",
+            (RunDrill, _) => "No run does it in fewer steps.",
+            (_, { } min) when judged.Length > min =>
+                $"You changed {RunDescriber.FormatCount(judged.Length, "setting", "settings")}; {min} would do.",
+            _ => "It can't be done with fewer changes.",
+        };
 
     private static string DescribeShare(BreakDrill drill)
     {

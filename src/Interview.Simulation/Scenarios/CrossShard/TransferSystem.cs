@@ -73,15 +73,15 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
     /// <summary>Returns the request that the coordinator must send to a shard next, if any.</summary>
-    private int GetNextRequest(
-        TransferState state, int shard) => (state.Phases[Coordinator], state.Phases[shard]) switch
-    {
-        _ when IsDown(state, Coordinator) => None,
-        (None, None) when !IsTwoPhase => shard == 1 || state.Phases[1] == Commit ? Commit : None,
-        _ when !IsTwoPhase => None,
-        (None, None) => Prepare,
-        var (decision, phase) => decision == phase ? None : decision,
-    };
+    private int GetNextRequest(TransferState state, int shard) =>
+        (state.Phases[Coordinator], state.Phases[shard]) switch
+        {
+            _ when IsDown(state, Coordinator) => None,
+            (None, None) when !IsTwoPhase => shard == 1 || state.Phases[1] == Commit ? Commit : None,
+            _ when !IsTwoPhase => None,
+            (None, None) => Prepare,
+            var (decision, phase) => decision == phase ? None : decision,
+        };
 
     private IEnumerable<GuardedCommand<TransferState>> Requests(TransferState state, int shard)
     {

@@ -63,16 +63,16 @@ internal sealed class CommitRun
 
     private long RecoveredAt => _crashed + DownMicroseconds;
 
-    public static CommitOptions ReadOptions(
-        Settings settings) => new(settings.Whole(TwoPhaseCommitScenario.Participants))
-    {
-        Coordinators = settings.IsOn(TwoPhaseCommitScenario.Replicated) ? Replicas : 1,
-        PeersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers),
-        SaysInDoubt = true,
-        StepMicroseconds = StepMicroseconds,
-        PatienceMicroseconds = WaitMicroseconds,
-        AskMicroseconds = WaitMicroseconds,
-    };
+    public static CommitOptions ReadOptions(Settings settings) =>
+        new(settings.Whole(TwoPhaseCommitScenario.Participants))
+        {
+            Coordinators = settings.IsOn(TwoPhaseCommitScenario.Replicated) ? Replicas : 1,
+            PeersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers),
+            SaysInDoubt = true,
+            StepMicroseconds = StepMicroseconds,
+            PatienceMicroseconds = WaitMicroseconds,
+            AskMicroseconds = WaitMicroseconds,
+        };
 
     /// <summary>
     /// Returns a trace of the state changes, plus the first in-doubt participant's first round of queries and their
