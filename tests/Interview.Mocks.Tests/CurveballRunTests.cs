@@ -25,12 +25,15 @@ public sealed class CurveballRunTests
         from script in ShippedContent.Bank.Scripts.GetScript(mock).Curveballs.Index()
         select new ShippedCurveball(mock, script.Index, script.Item);
 
+    private static IEnumerable<ShippedCurveball> Reworded =>
+        Curveballs.Where(curveball => curveball.Script.SlotsLine is not null);
+
     [Fact]
-    public void Every_curveball_fills_exactly_its_slots() => Assert.All(Curveballs, curveball =>
+    public void A_curveball_with_slots_fills_exactly_its_own() => Assert.All(Reworded, curveball =>
         Assert.Equivalent(curveball.Slots.Select(slot => slot.Name), curveball.Script.Slots.Keys, strict: true));
 
     [Fact]
-    public void No_run_shows_a_default_that_its_mock_replaced() => Assert.All(Curveballs, curveball =>
+    public void No_run_shows_a_default_that_its_mock_replaced() => Assert.All(Reworded, curveball =>
     {
         var ownWords = string.Join('\n', curveball.Script.Slots.Values.Concat(GeneralTerms));
         var runs = curveball.Fixes.Select(fix => fix.Run).Append(curveball.Prompt.Run);

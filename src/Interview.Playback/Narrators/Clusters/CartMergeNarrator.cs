@@ -6,28 +6,32 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class CartMergeNarrator : ClusterSceneNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Store];
+
     protected override string[] Hues => ["milk", "eggs", "tea"];
 
     protected override string Stage => "Phone | Laptop";
 
     private CartMergeModel Model => field ??= new CartMergeModel(Settings);
 
+    private Slot Store => GetSlot("store", "cart");
+
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         Model switch
         {
-            { Returned.IsEmpty: false } => "The eggs that you removed are back in the cart.",
+            { Returned.IsEmpty: false } => $"The eggs that you removed are back in the {Store}.",
             { Lost.IsEmpty: false } => $"The sync loses the {Prose.FormatList(Model.Lost)} that the laptop added.",
-            { AddsAgain: true } => "The cart keeps the tea, and the eggs that the laptop added again.",
+            { AddsAgain: true } => $"The {Store} keeps the tea, and the eggs that the laptop added again.",
             _ => "Both changes survive: the eggs stay out, and the tea stays in.",
         },
         Model.Kind switch
         {
             "union" => $"{CartMergeModel.Format(Model.Phone)} [merge|∪] {CartMergeModel.Format(Model.Laptop)}",
             "or-set" => "A removal only deletes [merge|the additions it has seen]",
-            _ => $"[merge|The {Model.Kind[4..]}'s cart] is newer, and replaces the other",
+            _ => $"[merge|The {Model.Kind[4..]}'s {Store}] is newer, and replaces the other",
         },
-        CreateFigure("In the cart", "items"),
+        CreateFigure($"In the {Store}", "items"),
         CreateFigure("Additions lost", "lost-additions"),
         CreateFigure("Removals undone", "returned"));
 
@@ -40,7 +44,7 @@ internal sealed class CartMergeNarrator : ClusterSceneNarrator
             merged.Select(item => item + MarkWrong(isBack && item == "eggs")).Concat(lost.Select(item => $"_{item}!"));
         yield return CreateStep(
             Events[1],
-            "Both devices have the same cart, and the phone goes offline.",
+            $"Both devices have the same {Store}, and the phone goes offline.",
             "From now on, neither sees the other's changes.",
             $"Phone, Laptop: [{JoinNames(Model.Start)}]", "cut Phone | Laptop");
         yield return CreateStep(
@@ -52,17 +56,17 @@ internal sealed class CartMergeNarrator : ClusterSceneNarrator
             "Phone (removed the eggs)", $"Laptop (added the {Prose.FormatList(Model.Added)})");
         yield return CreateStep(
             Events[5],
-            "The phone is back, and they send each other their carts.",
+            $"The phone is back, and they send each other their {Store.Plural}.",
             Rule,
             "heal", "Phone -> Laptop: sync", "Laptop -> Phone: sync");
         yield return CreateStep(
             null,
             isBack ? "The eggs are back."
-                : lost.Length > 0 ? $"The cart has lost the {Prose.FormatList(lost)}."
-                : $"The cart has {Prose.FormatList(merged)}.",
+                : lost.Length > 0 ? $"The {Store} has lost the {Prose.FormatList(lost)}."
+                : $"The {Store} has {Prose.FormatList(merged)}.",
             isBack && HasSetting("merge", "union") ? "The merge can't tell that the phone removed them."
-                : isBack ? "The laptop's whole cart won, and it still had the eggs."
-                : lost.Length > 0 ? "The laptop's whole cart was overwritten, along with its changes."
+                : isBack ? $"The laptop's whole {Store} won, and it still had the eggs."
+                : lost.Length > 0 ? $"The laptop's whole {Store} was overwritten, along with its changes."
             : HasSetting("adds-again")
                 ? "The laptop added eggs that the phone never saw, so they stay."
                 : "The removal and the addition both count.",
@@ -71,8 +75,8 @@ internal sealed class CartMergeNarrator : ClusterSceneNarrator
 
     private string Rule => Settings.Text("merge") switch
     {
-        "union" => "The merge keeps every item that's in either cart.",
+        "union" => $"The merge keeps every item that's in either {Store}.",
         "or-set" => "Each addition has a tag, and a removal only deletes the tags it has seen.",
-        var merge => $"The cart with the later timestamp wins, and that's the {merge[4..]}'s.",
+        var merge => $"The {Store} with the later timestamp wins, and that's the {merge[4..]}'s.",
     };
 }

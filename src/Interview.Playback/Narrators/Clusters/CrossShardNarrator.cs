@@ -6,9 +6,11 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class CrossShardNarrator : ClusterSceneNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Service, Transaction];
+
     protected override string FailureText => "aborted";
 
-    protected override string Stage => IsLocal ? "Bank service / S1" : "Bank service / S1 | S2";
+    protected override string Stage => IsLocal ? $"{Service.Label} / S1" : $"{Service.Label} / S1 | S2";
 
     private bool IsLocal => GetEvents(TraceEventKind.Crash).Length == 0;
 
@@ -21,8 +23,13 @@ internal sealed class CrossShardNarrator : ClusterSceneNarrator
     private Moment Opening => CreateStep(
         null,
         "$10 should go from account A on S1 to account B on S2.",
-        $"{Prose.FormatPercent(GetDouble("f"))} of your transfers need two shards. The total has to stay $200.",
+        $"{Prose.FormatPercent(GetDouble("f"))} of your {Transaction.Plural} need two shards. "
+            + "The total has to stay $200.",
         "S1: A: $100", "S2: B: $100");
+
+    private Slot Service => GetSlot("service", "bank service");
+
+    private Slot Transaction => GetSlot("transaction", "transfer");
 
     public override ScenarioResult Summarize()
     {
@@ -34,11 +41,11 @@ internal sealed class CrossShardNarrator : ClusterSceneNarrator
             outcome switch
             {
                 Outcome.Breaks => "A crash between the two shards' commits loses $10.",
-                Outcome.Holds => "The transfer stays on one shard, so a crash can't split it.",
-                _ => "A shard crashes and the transfer aborts, but no money is lost.",
+                Outcome.Holds => $"The {Transaction} stays on one shard, so a crash can't split it.",
+                _ => $"A shard crashes and the {Transaction} aborts, but no money is lost.",
             },
             GetInt("shards") == 1
-                ? "With [shards|1 shard], every transfer is local"
+                ? $"With [shards|1 shard], every {Transaction} is local"
                 : $"Capacity: [shards|{GetInt("shards")}] ÷ (1 + [f|{Settings.Text("f")}]) {equals} "
                     + $"{Prose.FormatNumber(capacity)}× one shard",
             new KeyFigure("Capacity", $"{Prose.FormatNumber(capacity)}× one shard"),
@@ -62,7 +69,7 @@ internal sealed class CrossShardNarrator : ClusterSceneNarrator
             null,
             "S1 changes both accounts in one local transaction.",
             $"No crash can split it. {Capacity}",
-            "Bank service -> S1: $10, A to B", "S1: A: $90, B: $110");
+            $"{Service.Label} -> S1: $10, A to B", "S1: A: $90, B: $110");
     }
 
     private IEnumerable<Moment> NarrateTogether()
@@ -71,32 +78,35 @@ internal sealed class CrossShardNarrator : ClusterSceneNarrator
             Events[3],
             "S1 votes yes, and locks account A.",
             "With two-phase commit, no money moves before both shards agree.",
-            "Bank service -> S1: prepare", "S1: A: $100, locked", "S1 -> Bank service: yes");
+            $"{Service.Label} -> S1: prepare", "S1: A: $100, locked", $"S1 -> {Service.Label}: yes");
         yield return CreateStep(
             Events[6],
             "S2 crashes before it can vote.",
-            "The bank service waits until it times out.",
-            "S2 down", "Bank service -x S2: prepare");
+            $"The {Service} waits until it times out.",
+            "S2 down", $"{Service.Label} -x S2: prepare");
         yield return CreateStep(
             null,
-            "The transfer is aborted, and each account still has $100.",
+            $"The {Transaction} is aborted, and each account still has $100.",
             $"Without S2's vote, neither shard commits. {Capacity}",
-            "Bank service -> S1: abort", "S1: A: $100", "S2 up", "Bank service: aborted");
+            $"{Service.Label} -> S1: abort", "S1: A: $100", "S2 up", $"{Service.Label}: aborted");
     }
 
     private IEnumerable<Moment> NarrateOneByOne()
     {
         yield return CreateStep(
-            Events[3], "S1 takes $10 from account A.", "That's committed.", "Bank service -> S1: -$10", "S1: A: $90");
+            Events[3],
+            "S1 takes $10 from account A.",
+            "That's committed.",
+            $"{Service.Label} -> S1: -$10", "S1: A: $90");
         yield return CreateStep(
             Events[7],
-            "S2 crashes, and then so does the bank service.",
+            $"S2 crashes, and then so does the {Service}.",
             "Only the service knew what was left to do.",
-            "S2 down", "Bank service -x S2: +$10", "Bank service down");
+            "S2 down", $"{Service.Label} -x S2: +$10", $"{Service.Label} down");
         yield return CreateStep(
             null,
             "S2 is back, and $10 is missing.",
-            $"S1 committed its half, and nothing finishes or undoes the transfer. {Capacity}",
+            $"S1 committed its half, and nothing finishes or undoes the {Transaction}. {Capacity}",
             "S2 up", "S2: B: $100, should be $110!");
     }
 }

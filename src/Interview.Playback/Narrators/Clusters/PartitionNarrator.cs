@@ -7,6 +7,8 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class PartitionNarrator : ClusterSceneNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Item, Key, .. Clients];
+
     protected override string[] Hues => ["1", "2", "3", "4", "5", "6", "7"];
 
     protected override string FailureText => "error";
@@ -15,6 +17,9 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         $"{JoinRow(Sides.Select((_, side) => GetClient(side)))} / {JoinRow(Servers)}{(HasWitness ? " / Witness" : "")}";
 
     private string[] Servers => CreateNames("S", GetInt("n"));
+
+    private Slot[] Clients =>
+        [GetSlot("side-a", "Client A"), GetSlot("side-b", "Client B"), GetSlot("side-c", "Client C")];
 
     private bool HasWitness => Run.Trace.Lanes.Any(lane => lane.Id == "W");
 
@@ -27,6 +32,10 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
             .Select(side => side.ToArray()),
     ];
 
+    private Slot Item => GetSlot("item", "key");
+
+    private Slot Key => GetSlot("key", "x");
+
     public override ScenarioResult Summarize()
     {
         var model = PartitionModel.Of(Settings);
@@ -38,8 +47,9 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 { Sides.Length: 1 } => "All nodes are on one side, so every client gets an answer.",
                 { Progresses: false } => "No side has a majority, so no client gets an answer.",
                 { OnlyMajority: true } => "The data stays consistent, but clients outside the majority get errors.",
-                { ConflictingKeys.IsEmpty: true } => "Nothing conflicts in this run, because the sides share no key.",
-                _ => "The sides save different values for the same key.",
+                { ConflictingKeys.IsEmpty: true } =>
+                    $"Nothing conflicts in this run, because the sides share no {Item}.",
+                _ => $"The sides save different values for the same {Item}.",
             },
             model switch
             {
@@ -63,7 +73,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 Events.First(runEvent => runEvent.Number > write.Number && runEvent.Kind == TraceEventKind.Return);
             var side = Array.FindIndex(Sides, item => item.Contains(write.Lane, StringComparer.Ordinal));
             var client = GetClient(side);
-            var key = GetInt("keys") == 1 ? "x" : write.Text.Split(' ')[3];
+            var key = GetInt("keys") == 1 ? Key.Text : write.Text.Split(' ')[3];
             var value = Prose.FormatNumber(write.Numbers[^1]);
             var isSaved = end.Mentions("acknowledges");
             if (isSaved)
@@ -87,7 +97,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         yield return NarrateEnding(saved);
     }
 
-    private static string GetClient(int side) => $"Client {(char)('A' + side)}";
+    private string GetClient(int side) => Clients[side].Label;
 
     private Moment NarrateSplit()
     {
@@ -115,7 +125,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 GetFact("served") < 1
                     ? $"Only one side may answer, so just {Prose.FormatPercent(Math.Round(GetFact("served"), 2))} of "
                         + "the clients are served during the split."
-                    : "No key is written on two sides, so there's nothing to merge.")
+                    : $"No {Item} is written on two sides, so there's nothing to merge.")
             : saved.Count == 0
                 ? CreateStep(
                     null,
@@ -125,7 +135,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
             : CreateStep(
                 null,
                 "The sides give different answers.",
-                $"{Prose.FormatCount(conflicts, "key has", "keys have")} more than one saved value, "
+                $"{Prose.FormatCount(conflicts, $"{Item} has", $"{Item.Plural} have")} more than one saved value, "
                 + $"and {Prose.FormatCount(stale, "read misses", "reads miss")} a saved write. That's split brain.",
                 saved.Select(entry => $"{entry.Client}: reads {entry.Value}"
                     + MarkWrong(entry != saved.Last(other => other.Key == entry.Key))));

@@ -7,7 +7,11 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class QuorumInversionNarrator : ReplicasNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Item, OldValue, NewValue];
+
     protected override string Stage => $"Writer | Reader 1 | Reader 2 / {JoinRow(Replicas)}";
+
+    private Slot Item => GetSlot("item", "value");
 
     public override ScenarioResult Summarize()
     {
@@ -22,7 +26,7 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks => "One read can return the new value, and a later read the old one.",
+                Outcome.Breaks => $"One read can return the new {Item}, and a later read the old one.",
                 Outcome.Holds => "At this point in the write, reads can't go from new back to old.",
                 _ => "Reads can't go from new back to old, but they can miss a saved write.",
             },
@@ -51,36 +55,36 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
         var (reached, isSaved) = (GetLanes(changed[false]), GetFact("acknowledged") > 0);
         yield return CreateStep(
             Events[Replicas.Length - 1],
-            $"{Replicas.Length} replicas hold the old value.",
+            $"{Replicas.Length} replicas hold the old {Item}.",
             HasSetting("readers", "leader")
                 ? "S1 is the leader, and answers every read. "
                     + $"A write counts once {Prose.FormatCount(GetInt("w"), "replica has", "replicas have")} it."
                 : $"A write waits for {GetInt("w")} of them, and a read for {GetInt("r")}.",
-            $"{JoinNames(Replicas)}: old");
+            $"{JoinNames(Replicas)}: {OldValue}");
         yield return CreateStep(
             changed[false].LastOrDefault(),
             reached.Length > 0
-                ? $"A write of the new value has reached {Prose.FormatList(reached)}."
+                ? $"A write of the new {Item} has reached {Prose.FormatList(reached)}."
                 : "A write reaches the leader.",
             isSaved
                 ? "That's enough: the writer sees \"saved\"."
-                : "It's still in progress, so a read may return either value.",
+                : $"It's still in progress, so a read may return either {Item}.",
             reached.Length > 0
                 ? BuildWriteActions(reached, isSaved ? "saved" : "waits")
-                : ["Writer -> S1: new", "Writer: waits"]);
+                : [$"Writer -> S1: {NewValue}", "Writer: waits"]);
         var repaired = GetLanes(changed[true].Where(runEvent => runEvent.Cause!.Lane == "reader 1"));
         yield return CreateStep(
             GetEvents(TraceEventKind.Return, "reader 1")[0],
             $"Reader 1 asks {Prose.FormatList(GetSenders(first))}, "
-                + $"and returns the {(IsFresh(first) ? "new" : "old")} value.",
+                + $"and returns the {(IsFresh(first) ? "new" : "old")} {Item}.",
             repaired.Length > 0
-                ? $"Before it does, it writes that value back to {Prose.FormatList(repaired)}."
+                ? $"Before it does, it writes that {Item} back to {Prose.FormatList(repaired)}."
                 : HasSetting("readers", "leader") ? "The leader only returns a write once it counts."
                 : GetInt("r") == 1 ? "One answer is all it waits for."
                 : "The newest answer wins.",
             [
                 .. BuildReadActions("Reader 1", first), .. BuildReplyActions("Reader 1", first, isWrong: false),
-                $"Reader 1 -> {JoinNames(repaired)}: new", $"{JoinNames(repaired)}: new",
+                $"Reader 1 -> {JoinNames(repaired)}: {NewValue}", $"{JoinNames(repaired)}: {NewValue}",
                 $"outline has the write: {JoinNames([.. reached, .. repaired])}",
             ]);
     }
@@ -91,19 +95,19 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
         yield return CreateStep(
             Events[second[0].Cause!.Number - 1],
             $"After that, reader 2 asks {Prose.FormatList(GetSenders(second))}.",
-            "Its read starts after the first one ends, so it shouldn't get an older value.",
+            $"Its read starts after the first one ends, so it shouldn't get an older {Item}.",
             ["outline read quorum:", .. BuildReadActions("Reader 2", second)]);
         yield return CreateStep(
             null,
             IsKept
                 ? $"Reader 2 {(IsFresh(first) == IsFresh(second) ? "also " : "")}gets the "
-                    + $"{(IsFresh(second) ? "new" : "old")} value."
-                : "Reader 2 gets the old value.",
+                    + $"{(IsFresh(second) ? "new" : "old")} {Item}."
+                : $"Reader 2 gets the old {Item}.",
             IsKept
                 ? HasSetting("readers", "leader")
                     ? "Every read goes to the leader, and the leader only moves forward."
-                    : "Whichever replicas answer, reader 2 can't miss a value that reader 1 returned."
-                : "The value went from new to old. "
+                    : $"Whichever replicas answer, reader 2 can't miss {Item.WithArticle} that reader 1 returned."
+                : $"The {Item} went from new to old. "
                     + $"That happens for {GetFact("inverted-pairs")} of the {GetFact("pairs")} "
                     + "ways to pick both readers' replicas.",
             BuildReplyActions("Reader 2", second, !IsKept));

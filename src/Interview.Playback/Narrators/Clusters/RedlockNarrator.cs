@@ -7,13 +7,17 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class RedlockNarrator : ClusterSceneNarrator
 {
-    protected override string[] Hues => ["client 1", "client 2"];
+    public override IReadOnlyList<Slot> Slots => [Client];
+
+    protected override string[] Hues => [$"{Client} 1", $"{Client} 2"];
 
     protected override string FailureText => "gives up";
 
-    protected override string Stage => $"Client 1 | Client 2 / {JoinRow(Servers)}";
+    protected override string Stage => $"{Client.Label} 1 | {Client.Label} 2 / {JoinRow(Servers)}";
 
     private string[] Servers => [.. Run.Trace.Lanes.Select(lane => lane.Id).Where(lane => lane[0] == 'S')];
+
+    private Slot Client => GetSlot("client", "client");
 
     public override ScenarioResult Summarize()
     {
@@ -23,20 +27,22 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             GetOutcome(hasFailedOperation: !model.FirstHolds),
             model switch
             {
-                { Validity: <= 0 } => "Client 1 runs out of time before it can use the lock.",
-                { FirstHolds: false } => "Too few servers are up for client 1 to get the lock.",
-                { SecondHolds: false } => "In this run, client 2 is turned away, and only client 1 holds the lock.",
-                { JumpForgets: true } => "A [jump|clock jump] expires S2's key, and both clients hold the lock.",
-                _ => "S1 forgets its key in a [restart|restart], and both clients hold the lock.",
+                { Validity: <= 0 } => $"{Client.Label} 1 runs out of time before it can use the lock.",
+                { FirstHolds: false } => $"Too few servers are up for {Client} 1 to get the lock.",
+                { SecondHolds: false } =>
+                    $"In this run, {Client} 2 is turned away, and only {Client} 1 holds the lock.",
+                { JumpForgets: true } =>
+                    $"A [jump|clock jump] expires S2's key, and both {Client.Plural} hold the lock.",
+                _ => $"S1 forgets its key in a [restart|restart], and both {Client.Plural} hold the lock.",
             },
             model switch
             {
                 { Validity: <= 0 } => $"[ttl|TTL {model.TtlMs} ms] − {model.ElapsedMs} ms to acquire − drift ≤ 0",
                 { FirstHolds: false } => $"{model.Live} up < majority of {model.Majority}",
-                _ => $"Client 2: {second} {(IsKept ? "<" : "≥")} majority of {model.Majority}",
+                _ => $"{Client.Label} 2: {second} {(IsKept ? "<" : "≥")} majority of {model.Majority}",
             },
             new KeyFigure("Grants needed", $"{model.Majority} of {model.Servers}"),
-            CreateFigure("Client 1 got", "first-grants"),
+            CreateFigure($"{Client.Label} 1 got", "first-grants"),
             new KeyFigure("Valid for", model.FirstHolds ? Prose.FormatTime(GetFact("validity") / 1000) : "No lock"))
         {
             Hint = model is { FirstHolds: true, JumpMs: > 0, JumpForgets: false }
@@ -51,7 +57,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         yield return CreateStep(
             null,
             $"The lock lives on {Servers.Length} servers, and it's free.",
-            $"A client needs a yes from {GetFact("majority")} of them. "
+            $"{Prose.Capitalize(Client.WithArticle)} needs a yes from {GetFact("majority")} of them. "
                 + $"The TTL is {Prose.FormatTime(GetInt("ttl") / 1000.0)}.",
             $"{JoinNames(Servers)}: free", $"{JoinNames(down)} down");
         var counts = Events.First(runEvent => runEvent.Event.Name == "counts its grants");
@@ -59,17 +65,17 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         {
             yield return CreateStep(
                 null,
-                "Client 1 doesn't get the lock, and releases whatever it got.",
+                $"{Client.Label} 1 doesn't get the lock, and releases whatever it got.",
                 GetFact("first-grants") < GetFact("majority")
                     ? $"Only {Prose.FormatCount(GetFact("first-grants"), "server says", "servers say")} yes."
                     : "Asking took so long that the lock has already expired.",
-                [.. BuildLockActions(1, "no lock"), "Client 1: gives up"]);
+                [.. BuildLockActions(1, "no lock"), $"{Client.Label} 1: gives up"]);
             yield break;
         }
 
         yield return CreateStep(
             counts,
-            $"{GetFact("first-grants")} servers say yes, so client 1 has the lock.",
+            $"{GetFact("first-grants")} servers say yes, so {Client} 1 has the lock.",
             $"It's good for another {Prose.FormatTime(GetFact("validity") / 1000)}.",
             BuildLockActions(1, "has lock"));
         foreach (var fault in Events.Where(
@@ -85,11 +91,12 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         CreateStep(
             null,
             IsKept
-                ? $"Client 2 needs a yes from {GetFact("majority")} servers, but gets {GetFact("second-grants")}."
-                : $"{GetFact("second-grants")} servers say yes to client 2. Now both clients have the lock.",
+                ? $"{Client.Label} 2 needs a yes from {GetFact("majority")} servers, "
+                    + $"but gets {GetFact("second-grants")}."
+                : $"{GetFact("second-grants")} servers say yes to {Client} 2. Now both {Client.Plural} have the lock.",
             IsKept
-                ? "The others still remember client 1, or don't answer."
-                : "A server forgot client 1 and said yes again, and neither client can tell.",
+                ? $"The others still remember {Client} 1, or don't answer."
+                : $"A server forgot {Client} 1 and said yes again, and neither {Client} can tell.",
             BuildLockActions(2, IsKept ? "no lock" : "has lock!"));
 
     private Moment NarrateFault(RunEvent runEvent, string server) =>
@@ -110,7 +117,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
                 runEvent,
                 $"{server} crashes and restarts, and still remembers the lock.",
                 "It wrote the lock to disk before it said yes.",
-                $"{server}: client 1")
+                $"{server}: {Client} 1")
         : CreateStep(
             runEvent,
             $"{server}'s clock jumps ahead by {Prose.FormatTime(GetInt("jump") / 1000.0)}.",
@@ -124,9 +131,9 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         var granted = GetLanes(Events.Where(runEvent => runEvent["key"] == $"C{client}"));
         return
         [
-            $"Client {client} -> {JoinNames(granted)}: lock", $"{JoinNames(granted)}: client {client}",
-            $"outline yes to client {client}: {JoinNames(granted)}",
-            $"Client {client}: {granted.Length} of {Servers.Length}, {result}",
+            $"{Client.Label} {client} -> {JoinNames(granted)}: lock", $"{JoinNames(granted)}: {Client} {client}",
+            $"outline yes to {Client} {client}: {JoinNames(granted)}",
+            $"{Client.Label} {client}: {granted.Length} of {Servers.Length}, {result}",
         ];
     }
 }

@@ -5,9 +5,13 @@ namespace Interview.Playback.Narrators.Clusters;
 /// <summary>Narrates reads and writes that each go to a subset of the replicas.</summary>
 internal abstract class ReplicasNarrator : ClusterSceneNarrator
 {
-    protected override string[] Hues => ["old", "new"];
+    protected override string[] Hues => [OldValue.Text, NewValue.Text];
 
     protected string[] Replicas => CreateNames("S", GetInt("n"));
+
+    protected Slot OldValue => GetSlot("old-value", "old");
+
+    protected Slot NewValue => GetSlot("new-value", "new");
 
     /// <summary>The replies to a reader's request.</summary>
     protected RunEvent[] GetReplies(string reader) =>
@@ -28,17 +32,17 @@ internal abstract class ReplicasNarrator : ClusterSceneNarrator
         [$"{reader} -> {JoinNames(GetSenders(answers))}: read"];
 
     /// <summary>Builds the actions in which the replies arrive and the reader takes the latest value.</summary>
-    protected static string[] BuildReplyActions(string reader, RunEvent[] answers, bool isWrong) =>
+    protected string[] BuildReplyActions(string reader, RunEvent[] answers, bool isWrong) =>
     [
         $"outline read quorum: {JoinNames(GetSenders(answers))}",
-        .. answers.Select(runEvent => $"{runEvent.Cause!.Lane} -> {reader}: {(IsFresh([runEvent]) ? "new" : "old")}"),
-        $"{reader}: sees {(IsFresh(answers) ? "new" : "old")}{MarkWrong(isWrong)}",
+        .. answers.Select(reply => $"{reply.Cause!.Lane} -> {reader}: {(IsFresh([reply]) ? NewValue : OldValue)}"),
+        $"{reader}: sees {(IsFresh(answers) ? NewValue : OldValue)}{MarkWrong(isWrong)}",
     ];
 
-    protected static string[] BuildWriteActions(string[] stored, string result) =>
+    protected string[] BuildWriteActions(string[] stored, string result) =>
     [
-        $"Writer -> {JoinNames(stored)}: new",
-        $"{JoinNames(stored)}: new",
+        $"Writer -> {JoinNames(stored)}: {NewValue}",
+        $"{JoinNames(stored)}: {NewValue}",
         $"{JoinNames(stored)} -> Writer: ok",
         $"Writer: {result}",
         $"outline has the write: {JoinNames(stored)}",

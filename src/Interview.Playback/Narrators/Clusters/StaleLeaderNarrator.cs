@@ -7,11 +7,19 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
 {
-    protected override string[] Hues => ["old", "new"];
+    public override IReadOnlyList<Slot> Slots => [Item, OldValue, NewValue];
+
+    protected override string[] Hues => [OldValue.Text, NewValue.Text];
 
     protected override string FailureText => "no answer";
 
     protected override string Stage => "Reader | Writer / S1 (leader) | S2 | S3";
+
+    private Slot Item => GetSlot("item", "value");
+
+    private Slot OldValue => GetSlot("old-value", "old");
+
+    private Slot NewValue => GetSlot("new-value", "new");
 
     public override ScenarioResult Summarize()
     {
@@ -26,9 +34,9 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
                 _ when isRefused && GetLocalReadsEnd(model) > model.CommittedAt =>
                     "The old leader doesn't answer now, but an earlier read could be stale.",
                 _ when isRefused => "The old leader doesn't answer, rather than risk a stale read.",
-                { IsStale: true } => "The old leader returns a value that has already been overwritten.",
-                { NewIsCommitted: true } => "The partition has healed, so this read gets the new value.",
-                _ => "This read gets the old value, which is fine: the new one isn't saved yet.",
+                { IsStale: true } => $"The old leader returns {Item.WithArticle} that has already been overwritten.",
+                { NewIsCommitted: true } => $"The partition has healed, so this read gets the new {Item}.",
+                _ => $"This read gets the old {Item}, which is fine: the new one isn't saved yet.",
             },
             model switch
             {
@@ -41,7 +49,7 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
             },
             new KeyFigure("S1's lease ends", model.UsesLease ? leaseEnd : "No lease"),
             new KeyFigure("S2 is elected", $"At {FormatMs(model.ElectedAt)}"),
-            new KeyFigure("New value is saved", $"At {FormatMs(model.CommittedAt)}"))
+            new KeyFigure($"New {Item} is saved", $"At {FormatMs(model.CommittedAt)}"))
         {
             Time = Narrate("").Deciding,
         };
@@ -59,7 +67,7 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
                 $"Read at {FormatMs(model.ReadAt)}",
                 new("S1 answers alone", 0, (double)GetLocalReadsEnd(model), Hue: model.UsesLease ? 2 : 0),
                 new("S2 leads", model.ElectedAt, end, Hue: 4),
-                new("New value saved", model.CommittedAt, end, Hue: 1)),
+                new($"New {Item} saved", model.CommittedAt, end, Hue: 1)),
         };
     }
 
@@ -69,7 +77,7 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
             runEvent,
             "S1 leads a three-server cluster, and gets cut off from the other two.",
             $"It doesn't notice. {Rule}",
-            "S1, S2, S3: old", "cut Reader, S1 | Writer, S2, S3"),
+            $"S1, S2, S3: {OldValue}", "cut Reader, S1 | Writer, S2, S3"),
         _ when runEvent["role"] == "leader" => CreateStep(
             runEvent,
             $"After {GetInt("timeout")} ms without a heartbeat, S2 and S3 elect S2.",
@@ -82,9 +90,9 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
             "heal", "S2 -> S1: heartbeat", "S1 (follower)"),
         { Kind: TraceEventKind.Return, Lane: "writer" } => CreateStep(
             runEvent,
-            $"At {Prose.FormatTime(runEvent.Seconds)}, a client saves a new value.",
+            $"At {Prose.FormatTime(runEvent.Seconds)}, a client saves a new {Item}.",
             "It's on a majority, so it's committed.",
-            "Writer -> S2: new", "S2 -> S3: new", "S2, S3: new", "Writer: saved"),
+            $"Writer -> S2: {NewValue}", $"S2 -> S3: {NewValue}", $"S2, S3: {NewValue}", "Writer: saved"),
         { Kind: TraceEventKind.Return or TraceEventKind.Violation, Lane: "reader" } =>
             WithVerdict(NarrateRead(runEvent)),
         _ => null,
@@ -122,16 +130,16 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
                 "Reader: no answer"),
             "new value" => CreateStep(
                 runEvent,
-                $"{asks} gets the new value.",
+                $"{asks} gets the new {Item}.",
                 "S1 has stepped down, and forwards the read to S2.",
-                "Reader -> S1: read", "S1 -> S2: read", "S2 -> Reader: new", "Reader: sees new"),
+                "Reader -> S1: read", "S1 -> S2: read", $"S2 -> Reader: {NewValue}", $"Reader: sees {NewValue}"),
             _ => CreateStep(
                 runEvent,
-                $"{asks} gets the old value.",
+                $"{asks} gets the old {Item}.",
                 IsKept
                     ? "That's correct, because nothing newer has been saved yet."
                     : "S1 still thinks it's the leader, and has never heard of the write.",
-                "Reader -> S1: read", "S1 -> Reader: old", $"Reader: sees old{MarkWrong(!IsKept)}"),
+                "Reader -> S1: read", $"S1 -> Reader: {OldValue}", $"Reader: sees {OldValue}{MarkWrong(!IsKept)}"),
         };
     }
 }

@@ -9,6 +9,8 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class CacheRaceNarrator : LanesNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Item, OldValue, NewValue];
+
     protected override (string Id, string Name)[] Lanes =>
         [("reader", "Reader"), ("cache", "Cache"), ("database", "Database"), ("writer", "Writer")];
 
@@ -22,6 +24,12 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     private RunEvent Store =>
         GetEvents(TraceEventKind.Receive, "cache").First(runEvent => runEvent.Cause!.Mentions("reader stores"));
 
+    private Slot Item => GetSlot("item", "price");
+
+    private Slot OldValue => GetSlot("old-value", "$40");
+
+    private Slot NewValue => GetSlot("new-value", "$45");
+
     public override ScenarioResult Summarize()
     {
         var times = new StaleTimes(Settings);
@@ -30,10 +38,10 @@ internal sealed class CacheRaceNarrator : LanesNarrator
             GetOutcome(),
             times.Seconds switch
             {
-                0 => "The cache rejects the slow reader's old price.",
-                null => "A slow reader puts the old price back, and it stays there.",
-                _ when IsKept => $"A slow reader puts the old price back, but only for {duration}.",
-                _ => $"A slow reader puts the old price back for {duration}.",
+                0 => $"The cache rejects the slow reader's old {Item}.",
+                null => $"A slow reader puts the old {Item} back, and it stays there.",
+                _ when IsKept => $"A slow reader puts the old {Item} back, but only for {duration}.",
+                _ => $"A slow reader puts the old {Item} back for {duration}.",
             },
             DescribeCause(times),
             new KeyFigure("Staleness", duration),
@@ -49,7 +57,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         lanes.AddValues("price", (bar, change) =>
             change.Lane is "cache" or "database" ? bar with { Hue = GetHue(bar.Text) } : null);
         lanes.AddMarks("rejects", _ => "rejected", SceneStyle.Faint);
-        lanes.AddViolation("should be $45");
+        lanes.AddViolation($"should be {NewValue}");
         return lanes.Picture;
     }
 
@@ -64,18 +72,18 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         picture.Arrows.AddRange(
             Events.Where(runEvent => GetLabel(runEvent) is not null)
                 .Select(runEvent => CreateArrow(runEvent, GetLabel(runEvent)!)));
-        picture.Bars.Add(new Bar(2, Begin, GetX(change), "$40", GetHue("$40"), SceneStyle.Filled));
-        picture.Bars.Add(new Bar(2, GetX(change), End, "$45", GetHue("$45"), SceneStyle.Filled));
-        picture.Bars.Add(
-            new Bar(0, GetX(Stall), GetX(Store.Cause), "stalls, holding $40|stalls", Hue: 1, SceneStyle.Paused));
+        picture.Bars.Add(new Bar(2, Begin, GetX(change), OldValue.Text, GetHue("$40"), SceneStyle.Filled));
+        picture.Bars.Add(new Bar(2, GetX(change), End, NewValue.Text, GetHue("$45"), SceneStyle.Filled));
+        picture.Bars.Add(new Bar(
+            0, GetX(Stall), GetX(Store.Cause), $"stalls, holding {OldValue}|stalls", Hue: 1, SceneStyle.Paused));
         foreach (var (price, from, to) in ListValues("cache", "price").Where(value => value.Value != "none"))
         {
             var isStale = price == "$40";
-            picture.Bars.Add(new Bar(
-                1, GetX(from), GetX(to), isStale ? "$40, stale|$40" : price, GetHue(price), SceneStyle.Filled));
+            var label = isStale ? $"{OldValue}, stale|{OldValue}" : NewValue.Text;
+            picture.Bars.Add(new Bar(1, GetX(from), GetX(to), label, GetHue(price), SceneStyle.Filled));
             if (isStale && !IsKept)
             {
-                picture.Zones.Add(new Zone(1, 1, GetX(from), GetX(to), "should be $45") { Known = End });
+                picture.Zones.Add(new Zone(1, 1, GetX(from), GetX(to), $"should be {NewValue}") { Known = End });
             }
 
             if (to is not null)
@@ -111,27 +119,27 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         var isRejected = Store.Mentions("rejects");
         yield return NarrateAt(
             Stall,
-            "A reader misses the cache, gets $40 from the database, and stalls.",
+            $"A reader misses the cache, gets {OldValue} from the database, and stalls.",
             HasSetting("policy", "lease")
-                ? "On the miss, the cache gave it a token, which it needs to store a price."
-                : "It's about to store that price in the cache.");
+                ? $"On the miss, the cache gave it a token, which it needs to store {Item.WithArticle}."
+                : $"It's about to store that {Item} in the cache.");
         yield return NarrateAt(
             Invalidation,
-            "The writer changes the price to $45, "
+            $"The writer changes the {Item} to {NewValue}, "
             + $"and {(HasSetting("policy", "versioned") ? "stores it in" : "deletes it from")} the cache.",
             Rule);
         yield return NarrateAt(
             Store.Cause!,
-            $"After {Prose.FormatTime(GetInt("stall"))}, the reader stores its $40.",
-            "It doesn't know that the price has changed.");
+            $"After {Prose.FormatTime(GetInt("stall"))}, the reader stores its {OldValue}.",
+            $"It doesn't know that the {Item} has changed.");
         yield return CreateEnding(
             isRejected ? "The cache rejects it."
-                : double.IsNaN(GetFact("stale-for")) ? "The old price stays in the cache until the next change."
-                : $"The old price stays in the cache for {Prose.FormatTime(GetFact("stale-for"))}.",
+                : double.IsNaN(GetFact("stale-for")) ? $"The old {Item} stays in the cache until the next change."
+                : $"The old {Item} stays in the cache for {Prose.FormatTime(GetFact("stale-for"))}.",
             isRejected ? HasSetting("policy", "lease") ? "The delete invalidated the reader's token."
                 : "It already has a newer version."
             : IsKept
-                ? "Readers get the wrong price, but for no more than a minute."
+                ? $"Readers get the wrong {Item}, but for no more than a minute."
                 : "The reader stored it after the delete, and nothing removes it in time. That happens in "
                     + $"{Prose.FormatNumber(GetFact("stale"))} of the {Prose.FormatNumber(GetFact("schedules"))} "
                     + "possible interleavings.");
@@ -141,18 +149,18 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     {
         "delete-twice" =>
             $"There's nothing to delete yet. The writer will delete again in {Prose.FormatTime(GetInt("again"))}.",
-        "versioned" => "The new price has version 2.",
+        "versioned" => $"The new {Item} has version 2.",
         _ => "There's nothing to delete yet.",
     };
 
     /// <summary>The label of a message that's drawn.</summary>
-    private static string? GetLabel(RunEvent runEvent) =>
+    private string? GetLabel(RunEvent runEvent) =>
         runEvent.Kind == TraceEventKind.Receive ? FindLabel(runEvent.Cause!) : null;
 
-    private static string? FindLabel(RunEvent sent) => sent switch
+    private string? FindLabel(RunEvent sent) => sent switch
     {
-        _ when sent.Mentions("$40") => "$40",
-        _ when sent.Mentions("$45") || sent.Mentions("sends the new price") => "$45",
+        _ when sent.Mentions("$40") => OldValue.Text,
+        _ when sent.Mentions("$45") || sent.Mentions("sends the new price") => NewValue.Text,
         _ when sent.Mentions("deletes") || sent.Mentions("the delete ") => "delete",
         _ when sent.Mentions("a miss") || sent.Mentions("no price") => "miss",
         _ => null,

@@ -10,8 +10,10 @@ internal sealed class EventTimeNarrator : LanesNarrator
 {
     private const double PlaysPerMinute = 600;
 
+    public override IReadOnlyList<Slot> Slots => [Item, Store];
+
     protected override (string Id, string Name)[] Lanes =>
-        [("Street", "Street"), ("Train", "Train"), ("Job", "Job"), ("Chart", "Chart")];
+        [("Street", "Street"), ("Train", "Train"), ("Job", "Job"), ("Chart", Store.Label)];
 
     protected override double TimeShare => 0.5;
 
@@ -25,6 +27,10 @@ internal sealed class EventTimeNarrator : LanesNarrator
             ? FindNext(exit, runEvent => runEvent.Cause?.Lane == "Train")
             : null;
 
+    private Slot Item => GetSlot("item", "play");
+
+    private Slot Store => GetSlot("store", "chart");
+
     public override ScenarioResult Summarize()
     {
         var model = new EventTimeModel(Settings);
@@ -32,14 +38,16 @@ internal sealed class EventTimeNarrator : LanesNarrator
             GetOutcome(),
             model switch
             {
-                { Holds: true, Corrections: > 0 } => "The chart starts out too low, and late plays correct it.",
-                { Holds: true } => "Every play is counted in the minute it happened.",
-                { Dropped: > 0 } => $"{Prose.FormatNumber(model.Dropped)} plays arrive too late, and are dropped.",
-                { Misplaced: > 0 } => Verdict.Reason,
-                _ => "The chart adds up corrected totals, so it counts plays repeatedly.",
+                { Holds: true, Corrections: > 0 } =>
+                    $"The {Store} starts out too low, and late {Item.Plural} correct it.",
+                { Holds: true } => $"Every {Item} is counted in the minute it happened.",
+                { Dropped: > 0 } =>
+                    $"{Prose.FormatNumber(model.Dropped)} {Item.Plural} arrive too late, and are dropped.",
+                { Misplaced: > 0 } => $"{Item.FormatCount(model.Misplaced)} are counted in the wrong minute.",
+                _ => $"The {Store} adds up corrected totals, so it counts {Item.Plural} repeatedly.",
             },
             DescribeCause(model),
-            new KeyFigure("Chart for 12:00", $"{Prose.FormatNumber(GetFact("shown"))} of {PlaysPerMinute}"),
+            new KeyFigure($"{Store.Label} for 12:00", $"{Prose.FormatNumber(GetFact("shown"))} of {PlaysPerMinute}"),
             CreateFigure("Time to first result", "delay"),
             CreateFigure("Time to final result", "settled"));
     }
@@ -57,7 +65,7 @@ internal sealed class EventTimeNarrator : LanesNarrator
         if (TunnelEntry is not null && LateArrival is not null)
         {
             var happened = (GetX(TunnelEntry) + GetX(Math.Min(60, LateArrival.Seconds))) / 2;
-            var playsLabel = $"{Prose.FormatNumber(LateArrival.Cause!.Numbers[0])} plays";
+            var playsLabel = $"{Prose.FormatNumber(LateArrival.Cause!.Numbers[0])} {Item.Plural}";
             var arrow = CreateArrow(LateArrival, playsLabel) with { Leaves = happened };
             picture.Bars.Add(new Bar(
                 1, GetX(TunnelEntry), GetX(LateArrival.Cause), "in the tunnel|tunnel", Hue: 3, SceneStyle.Paused));
@@ -96,18 +104,18 @@ internal sealed class EventTimeNarrator : LanesNarrator
                 TunnelEntry,
                 $"At {FormatTick(TunnelEntry.Seconds)}, "
                     + $"the train enters a tunnel for {Prose.FormatTime(GetInt("tunnel"))}.",
-                "People keep listening, and their phones buffer the plays.");
+                $"People keep listening, and their phones buffer the {Item.Plural}.");
             yield return NarrateAt(
                 LateArrival.Cause!,
                 $"At {FormatTick(LateArrival.Seconds)}, the train comes out, "
-                + $"and the phones report {Prose.FormatCount(LateArrival.Cause!.Numbers[0], "play")} in one burst.",
-                "Each play has a timestamp that says when it happened.");
+                + $"and the phones report {Item.FormatCount(LateArrival.Cause!.Numbers[0])} in one burst.",
+                $"Each {Item} has a timestamp that says when it happened.");
         }
 
         yield return CreateEnding(
-            $"In the end, the chart shows {Prose.FormatNumber(GetFact("shown"))} for 12:00.",
+            $"In the end, the {Store} shows {Prose.FormatNumber(GetFact("shown"))} for 12:00.",
             IsKept
-                ? "Every play is counted in the right minute."
+                ? $"Every {Item} is counted in the right minute."
                     + (GetFact("settled") > 0
                         ? $" The last result comes {Prose.FormatTime(GetFact("settled"))} late."
                         : "")
@@ -115,8 +123,8 @@ internal sealed class EventTimeNarrator : LanesNarrator
     }
 
     private string Rule => HasSetting("count-by", "arrival")
-        ? "The job counts each play by when it arrives."
-        : "The job counts each play by when it happened, "
+        ? $"The job counts each {Item} by when it arrives."
+        : $"The job counts each {Item} by when it happened, "
             + $"and {(GetInt("wait") == 0 ? "doesn't wait" : $"waits {Prose.FormatTime(GetInt("wait"))}")} "
             + "for stragglers.";
 
@@ -125,11 +133,11 @@ internal sealed class EventTimeNarrator : LanesNarrator
         var lateness = model.Exit - EventTimeModel.Minute;
         if (lateness < 0)
         {
-            return "The plays from 12:00 all arrive within that minute";
+            return $"The {Item.Plural} from 12:00 all arrive within that minute";
         }
 
         return model.CountsByArrival
-            ? $"Some plays from 12:00 [count-by|arrive] at [tunnel|{FormatTick(model.Exit)}]"
+            ? $"Some {Item.Plural} from 12:00 [count-by|arrive] at [tunnel|{FormatTick(model.Exit)}]"
             : $"[tunnel|{lateness} s late] {(model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
                 + $"[lateness|{GetInt("lateness")} s lateness]";
     }

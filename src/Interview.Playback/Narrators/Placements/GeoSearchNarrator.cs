@@ -11,6 +11,8 @@ internal sealed class GeoSearchNarrator : Narrator
     /// <summary>The rider is a tenth of a cell from its eastern border.</summary>
     private const double RiderX = 0.4;
 
+    public override IReadOnlyList<Slot> Slots => [Actor, Item];
+
     private GeoSearchModel Model => field ??= new GeoSearchModel(Settings);
 
     private RunEvent[] Answers => GetEvents(TraceEventKind.Receive, "Rider");
@@ -20,7 +22,11 @@ internal sealed class GeoSearchNarrator : Narrator
         _ when Model.IsExact => "No search misses",
         < 0.0001 => "Under 0.01% of searches miss",
         var share => $"{Prose.FormatPercent(Math.Round(share, 4))} of searches miss",
-    } + " the nearest driver.";
+    } + $" the nearest {Item}.";
+
+    private Slot Actor => GetSlot("actor", "rider");
+
+    private Slot Item => GetSlot("item", "driver");
 
     public override double GetTime(int number) => number + 1;
 
@@ -31,7 +37,7 @@ internal sealed class GeoSearchNarrator : Narrator
         var (far, near) = (Model.Drivers[0], Model.Drivers[1]);
         var isFound = near.Ring < Answers.Length;
         return new MapScene(
-            new("Rider", RiderX, 0),
+            new(Actor.Label, RiderX, 0),
             [
                 CreatePin(far, RiderX - (0.08 * far.Tenths), -0.06 * far.Tenths) with
                 {
@@ -56,10 +62,10 @@ internal sealed class GeoSearchNarrator : Narrator
         $"{Settings.Highlight("drivers", "/km²")} × ({Settings.Highlight("cell", " m")})² "
             + $"{Equation.FormatResult(Model.Density)} per cell on average",
         new("Cells per search", Prose.FormatNumber(Model.Cells)),
-        new("Drivers per search", Prose.FormatNumber(Model.Compared)),
+        new($"{Item.PluralLabel} per search", Prose.FormatNumber(Model.Compared)),
         new("Searches finding none", Prose.FormatPercent(Math.Round(Model.None, 4))))
     {
-        Hint = "The search only sees drivers in the shaded cells.",
+        Hint = $"The search only sees {Item.Plural} in the shaded cells.",
     };
 
     protected override IEnumerable<Moment> BuildMoments()
@@ -67,17 +73,17 @@ internal sealed class GeoSearchNarrator : Narrator
         yield return NarrateAt(
             0,
             "A rider wants a car.",
-            $"Drivers are indexed by cell, and a cell has {Prose.FormatCount(Model.Density, "free driver")} on "
-                + "average.");
+            $"{Item.PluralLabel} are indexed by cell, "
+                + $"and a cell has {Prose.FormatCount(Model.Density, $"free {Item}")} on average.");
         foreach (var (ring, answer) in Answers.Index())
         {
             var found = answer["nearest"] is { } nearest and not "none"
-                ? $"The nearest driver so far is {nearest}."
-                : "It finds no nearer driver there.";
+                ? $"The nearest {Item} so far is {nearest}."
+                : $"It finds no nearer {Item} there.";
             yield return NarrateAt(
                 answer,
-                ring == 0 ? "The search reads the rider's own cell." : $"It reads the next {8 * ring} cells.",
-                answer["nearest"] == "none" ? "No driver is there." : found);
+                ring == 0 ? $"The search reads the {Actor}'s own cell." : $"It reads the next {8 * ring} cells.",
+                answer["nearest"] == "none" ? $"No {Item} is there." : found);
         }
 
         yield return NarrateAt(
@@ -86,7 +92,7 @@ internal sealed class GeoSearchNarrator : Narrator
             Model.IsExact
                 ? "It only stops once no other cell can have a nearer one, "
                     + $"after {Prose.FormatNumber(GetFact("cells"))} cells on average."
-                : $"It stops at {(Model.LastRing == 0 ? "that cell" : "those nine cells")}, and the nearest driver is "
+                : $"It stops at {(Model.LastRing == 0 ? "that cell" : "those nine cells")}, and the nearest {Item} is "
                     + $"{(IsKept ? "rarely" : "too often")} outside. You allow 1% of searches to miss.");
     }
 

@@ -4,33 +4,40 @@ namespace Interview.Playback.Narrators.Races;
 
 internal sealed class OutboxRelayNarrator : RaceNarrator
 {
+    public override IReadOnlyList<Slot> Slots => [Actor, Item];
+
     protected override int ClientCount => IsPolling ? EventCount + 1 : EventCount;
 
     protected override string Declarations => $"""
         queue outbox = {(IsPolling ? 0 : EventCount)}
         promise published = {EventCount}{(IsPolling ? "" : " and reordered = 0")}
         noun timing
-        failure "The relay skips an event that commits late." when published < {EventCount}
-        failure "A payment's later event reaches the broker first."
-        warning "No event is lost, but the crash causes duplicates." when duplicates > 0
-        success "{(IsPolling ? "Every committed event is published." : "The payment's events stay in order.")}"
+        failure "The {Actor} skips {Item.WithArticle} that commits late." when published < {EventCount}
+        failure "A payment's later {Item} reaches the broker first."
+        warning "No {Item} is lost, but the crash causes duplicates." when duplicates > 0
+        success "{(IsPolling ? $"Every committed {Item} is published" : $"The payment's {Item.Plural} stay in order")}."
         """;
 
     protected override bool MatchesModel => false;
 
     protected override double? Interleavings => GetFact(IsPolling ? "commit-orders" : "orders");
 
-    protected override string Remark =>
-        HasSetting("relay", "by-key") ? "The outbox is partitioned by payment, and you see Relay A's partition." : "";
+    protected override string Remark => HasSetting("relay", "by-key")
+        ? $"The outbox is partitioned by payment, and you see {GetName(0)}'s partition."
+        : "";
 
     private bool IsPolling => Settings.Text("relay") is not ("shared" or "by-key");
 
     private int EventCount => GetInt(IsPolling ? "transactions" : "relays");
 
+    private Slot Actor => GetLabelSlot("actor", "relay");
+
+    private Slot Item => GetLabelSlot("item", "event");
+
     protected override string GetName(int client) => IsPolling switch
     {
-        false => $"Relay {RaceSelection.GetLetter(client)}",
-        true => client == EventCount ? "Relay" : $"T{client + 1}",
+        false => $"{Actor.Label} {RaceSelection.GetLetter(client)}",
+        true => client == EventCount ? Actor.Label : $"T{client + 1}",
     };
 
     protected override IEnumerable<string> ListSteps(int client)
@@ -42,7 +49,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
 
         if (client > 0 && HasSetting("relay", "by-key"))
         {
-            return ["skip \"Reads only its own partition\"", "skip \"Publishes other payments' events\""];
+            return ["skip \"Reads only its own partition\"", $"skip \"Publishes other payments' {Item.Plural}\""];
         }
 
         var claim = $"begin read-committed; claim {(HasSetting("relay", "shared") ? 1 : EventCount)}";
