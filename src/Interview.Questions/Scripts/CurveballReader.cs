@@ -35,37 +35,10 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
             Options = options,
             LegacyFixes = [.. fixes[false].Select(fix => new LegacyFix(ReadPhrases(fix, "heard"), ReadRun(fix)))],
             Claims = [.. _claims],
-            Slots = ReadSlots(),
+            Slots = SlotReader.Read(entry, faults),
             SlotsLine = entry.Has("slots") ? entry.LineOf("slots") : null,
         };
     }
-
-    private Dictionary<string, string> ReadSlots()
-    {
-        var slots = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var slot in entry.Map("slots")?.Entries ?? [])
-        {
-            if (slot.Value is YamlText text && text.Value.Split(" | ") is { Length: <= 2 } forms && forms.All(IsPlain))
-            {
-                slots[slot.Key] = text.Value;
-            }
-            else
-            {
-                faults.Add(
-                    slot.Line,
-                    $"The slot \"{slot.Key}\" isn't a plain word or phrase.",
-                    "Use only letters, digits, spaces, hyphens, and apostrophes.");
-            }
-        }
-
-        return slots;
-    }
-
-    /// <summary>Other punctuation has a meaning in stage actions and picture labels.</summary>
-    private static bool IsPlain(string phrase) => phrase.Split(' ').All(word =>
-        word.Length > 0
-        && char.IsLetterOrDigit(word[0])
-        && word.All(character => char.IsLetterOrDigit(character) || character is '-' or '\''));
 
     private Prediction? ReadPrediction()
     {
