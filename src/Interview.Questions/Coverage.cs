@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Questions.Checking;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
 
@@ -23,9 +24,9 @@ public static class Coverage
         ];
     }
 
-    /// <summary>Whether the answer is computed, by a check, a drill, the judge or the values of a family.</summary>
+    /// <summary>Whether running something decides the answer: the question's run, a drill, or the judge.</summary>
     public static bool IsProved(Question question) =>
-        question is DrillQuestion or CodeQuestion or { Check: not null } or { Family: not null };
+        question is DrillQuestion or CodeQuestion || KeyProof.IsProved(question);
 }
 
 /// <summary>The question and guide coverage of a module.</summary>

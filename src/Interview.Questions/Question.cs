@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Interview.Questions.Families;
 using Interview.Questions.Reading;
+using Interview.Questions.Runs;
 
 namespace Interview.Questions;
 
@@ -25,6 +26,7 @@ public abstract record Question
         (Prompt, Explanation, CommonAnswer) = (head.Prompt, head.Explanation, head.CommonAnswer);
         (Source, ContentHash) = (head.Source, head.ContentHash);
         (Hints, IsBackground) = (head.Hints, head.IsBackground);
+        Run = head.Run;
     }
 
     /// <summary>
@@ -55,7 +57,7 @@ public abstract record Question
     /// </summary>
     public required string? Scenario { get; init; }
 
-    /// <summary>The facts that the simulator must confirm, or null if nothing can be computed.</summary>
+    /// <summary>The facts that the simulator must confirm, or null. They aren't tied to the answer.</summary>
     public required Check? Check { get; init; }
 
     /// <summary>The question text.</summary>
@@ -93,6 +95,8 @@ public abstract record Question
 
     /// <summary>The right answer as text with the format of <see cref="Describe"/>.</summary>
     public abstract RichText RightAnswer { get; }
+
+    internal QuestionRun? Run { get; init; }
 
     /// <summary>Returns the variant for a seed, or this question if it has no family.</summary>
     /// <param name="seed">Any number; the same one draws the same variant.</param>

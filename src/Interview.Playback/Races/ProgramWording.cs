@@ -10,12 +10,14 @@ internal static partial class ProgramWording
     public static string GetName(this ConcurrentProgram program, int thread) =>
         program.Labels.Threads.GetValueOrDefault(program.Threads[thread].Name, program.Threads[thread].Name);
 
-    public static string FormatValue(long value) => Prose.FormatNumber(value).Replace('-', '−');
+    public static string FormatValue(this ConcurrentProgram program, long value) =>
+        program.Labels.Texts.Find(value) ?? Prose.FormatNumber(value).Replace('-', '−');
 
     /// <summary>Replaces each <c>{name}</c> with its value. A thread also sees its locals and its own writes.</summary>
     public static string Fill(this ProgramSystem system, string label, ProgramState state, int? thread = null) =>
-        PlaceholderRegex().Replace(label, match =>
-            FindValue(system, match.Value[1..^1], state, thread) is { } value ? FormatValue(value) : match.Value);
+        PlaceholderRegex().Replace(label, match => FindValue(system, match.Value[1..^1], state, thread) is { } value
+            ? system.Program.FormatValue(value)
+            : match.Value);
 
     private static long? FindValue(ProgramSystem system, string name, ProgramState state, int? thread) => thread switch
     {

@@ -67,7 +67,7 @@ internal sealed class RaceBoard
         { Statement: Crash or Restart } => RaceCardKind.Crash,
         { Result.Error: not null } => RaceCardKind.Error,
         { Statement: Read or LockingRead or SumRows or GetKey or PollEvents or ClaimEvents } => RaceCardKind.Read,
-        { Statement: Begin or Require or Compute or Skip or Sleep or After } => RaceCardKind.Local,
+        { Statement: Begin or Require or Branch or Compute or Skip or Sleep or After } => RaceCardKind.Local,
         { Statement: Update or CompareAndSet or Insert or SetKey, Result.Values: [] } => RaceCardKind.Miss,
         { Statement: PublishEvents, Result.Values: [] } => RaceCardKind.Local,
         _ => RaceCardKind.Write,
@@ -162,7 +162,7 @@ internal sealed class RaceBoard
                 var hasRead = _reads.Remove((client, column), out var seen);
                 if (hasRead && seen != happening.After.Values[column] && !Program.HasEnded(happening.After, client))
                 {
-                    var copy = Program.Variables.Length == 1 ? ProgramWording.FormatValue(seen) : "read";
+                    var copy = Program.Variables.Length == 1 ? Program.FormatValue(seen) : "read";
                     AddNote(client, $"{Program.GetName(client)}'s {copy} is now stale");
                 }
             }

@@ -18,7 +18,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
             {
                 Storage.Queue => ReadQueue(state.Events!),
                 Storage.Key when state.Ttls[index] == RedisKeys.Missing => new("nil"),
-                _ => ReadRow(state, index, variable.Storage),
+                _ => ReadRow(program, state, index),
             });
         }
 
@@ -38,11 +38,11 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
         foreach (var counter in program.Counters.Except(program.Labels.HiddenCounters, StringComparer.Ordinal))
         {
             var index = program.Counters.IndexOf(counter);
-            yield return new(counter, state => new(ProgramWording.FormatValue(state.Counters[index])));
+            yield return new(counter, state => new(program.FormatValue(state.Counters[index])));
         }
     }
 
-    private static RaceValue ReadRow(ProgramState state, int row, Storage storage)
+    private static RaceValue ReadRow(ConcurrentProgram program, ProgramState state, int row)
     {
         var writer = FindThread(state.Threads, thread => thread.Open is { } open && Rows.Has(open.Written, row));
         return new RaceValue(Format(state.Values[row]))
@@ -52,11 +52,11 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
             Uncommitted = writer is { } thread ? Format(Rows.Newest(state, thread, row)) : null,
         };
 
-        string Format(long value) => (storage, value) switch
+        string Format(long value) => (program.Variables[row].Storage, value) switch
         {
             (Storage.Marker, 0) => "no",
             (Storage.Marker, _) => "yes",
-            _ => ProgramWording.FormatValue(value),
+            _ => program.FormatValue(value),
         };
     }
 

@@ -18,6 +18,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         RaceOutcome.Fails => IsDeadlocked ? "deadlock" : DescribeExpectation(),
         RaceOutcome.NeedsRetry => "needs a retry",
         RaceOutcome.HasDrawback => "with a drawback",
+        _ when Program.Promise.IsEmpty && race.Total.IsOne => "",
         _ => Program.Promise.IsEmpty ? "no deadlock" : "correct",
     };
 
@@ -113,7 +114,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
     private string FormatNames(IEnumerable<int> threads, string singular, string plural) =>
         Prose.FormatList([.. threads.Order().Select(Program.GetName)], singular, plural);
 
-    private string Format(Expression expression) => ProgramWording.FormatValue(expression.Evaluate(GetValue));
+    private string Format(Expression expression) => Program.FormatValue(expression.Evaluate(GetValue));
 
     private string Fill(string label) => race.System.Fill(label, run.Last);
 

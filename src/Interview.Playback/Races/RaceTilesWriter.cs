@@ -66,7 +66,7 @@ internal sealed class RaceTilesWriter(RaceView view)
             ? tile.Result == current || tile.Result == current with { Values = [] }
             : tile.Example == view.Run.Order;
         var verb = RaceSummary.GetVerb(tile.Result.Outcome, tile.Count);
-        var values = tile.Result.Values.Select(value => $"{value.Name} {ProgramWording.FormatValue(value.Value)}");
+        var values = tile.Result.Values.Select(value => $"{value.Name} {Race.Program.FormatValue(value.Value)}");
         var clients = tile.Example.Select(Race.Program.GetName);
         var count = SearchText.FormatNumber(tile.Count);
         XElement[] content = IsGrouped

@@ -12,12 +12,12 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
 
     private ProgramState After => executed.Result.State;
 
-    private string Value => ProgramWording.FormatValue(executed.Result.Values[0]);
+    private string Value => Program.FormatValue(executed.Result.Values[0]);
 
     /// <summary>Returns the description, or an empty string if there's nothing to say.</summary>
     public string Describe()
     {
-        var isMiss = executed is { Result.GoesBack: true } or { Statement: Insert, Result.Values: [] }
+        var isMiss = executed is { Result.HasJumped: true } or { Statement: Insert, Result.Values: [] }
             || After.Threads[executed.Thread].End is ThreadEnd.CheckFailed or ThreadEnd.NoRow;
         var label = isMiss ? executed.Statement.FailureLabel : executed.Statement.Label;
         if (label is not null)
@@ -30,8 +30,9 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
 
     private string DescribeMiss() => executed.Statement switch
     {
-        CompareAndSet swap when executed.Result.GoesBack => swap.Resends ? "0 rows: resends" : "0 rows: reads again",
+        CompareAndSet swap when executed.Result.HasJumped => swap.Resends ? "0 rows: resends" : "0 rows: reads again",
         CompareAndSet => "0 rows: not saved",
+        Branch => "No: skipped",
         Require => "The check fails: stops",
         Insert { Continues: true } => "0 rows, which it ignores",
         SetKey or Insert => "Already exists: stops",
@@ -42,7 +43,7 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
     {
         Read read => DescribeRead(Program.Variable(read.Variable)),
         LockingRead => $"Locks, and reads {Value}",
-        SumRows => $"Reads {Prose.FormatList(executed.Result.Values.Select(ProgramWording.FormatValue))}",
+        SumRows => $"Reads {Prose.FormatList(executed.Result.Values.Select(Program.FormatValue))}",
         Write or Update or CompareAndSet => $"Writes {Value}",
         Insert => "Inserted",
         Compute compute => system.Fill($"Gets {{{compute.Local}}}", After, executed.Thread),

@@ -39,6 +39,7 @@ public static class AnswerProof
     private static IEnumerable<Fault> FindFaults(Question question) => ProveClaims(question)
         .Where(claim => claim is { Holds: false, Actual: not null })
         .Select(claim => claim.Advice is { } advice ? Unusable(claim, advice) : Refutation(claim))
+        .Concat(RunChecks.FindFaults(question))
         .Concat(FamilyChecks.FindFaults(question))
         .Concat(AnswerSettingChecks.CheckVariants(question))
         .Concat(MistakeValues.FindFaults(question))
@@ -47,9 +48,9 @@ public static class AnswerProof
     private static IEnumerable<ProvedClaim> ProveClaims(Question question) =>
         question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
 
-    private static IEnumerable<ProvedClaim> ProveQuestion(Question question) => question is DrillQuestion drill
-        ? ProveCheck(question).Append(ProveDrill(drill))
-        : ProveCheck(question);
+    private static IEnumerable<ProvedClaim> ProveQuestion(Question question) => ProveCheck(question)
+        .Concat(KeyProof.Prove(question))
+        .Concat(question is DrillQuestion drill ? [ProveDrill(drill)] : []);
 
     /// <summary>Returns the claims refuted in any variant or, if none are, the first variant's claims.</summary>
     private static IEnumerable<ProvedClaim> ProveFamily(Family family)
@@ -108,8 +109,9 @@ public static class AnswerProof
             $"The drill needs {claim.Expected} ({claim.Fact}); the simulator says: {claim.Actual}.",
             advice);
 
-    private static Fault Refutation(ProvedClaim claim) =>
-        new(
+    private static Fault Refutation(ProvedClaim claim) => claim.Problem is { } problem
+        ? new(QuestionIds.GetFilePath(claim.Question), claim.Line, problem, "Correct the key or the run.")
+        : new(
             QuestionIds.GetFilePath(claim.Question),
             claim.Line,
             $"The check expects {claim.Fact} to be {claim.Expected}; {claim.Scenario} gives {claim.Actual}.",

@@ -1,6 +1,6 @@
 namespace Interview.Questions.Checking;
 
-/// <summary>The result of verifying a <c>check:</c> fact or a drill's requirement in the simulator.</summary>
+/// <summary>The result of verifying a key, a <c>check:</c> fact, or a drill's requirement in the simulator.</summary>
 /// <param name="Question">The question's id.</param>
 /// <param name="Scenario">The scenario with every setting, such as <c>quorum?n=3&amp;w=2&amp;r=2&amp;…</c>.</param>
 /// <param name="Fact">The name of the fact.</param>
@@ -13,6 +13,9 @@ public sealed record ProvedClaim(
 {
     /// <summary>The suggested fix if the claim fails, or null for a <c>check:</c>.</summary>
     internal string? Advice { get; init; }
+
+    /// <summary>The error message if a claim about the key fails, or null for other claims.</summary>
+    internal string? Problem { get; init; }
 
     /// <summary>Whether the claim is a drill's requirement rather than a <c>check:</c>.</summary>
     public bool IsDrill => Advice is not null;

@@ -6,12 +6,11 @@ using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Schedule;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Simulation.Kernel.Runs;
-using Interview.Simulation.Scenarios;
 using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds;
 
-/// <summary>Translates answers into settings of the question's scenario. The scenario link must be valid.</summary>
+/// <summary>Translates answers that change settings into links to the question's scenario.</summary>
 internal static class AnswerSettings
 {
     public const string Key = "answer-sets";
@@ -19,26 +18,26 @@ internal static class AnswerSettings
     /// <summary>Marks an option that the scenario can't show.</summary>
     public const string None = "none";
 
-    /// <summary>The settings for a canonical response. Null if it isn't a setting or is out of range.</summary>
-    public static Settings? FindForResponse(Question question, string response) => question switch
+    /// <summary>The link for a canonical response. Null if it isn't a setting or is out of range.</summary>
+    public static string? FindForResponse(Question question, string response) => question switch
     {
         NumericQuestion { AnswerSetting: { } name } numeric =>
             Apply(question, $"{name}={new Quantity(numeric.Value(response), "")}"),
         SingleChoiceQuestion choice => Apply(question, choice.FindOptionSettings(response)),
-        FixQuestion fix => ScenarioLink.Read(fix.ScenarioAfter(response)).Settings,
+        FixQuestion fix => fix.ScenarioAfter(response),
         ScheduleQuestion { Drill: SettingsDrill } or ClaimQuestion { Drill.Refutation: SettingsDrill }
             when response != ClaimQuestion.Holds => Apply(question, RunResponse.Run(response).Parameters),
         _ => null,
     };
 
-    /// <summary>The settings for a correct answer. Null if it isn't a setting.</summary>
-    public static Settings? FindCorrect(Question question) =>
+    /// <summary>The link for a correct answer. Null if it isn't a setting.</summary>
+    public static string? FindCorrect(Question question) =>
         FindCorrectResponse(question) is { } response ? FindForResponse(question, response) : null;
 
     /// <summary>Applies a query to the question's settings. Null if any value would have to be adjusted.</summary>
-    public static Settings? Apply(Question question, string? changes)
+    public static string? Apply(Question question, string? changes)
     {
-        if (changes is null or None)
+        if (changes is null or None || question.Scenario is not { } link || !ScenarioLink.FindProblems(link).IsEmpty)
         {
             return null;
         }
@@ -46,8 +45,9 @@ internal static class AnswerSettings
         var pairs = changes.Split('&')
             .Select(change => change.Split('=', 2))
             .Select(parts => KeyValuePair.Create(parts[0], parts.ElementAtOrDefault(1) ?? ""));
-        var reading = ScenarioLink.Read(question.Scenario!).Settings.With([.. pairs]);
-        return reading.Notices.IsEmpty ? reading.Settings : null;
+        var (scenario, settings) = ScenarioLink.Read(link);
+        var reading = settings.With([.. pairs]);
+        return reading.Notices.IsEmpty ? $"{scenario.Id}?{reading.Settings.Query}" : null;
     }
 
     private static string? FindCorrectResponse(Question question) => question switch

@@ -40,5 +40,5 @@ internal sealed class FaultList(string file, bool isForBank = true)
     /// <summary>Adds the errors from another parse of the same file.</summary>
     public void Add(FaultList other) => _faults.AddRange(other._faults);
 
-    public ImmutableArray<Fault> ToImmutableArray() => [.. _faults];
+    public ImmutableArray<Fault> ToImmutableArray() => [.. _faults.Distinct()];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Questions.Runs;
 
 namespace Interview.Questions.Reading;
 
@@ -21,4 +22,6 @@ internal sealed record QuestionHead(
     public ImmutableArray<RichText> Hints { get; init; } = [];
 
     public bool IsBackground { get; init; }
+
+    public QuestionRun? Run { get; init; }
 }

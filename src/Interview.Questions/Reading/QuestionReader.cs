@@ -5,6 +5,7 @@ using Interview.Questions.Families;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Rendering;
+using Interview.Questions.Runs;
 
 namespace Interview.Questions.Reading;
 
@@ -16,7 +17,7 @@ internal static class QuestionReader
     private static readonly ImmutableArray<string> CommonKeys =
     [
         "id", "title", "kind", "topic", "level", "tags", "sources", "scenario", "check", Background,
-        FamilyReader.Vary, FamilyReader.Where,
+        RunReader.Key, FamilyReader.Vary, FamilyReader.Where,
     ];
 
     /// <summary>Parses a question file. The result has no question if the file has errors.</summary>
@@ -122,6 +123,7 @@ internal static class QuestionReader
         {
             Hints = HintsReader.Read(parts.Hints, file.Body, faults),
             IsBackground = fields.IsTrue(Background),
+            Run = RunReader.Read(fields, faults),
         };
     }
 

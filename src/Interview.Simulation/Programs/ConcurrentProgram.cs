@@ -4,7 +4,7 @@ namespace Interview.Simulation.Programs;
 
 /// <summary>A program of two to four threads over shared variables, with a postcondition.</summary>
 /// <remarks>
-/// Each thread is a sequence of steps with no branches. A step is atomic unless one of its statements blocks. See
+/// Each thread is a sequence of steps. A step is atomic unless one of its statements blocks. See
 /// <see cref="ProgramText"/> for the syntax.
 /// </remarks>
 public sealed class ConcurrentProgram
@@ -40,6 +40,7 @@ public sealed class ConcurrentProgram
         Variables = variables;
         Mutexes = mutexes;
         Counters = counters;
+        InitialCounters = ProgramSystem.Zeros(counters.Length);
         Promise = promise;
         Threads = threads;
         IsMySql = Statements.Any(statement => statement is Begin { Level: IsolationLevel.MySqlRepeatableRead });
@@ -57,7 +58,7 @@ public sealed class ConcurrentProgram
     /// <summary>The names of the mutexes.</summary>
     public ImmutableArray<string> Mutexes { get; }
 
-    /// <summary>The names of the counters; they start at 0.</summary>
+    /// <summary>The names of the counters, and of other state outside the database.</summary>
     public ImmutableArray<string> Counters { get; }
 
     /// <summary>The conditions on variables and counters that must all hold at the end; can be empty.</summary>
@@ -70,6 +71,8 @@ public sealed class ConcurrentProgram
     public ImmutableArray<ImmutableArray<string>> Locals { get; }
 
     internal ProgramLabels Labels { get; }
+
+    internal Sequence<long> InitialCounters { get; init; }
 
     internal IEnumerable<Statement> Statements =>
         Threads.SelectMany(thread => thread.Steps).SelectMany(step => step.Statements);
@@ -96,6 +99,12 @@ public sealed class ConcurrentProgram
 
     internal bool HasEnded(ProgramState state, int thread) =>
         state.Threads[thread].End != ThreadEnd.None || state.Threads[thread].Next >= Threads[thread].Steps.Length;
+
+    /// <summary>Gets a value that a thread reads without a query: one of its locals, or else a counter.</summary>
+    internal long GetLocal(ProgramState state, int thread, string name) =>
+        Locals[thread].IndexOf(name) is >= 0 and var local
+            ? state.Threads[thread].Locals[local]
+            : state.Counters[Counters.IndexOf(name)];
 
     internal int FindThread(string name) => Threads.Select(thread => thread.Name).ToList().IndexOf(name);
 

@@ -18,7 +18,7 @@ internal static class DeclarationParser
         if (storage != Storage.Row)
         {
             var hasValue = storage != Storage.Marker && line.TryTake("=");
-            return new SharedVariable(name, hasValue ? line.ReadNumber() : 0)
+            return new SharedVariable(name, hasValue ? line.ReadLiteral().Number : 0)
             {
                 Storage = storage,
                 Table = name,
@@ -28,7 +28,7 @@ internal static class DeclarationParser
         }
 
         line.Expect("=", "and its initial value");
-        var variable = new SharedVariable(name, line.ReadNumber());
+        var variable = new SharedVariable(name, line.ReadLiteral().Number);
         return !line.TryTake("in") ? variable : variable with
         {
             Table = line.ReadName("the name of a table"),

@@ -29,6 +29,9 @@ public abstract record Term : Expression
 /// <param name="Number">The number, from -1,000,000 to 1,000,000.</param>
 public sealed record Literal(long Number) : Term
 {
+    /// <summary>The text that the number stands for, if any. See <see cref="TextValues"/>.</summary>
+    internal string? Text { get; init; }
+
     internal override IEnumerable<string> Names => [];
 
     internal override long Evaluate(Func<string, long> valueOf) => Number;

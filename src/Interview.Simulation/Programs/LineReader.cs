@@ -5,7 +5,8 @@ namespace Interview.Simulation.Programs;
 /// <summary>Tokenizes one line of a program and reports errors by column.</summary>
 /// <param name="line">The text of the line.</param>
 /// <param name="number">Its number, from 1.</param>
-internal sealed class LineReader(string line, int number)
+/// <param name="texts">Collects the text literals.</param>
+internal sealed class LineReader(string line, int number, TextValues texts)
 {
     private int _at;
 
@@ -104,6 +105,23 @@ internal sealed class LineReader(string line, int number)
         return value;
     }
 
+    /// <summary>Reads a number, or a text in single quotes.</summary>
+    public Literal ReadLiteral()
+    {
+        if (!TryTake("'"))
+        {
+            return new Literal(ReadNumber());
+        }
+
+        if (line[_at..].Split('\'', 2) is not [var text, _] || !TextValues.IsValid(text))
+        {
+            throw Expected($"up to {ProgramRules.MaxNameLength} letters, digits, and spaces, and a closing quote");
+        }
+
+        _at += text.Length + 1;
+        return new Literal(texts.GetOrAdd(text)) { Text = text };
+    }
+
     public long ReadPositiveNumber()
     {
         var at = At;
@@ -184,8 +202,8 @@ internal sealed class LineReader(string line, int number)
     private Term ReadTerm()
     {
         var at = At;
-        return at < line.Length && (char.IsAsciiDigit(line[at]) || line[at] == '-')
-            ? new Literal(ReadNumber())
+        return at < line.Length && (char.IsAsciiDigit(line[at]) || line[at] is '-' or '\'')
+            ? ReadLiteral()
             : new Named(ReadName("a name or a number"));
     }
 

@@ -8,6 +8,8 @@ internal sealed record ProgramLabels
     /// <summary>The display name of each thread that has one.</summary>
     public ImmutableDictionary<string, string> Threads { get; init; } = [];
 
+    public TextValues Texts { get; } = new();
+
     /// <summary>The counters that only keep score for the invariant.</summary>
     public ImmutableArray<string> HiddenCounters { get; init; } = [];
 

@@ -8,6 +8,7 @@ internal sealed class ProgramParser(string text)
     private readonly ImmutableArray<SharedVariable>.Builder _variables = ImmutableArray.CreateBuilder<SharedVariable>();
     private readonly ImmutableArray<string>.Builder _mutexes = ImmutableArray.CreateBuilder<string>();
     private readonly ImmutableArray<string>.Builder _counters = ImmutableArray.CreateBuilder<string>();
+    private readonly List<long> _initialCounters = [];
     private readonly List<(LineReader Line, int At)> _mutexPlaces = [];
     private readonly List<(LineReader Line, int At)> _counterPlaces = [];
     private readonly List<(LineReader Line, int At)> _variablePlaces = [];
@@ -23,7 +24,7 @@ internal sealed class ProgramParser(string text)
         foreach (var line in text.Split('\n'))
         {
             number++;
-            var reader = new LineReader(line.TrimEnd('\r'), number);
+            var reader = new LineReader(line.TrimEnd('\r'), number, _labels.Texts);
             if (!reader.IsAtEnd && !reader.TryTake("#"))
             {
                 _whole = (reader, reader.At);
@@ -33,7 +34,7 @@ internal sealed class ProgramParser(string text)
 
         if (number == 0 || _threads.Count == 0)
         {
-            throw new LineReader(string.Empty, number).Expected("a declaration or \"thread\" and a name");
+            throw new LineReader("", number, _labels.Texts).Expected("a declaration or \"thread\" and a name");
         }
 
         return Build();
@@ -59,7 +60,10 @@ internal sealed class ProgramParser(string text)
         _counters.ToImmutable(),
         _promise.ToImmutable(),
         [.. _threads.Select(thread => new ThreadProgram(thread.Name, thread.Steps.ToImmutable()))],
-        _labels);
+        _labels)
+    {
+        InitialCounters = [.. _initialCounters],
+    };
 
     private (LineReader Line, int At) Find(ProgramPlace place)
     {
@@ -108,10 +112,11 @@ internal sealed class ProgramParser(string text)
             _mutexPlaces.Add((line, line.At));
             _mutexes.Add(line.ReadName("the name of a mutex"));
         }
-        else if (line.TryTake("counter"))
+        else if (line.TryTake("counter") || line.TryTake("state"))
         {
             _counterPlaces.Add((line, line.At));
             _counters.Add(line.ReadName("the name of a counter"));
+            _initialCounters.Add(line.TryTake("=") ? line.ReadLiteral().Number : 0);
             if (line.TryTake("hidden"))
             {
                 _labels = _labels with { HiddenCounters = _labels.HiddenCounters.Add(_counters[^1]) };

@@ -85,7 +85,8 @@ internal static class ProgramRules
             {
                 yield return new(place, $"\"{names[i]}\" is declared twice.");
             }
-            else if (i < program.Variables.Length && IsTooLarge(program.Variables[i].Initial))
+            else if (program.Variables.ElementAtOrDefault(i)?.Initial is { } initial
+                && IsTooLarge(initial) && program.Labels.Texts.Find(initial) is null)
             {
                 yield return new(place, TooLarge);
             }
@@ -159,9 +160,12 @@ internal static class ProgramRules
     public static string? ExpressionFault(Expression expression) => expression switch
     {
         { Terms: > MaxTerms } => $"An expression can have at most {MaxTerms} terms, not {expression.Terms}.",
+        Sum { Left: Literal { Text: not null } } or Sum { Right: Literal { Text: not null } }
+            or Difference { Left: Literal { Text: not null } } or Difference { Right: Literal { Text: not null } } =>
+            "A text can't be added or subtracted.",
         Sum sum => ExpressionFault(sum.Left) ?? ExpressionFault(sum.Right),
         Difference difference => ExpressionFault(difference.Left) ?? ExpressionFault(difference.Right),
-        Literal literal when IsTooLarge(literal.Number) => TooLarge,
+        Literal { Text: null } literal when IsTooLarge(literal.Number) => TooLarge,
         _ => null,
     };
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 
@@ -34,7 +33,7 @@ public sealed class ProgramSystem
         _broken = broken;
         Initial = new ProgramState(
             [.. program.Variables.Select(variable => variable.Initial)],
-            Zeros(program.Counters.Length),
+            program.InitialCounters,
             [.. program.Locals.Select(names => new ThreadState(0, 0, 0, Zeros(names.Length)))],
             [])
         {
@@ -219,7 +218,7 @@ public sealed class ProgramSystem
     private IEnumerable<string> PromisedValues(ProgramState state) => Program.Promise
         .SelectMany(condition => condition.Names)
         .Distinct(StringComparer.Ordinal)
-        .Select(name => string.Create(CultureInfo.InvariantCulture, $"{name} is {ValueOf(state, name)}"));
+        .Select(name => $"{name} is {Program.Labels.Texts.Format(ValueOf(state, name))}");
 
     private bool Hangs(ProgramState state) => (Program.Promise.IsEmpty || AbortsDeadlocks) && !AllEnded(state);
 

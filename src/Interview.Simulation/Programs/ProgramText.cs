@@ -38,11 +38,13 @@ public static class ProgramText
     /// <summary>Formats a program as source text that parses to an equivalent program, without labels.</summary>
     public static string Print(ConcurrentProgram program)
     {
+        var texts = program.Labels.Texts;
         IEnumerable<string> lines =
         [
-            .. program.Variables.Select(Format),
+            .. program.Variables.Select(variable => Format(variable, texts.FormatLiteral(variable.Initial))),
             .. program.Mutexes.Select(name => $"mutex {name}"),
-            .. program.Counters.Select(name => $"counter {name}"),
+            .. program.Counters.Zip(program.InitialCounters, (name, initial) =>
+                initial == 0 ? $"counter {name}" : $"state {name} = {texts.FormatLiteral(initial)}"),
             .. program.Promise.IsEmpty ? [] : (string[])[$"promise {Format(program.Promise)}"],
             .. program.Threads.SelectMany(Lines),
         ];
@@ -62,6 +64,8 @@ public static class ProgramText
             $"compare-and-set {swap.Variable} from {swap.Expected} to {Format(swap.Value)} or {FormatLoss(swap)}",
         Compute compute => $"compute {compute.Local} = {Format(compute.Value)}",
         Require require => $"require {Format(require.Condition)}",
+        Branch branch => $"if {Format(branch.Condition)}",
+        Assign assign => $"let {assign.Name} = {Format(assign.Value)}",
         Acquire take => $"lock {take.Mutex}",
         Release release => $"unlock {release.Mutex}",
         Begin begin => $"begin {Format(begin.Level)}",
@@ -98,6 +102,7 @@ public static class ProgramText
 
     internal static string Format(Expression expression) => expression switch
     {
+        Literal { Text: { } text } => $"'{text}'",
         Literal literal => literal.Number.ToString(CultureInfo.InvariantCulture),
         Named named => named.Name,
         Sum sum => $"{Format(sum.Left)} + {Format(sum.Right)}",
@@ -123,16 +128,14 @@ public static class ProgramText
         _ => ">=",
     };
 
-    private static string Format(SharedVariable variable) => variable switch
+    private static string Format(SharedVariable variable, string initial) => variable switch
     {
         { Storage: Storage.Marker } => $"marker {variable.Name}",
         { IsMissing: true } => $"key {variable.Name}",
-        { Storage: Storage.Key } => Invariant($"key {variable.Name} = {variable.Initial}"),
-        { Storage: Storage.Queue } => Invariant($"queue {variable.Name} = {variable.Initial}"),
-        { Table: SharedVariable.DefaultTable, Column: "value" } =>
-            Invariant($"shared {variable.Name} = {variable.Initial}"),
-        _ => Invariant($"shared {variable.Name} = {variable.Initial} in {variable.Table}")
-            + Optional(".", variable.Column),
+        { Storage: Storage.Key } => $"key {variable.Name} = {initial}",
+        { Storage: Storage.Queue } => $"queue {variable.Name} = {initial}",
+        { Table: SharedVariable.DefaultTable, Column: "value" } => $"shared {variable.Name} = {initial}",
+        _ => $"shared {variable.Name} = {initial} in {variable.Table}" + Optional(".", variable.Column),
     };
 
     private static string Format(KeyStatement command) => command switch

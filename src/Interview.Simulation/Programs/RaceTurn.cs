@@ -52,7 +52,7 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
     {
         while (step.End is null)
         {
-            var isLocal = GetStatement(step.Thread) is Count or CountOnce or Compute or Skip or Release;
+            var isLocal = GetStatement(step.Thread) is Count or CountOnce or Compute or Assign or Skip or Release;
             if (isLocal || !TryEndRowWait())
             {
                 Apply(step, Attempt(step.Thread));
@@ -136,7 +136,7 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
             _state = _state with { Queue = _state.Queue.Add(thread) };
             step.End = HappeningKind.Waits;
         }
-        else if (result.GoesBack)
+        else if (result.HasJumped)
         {
             step.End = HappeningKind.Runs;
         }

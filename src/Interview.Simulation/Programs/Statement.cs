@@ -140,6 +140,12 @@ internal sealed record Insert(string Marker, bool Continues) : Statement;
 /// <summary><c>after A</c>: the step can't start until an earlier thread has ended.</summary>
 internal sealed record After(string Thread) : Statement;
 
+/// <summary><c>let replica = v</c>: sets a counter or other state outside the database.</summary>
+internal sealed record Assign(string Name, Expression Value) : Statement;
+
+/// <summary><c>if v > 0</c>: skips the rest of the step unless the condition is true.</summary>
+internal sealed record Branch(Condition Condition) : Statement;
+
 /// <summary><c>restart</c>: like a crash, but the thread continues with its next statement.</summary>
 internal sealed record Restart : Statement;
 

@@ -21,11 +21,13 @@ internal static class StatementParser
     private static Statement ParseUnlabeled(LineReader line) => true switch
     {
         _ when line.TryTake("read") => Read(line),
-        _ when line.TryTake("write") => Write(line),
+        _ when line.TryTake("write") => new Write(line.ReadName(Variable), ReadNewValue(line)),
         _ when line.TryTake("update") => Update(line),
         _ when line.TryTake("compare-and-set") => ParseSwap(line),
         _ when line.TryTake("compute") => ParseCompute(line),
         _ when line.TryTake("require") => new Require(line.ReadCondition()),
+        _ when line.TryTake("if") => new Branch(line.ReadCondition()),
+        _ when line.TryTake("let") => new Assign(line.ReadName("the name of a state"), ReadNewValue(line)),
         _ when line.TryTake("lock") => new Acquire(line.ReadName("the name of a mutex")),
         _ when line.TryTake("unlock") => new Release(line.ReadName("the name of a mutex")),
         _ when line.TryTake("begin") => new Begin(ParseLevel(line)),
@@ -82,8 +84,7 @@ internal static class StatementParser
     private static SetKey ParseSet(LineReader line)
     {
         var key = line.ReadName(Key);
-        line.Expect("=", "and the new value");
-        var value = line.ReadExpression();
+        var value = ReadNewValue(line);
         return new SetKey(key, value, line.TryTake("nx"), line.TryTake("ex") ? line.ReadPositiveNumber() : null);
     }
 
@@ -99,20 +100,14 @@ internal static class StatementParser
         });
     }
 
-    private static Write Write(LineReader line)
+    private static Expression ReadNewValue(LineReader line)
     {
-        var variable = line.ReadName(Variable);
         line.Expect("=", "and the new value");
-        return new Write(variable, line.ReadExpression());
+        return line.ReadExpression();
     }
 
-    private static Update Update(LineReader line)
-    {
-        var variable = line.ReadName(Variable);
-        line.Expect("=", "and the new value");
-        var value = line.ReadExpression();
-        return new Update(variable, value, line.TryTake("when") ? line.ReadCondition() : null);
-    }
+    private static Update Update(LineReader line) =>
+        new(line.ReadName(Variable), ReadNewValue(line), line.TryTake("when") ? line.ReadCondition() : null);
 
     private static CompareAndSet ParseSwap(LineReader line)
     {

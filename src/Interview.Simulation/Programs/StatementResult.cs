@@ -6,10 +6,10 @@ namespace Interview.Simulation.Programs;
 /// <param name="State">The state after it.</param>
 /// <param name="Text">What happened, as the rest of a sentence: "reads x = 0".</param>
 /// <param name="Holder">The thread that blocks the statement, or null.</param>
-/// <param name="GoesBack">Whether the thread is now at an earlier step.</param>
+/// <param name="HasJumped">Whether the thread is already at its next statement, after a retry or an <c>if</c>.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct StatementResult(
-    ProgramState State, string Text, int? Holder = null, bool GoesBack = false)
+    ProgramState State, string Text, int? Holder = null, bool HasJumped = false)
 {
     /// <summary>The values that a query or a Redis command returned, or the value that a write stored.</summary>
     public Sequence<long> Values { get; init; }

@@ -108,7 +108,7 @@ internal sealed partial class StatementRun
             var (step, at) = RetryPath.PlaceOf(program.Threads[thread], swap);
             var back = own with { Next = step, Statement = at, Retries = retries };
             var action = swap.Resends ? "sends it again" : "goes back to read again";
-            return new(state.With(thread, back), Describe($"{lost}, and {action}"), GoesBack: true);
+            return new(state.With(thread, back), Describe($"{lost}, and {action}"), HasJumped: true);
         }
 
         var again = RetryPath.Find(program.Threads[thread], swap).Aggregate(

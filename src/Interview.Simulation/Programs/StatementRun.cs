@@ -22,6 +22,8 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         Restart => Reconnect(state, thread),
         CompareAndSet swap => Swap(state, thread, swap),
         Compute compute => Compute(state, thread, compute),
+        Assign assign => Assign(state, thread, assign),
+        Branch branch => Branch(state, thread, branch.Condition),
         Require require => require.Condition.Holds(Locals(state, thread))
             ? new(state, Describe($"finds that {FormatCondition(require.Condition)}"))
             : Stop(
@@ -87,6 +89,22 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         return new(Set(state, thread, compute.Local, value), Describe($"computes {compute.Local} = {value}"));
     }
 
+    private StatementResult Assign(ProgramState state, int thread, Assign assign)
+    {
+        var value = assign.Value.Evaluate(Locals(state, thread));
+        var counters = state.Counters.With(program.Counters.IndexOf(assign.Name), value);
+        return new(state with { Counters = counters }, Describe($"sets {assign.Name} = {value}"));
+    }
+
+    private StatementResult Branch(ProgramState state, int thread, Condition condition)
+    {
+        var atNextStep = state.Threads[thread] with { Next = state.Threads[thread].Next + 1, Statement = 0 };
+        var text = Describe($"finds that {FormatCondition(condition)}");
+        return condition.Holds(Locals(state, thread))
+            ? new(state, text)
+            : new(state.With(thread, atNextStep), Describe($"{text} is false"), HasJumped: true);
+    }
+
     private StatementResult Take(ProgramState state, int thread, int mutex)
     {
         for (var other = 0; other < state.Threads.Count; other++)
@@ -132,11 +150,7 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         return state.With(thread, own with { Locals = own.Locals.With(index, value) });
     }
 
-    private Func<string, long> Locals(ProgramState state, int thread)
-    {
-        var (names, values) = (program.Locals[thread], state.Threads[thread].Locals);
-        return name => values[names.IndexOf(name)];
-    }
+    private Func<string, long> Locals(ProgramState state, int thread) => name => program.GetLocal(state, thread, name);
 
     private Func<string, long> LocalsWithRow(ProgramState state, int thread, string variable, long value)
     {
@@ -148,6 +162,9 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
 
     private string Describe(Statement statement) => describes ? $"runs {ProgramText.Print(statement)}" : string.Empty;
 
-    private string Describe(FormattableString text) =>
-        describes ? text.ToString(CultureInfo.InvariantCulture) : string.Empty;
+    private string Describe(FormattableString text) => describes
+        ? string.Format(CultureInfo.InvariantCulture, text.Format, [.. text.GetArguments().Select(FormatArgument)])
+        : string.Empty;
+
+    private object? FormatArgument(object? value) => value is long number ? program.Labels.Texts.Format(number) : value;
 }

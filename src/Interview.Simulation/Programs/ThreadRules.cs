@@ -1,8 +1,8 @@
 namespace Interview.Simulation.Programs;
 
 /// <summary>
-/// Validates one thread. Threads don't branch, so the assigned locals, held mutexes, and open transaction are known at
-/// every statement.
+/// Validates one thread. An <c>if</c> can't skip a lock or a transaction's boundary, so the held mutexes and the open
+/// transaction are known at every statement.
 /// </summary>
 internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 {
@@ -43,6 +43,10 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         ? "Nothing can follow a crash."
         : statement switch
         {
+            Begin or Commit or Acquire or Release or Crash or Restart or QueueStatement
+                when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\". Give it its own line.",
+            Branch branch => CheckNames(branch.Condition, own: null),
+            Assign assign => Counter(assign.Name) ?? CheckNames(assign.Value, own: null),
             Read read when Has(read.Variable, Storage.Marker) => Set(read.Local, read.Variable),
             Read read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
             LockingRead read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
@@ -143,7 +147,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
     private string? CheckNames(Expression expression, string? own)
     {
         var unknown = expression.Names.FirstOrDefault(name =>
-            !_locals.Contains(name) && !string.Equals(name, own, StringComparison.Ordinal));
+            !_locals.Contains(name) && name != own && !program.Counters.Contains(name, StringComparer.Ordinal));
         return unknown is null
             ? ProgramRules.ExpressionFault(expression)
             : $"\"{unknown}\" isn't a local variable that has been assigned.";
@@ -166,7 +170,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return "A compare-and-set that retries can't be used in a transaction: the snapshot would not change.";
         }
 
-        if (!string.Equals(_readFrom[swap.Expected], swap.Variable, StringComparison.Ordinal))
+        if (!string.Equals(_readFrom.GetValueOrDefault(swap.Expected), swap.Variable, StringComparison.Ordinal))
         {
             return $"\"{swap.Expected}\" must come from a read of \"{swap.Variable}\" to be read again.";
         }

@@ -115,7 +115,7 @@ internal sealed class TurnRun
                 return (state.With(thread, state.Threads[thread] with { Statement = i }), executed, holder);
             }
 
-            if (result.GoesBack)
+            if (result.HasJumped)
             {
                 return (state, executed, null);
             }

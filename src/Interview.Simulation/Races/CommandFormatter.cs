@@ -1,4 +1,3 @@
-using System.Globalization;
 using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Races;
@@ -42,6 +41,9 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
         QueueStatement statement => FormatQueue(statement, executed.Before.Events!.Clients[executed.Thread]),
         Require require => Code($"check({Format(require.Condition, row: null)})"),
         Compute compute => Code($"{compute.Local} = {ProgramText.Format(compute.Value)}"),
+        Branch branch => Code($"if {ProgramText.Format(branch.Condition)}:"),
+        Assign assign when !program.Labels.HiddenCounters.Contains(assign.Name, StringComparer.Ordinal) =>
+            Code($"{assign.Name} = {ProgramText.Format(assign.Value)}"),
         Acquire acquire => Code($"{acquire.Mutex}.lock()"),
         Release release => Code($"{release.Mutex}.unlock()"),
         Sleep sleep => Code($"sleep({Format(sleep.Seconds)} s)"),
@@ -54,7 +56,7 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
 
     private static Command Code(string text) => new(CommandTarget.Application, text);
 
-    private static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
+    private string Format(long value) => program.Labels.Texts.FormatLiteral(value);
 
     private string Quote(string name) => SqlNames.Quote(program, name);
 
@@ -142,8 +144,7 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
         _ => GetColumn(row),
     };
 
-    private long GetLocal(string name) =>
-        executed.Before.Threads[executed.Thread].Locals[program.Locals[executed.Thread].IndexOf(name)];
+    private long GetLocal(string name) => program.GetLocal(executed.Before, executed.Thread, name);
 
     private SharedVariable Find(string name) => program.Variables[program.Variable(name)];
 }

@@ -12,6 +12,16 @@ internal sealed class Race
     private const int MaxListedOrders = 35;
     private const int MaxGroups = 9;
 
+    /// <summary>Creates a race that's limited to one order.</summary>
+    public Race(RaceRun run)
+    {
+        System = run.System;
+        Total = 1;
+        Example = run.Order;
+        Orders = [new OrderGroup(GetResult(run.Last), 1, run.Order)];
+        Groups = Orders;
+    }
+
     private Race(ScheduleSpace space)
     {
         System = space.System;

@@ -54,8 +54,8 @@ internal sealed class RaceScript
 
         foreach (var key in _keys)
         {
-            var command = key.IsMissing ? $"DEL {key.Name}" : Invariant($"SET {key.Name} {key.Initial}");
-            yield return new(0, ScriptStep.RedisCli, command);
+            var value = Program.Labels.Texts.FormatLiteral(key.Initial);
+            yield return new(0, ScriptStep.RedisCli, key.IsMissing ? $"DEL {key.Name}" : $"SET {key.Name} {value}");
         }
     }
 
@@ -118,7 +118,7 @@ internal sealed class RaceScript
         if (variable.Storage == Storage.Queue)
         {
             var query = $"SELECT id FROM {SqlNames.Quote(Program, variable.Table)} ORDER BY id;";
-            return Sql(0, query, ReplyFormatter.FormatRows(last.Events!.Committed.Order()));
+            return Sql(0, query, ReplyFormatter.FormatRows(Program, last.Events!.Committed.Order()));
         }
 
         Statement read = variable.Storage == Storage.Key ? new GetKey(variable.Name, "") : new Read(variable.Name, "");

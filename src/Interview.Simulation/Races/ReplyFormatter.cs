@@ -22,9 +22,9 @@ internal static class ReplyFormatter
         {
             KeyStatement when values.Count == 0 => "(nil)",
             SetKey => "OK",
-            GetKey => $"\"{FormatRows(values)}\"",
-            KeyStatement => $"(integer) {FormatRows(values)}",
-            Read or LockingRead or SumRows or AppendEvent or ClaimEvents or PollEvents => FormatRows(values),
+            GetKey => $"\"{FormatRows(program, values)}\"",
+            KeyStatement => $"(integer) {FormatRows(program, values)}",
+            Read or LockingRead or SumRows or AppendEvent or ClaimEvents or PollEvents => FormatRows(program, values),
             _ when program.IsMySql => ChangesRow(program, executed) ? "Query OK, 1 row affected" : MySqlOk,
             Begin => "BEGIN",
             Commit => "COMMIT",
@@ -34,8 +34,8 @@ internal static class ReplyFormatter
         };
     }
 
-    public static string FormatRows(IEnumerable<long> values) =>
-        string.Join(", ", values.Select(row => row.ToString(CultureInfo.InvariantCulture)).DefaultIfEmpty("(0 rows)"));
+    public static string FormatRows(ConcurrentProgram program, IEnumerable<long> values) =>
+        string.Join(", ", values.Select(program.Labels.Texts.Format).DefaultIfEmpty("(0 rows)"));
 
     private static bool ChangesRow(ConcurrentProgram program, ExecutedStatement executed) =>
         executed is { Statement.LockedVariable: { } variable, Result.Values: [var written] }

@@ -32,19 +32,21 @@ internal sealed class ScriptSetup(ConcurrentProgram program)
 
         // These collations are case-sensitive, and sort as the simulator does.
         var name = program.IsMySql ? "varchar(24) COLLATE utf8mb4_bin" : "text COLLATE \"C\"";
-        var rows = program.ListRows(first.Table).Select(row => Invariant($"('{row.Name}', {row.Initial})"));
+        var texts = program.Labels.Texts;
+        var type = texts.Find(first.Initial) is null ? "bigint" : "text";
+        var rows = program.ListRows(first.Table).Select(row => $"('{row.Name}', {texts.FormatLiteral(row.Initial)})");
         return first switch
         {
             { Storage: Storage.Queue } => CreateQueue(first, table),
             { Storage: Storage.Marker } => [$"CREATE TABLE {table} (id int PRIMARY KEY);"],
             { Column: null } =>
             [
-                $"CREATE TABLE {table} (id int PRIMARY KEY, {column} bigint);",
-                Invariant($"INSERT INTO {table} VALUES (1, {first.Initial});"),
+                $"CREATE TABLE {table} (id int PRIMARY KEY, {column} {type});",
+                $"INSERT INTO {table} VALUES (1, {texts.FormatLiteral(first.Initial)});",
             ],
             _ =>
             [
-                $"CREATE TABLE {table} (name {name} PRIMARY KEY, {column} bigint);",
+                $"CREATE TABLE {table} (name {name} PRIMARY KEY, {column} {type});",
                 $"INSERT INTO {table} VALUES {string.Join(", ", rows)};",
             ],
         };

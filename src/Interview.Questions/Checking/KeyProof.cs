@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.TrueFalse;
+using Interview.Questions.Runs;
+
+namespace Interview.Questions.Checking;
+
+/// <summary>Compares a question's answer key with the results of its run.</summary>
+internal sealed class KeyProof
+{
+    private readonly Question _question;
+    private readonly QuestionRun _run;
+
+    private KeyProof(Question question, QuestionRun run)
+    {
+        _question = question;
+        _run = run;
+    }
+
+    /// <summary>Whether the run decides the whole key, and agrees with it.</summary>
+    public static bool IsProved(Question question) =>
+        Prove(question) is [_, ..] claims
+        && claims.All(claim => claim.Holds)
+        && question.Run!.Options.All(option => !option.Cases.IsEmpty);
+
+    /// <summary>Returns a claim for each part of the key that's tied to the run. An invalid run is refuted.</summary>
+    public static ImmutableArray<ProvedClaim> Prove(Question question)
+    {
+        if (question.Run is not { } run)
+        {
+            return [];
+        }
+
+        var proof = new KeyProof(question, run);
+        try
+        {
+            _ = run.Original.Verdict.Evidence.FormatHeadline();
+            return [.. proof.ListClaims()];
+        }
+        catch (FormatException invalid)
+        {
+            var claim = proof.CreateClaim(run.Original, "the run", "valid", "invalid");
+            return [claim with { Problem = $"The run isn't valid. {invalid.Message}" }];
+        }
+    }
+
+    private static string Describe(bool isCorrect) => isCorrect ? "correct" : "wrong";
+
+    private IEnumerable<ProvedClaim> ListClaims() => (_question, _run) switch
+    {
+        (ChoiceQuestion choice, { Options.IsEmpty: false }) => ProveOptions(choice),
+        (NumericQuestion numeric, { Answer: { } formula }) => [ProveNumber(numeric, formula)],
+        (NumericQuestion { AnswerSetting: not null } numeric, { Goal: not null, BetterStep: { } step }) =>
+            [ProveSetting(numeric, offset: 0), ProveSetting(numeric, step)],
+        (TrueFalseQuestion statement, { Original: { Always: not null } or { Sometimes: not null } }) =>
+            [Prove(_run.Original, "the statement", statement.Answer)],
+        (_, { Options: [], Answer: null, Goal: null, BetterStep: null, Original: { Always: null, Sometimes: null } }) =>
+            [],
+        _ => throw new FormatException("Its keys don't fit this kind of question."),
+    };
+
+    private IEnumerable<ProvedClaim> ProveOptions(ChoiceQuestion choice)
+    {
+        if (_run.Options.Length != choice.Options.Length)
+        {
+            throw new FormatException($"It needs one entry for each of the {choice.Options.Length} options.");
+        }
+
+        return
+            from entry in _run.Options.Index()
+            where !entry.Item.Cases.IsEmpty
+            let name = string.Create(CultureInfo.InvariantCulture, $"option {entry.Index + 1} ({entry.Item.Label})")
+            select Prove(entry.Item, name, choice.Options[entry.Index].IsRight);
+    }
+
+    private ProvedClaim ProveNumber(NumericQuestion numeric, string formula)
+    {
+        var results = _run.Original.Cases.SelectMany(setup => setup.Run());
+        var actual = string.Join(
+            " or ", results.Select(result => result.Evaluate(formula)).Distinct(StringComparer.Ordinal));
+        return CreateClaim(_run.Original, "the answer", numeric.Answer.ToString(), actual) with
+        {
+            Holds = decimal.TryParse(actual, CultureInfo.InvariantCulture, out var value)
+                && numeric.Tolerance.Spans(value, numeric.Answer.Value),
+        };
+    }
+
+    /// <summary>The key has to reach the goal, and the next better value has to miss it.</summary>
+    private ProvedClaim ProveSetting(NumericQuestion numeric, int offset)
+    {
+        var change = $"{numeric.AnswerSetting}={new Quantity(numeric.Answer.Value + offset, "")}";
+        return AnswerSettings.Apply(numeric, change) is { } link
+            ? Prove(_run.CreateVariant(link), change, isCorrect: offset == 0)
+            : CreateClaim(_run.Original, change, Describe(offset == 0), "out of range") with { Holds = offset != 0 };
+    }
+
+    private ProvedClaim Prove(OptionRun option, string name, bool isCorrect)
+    {
+        _ = option.Verdict.Evidence.FormatHeadline();
+        return CreateClaim(option, name, Describe(isCorrect), Describe(option.Verdict.IsConfirmed));
+    }
+
+    private ProvedClaim CreateClaim(OptionRun option, string name, string expected, string actual)
+    {
+        var subject = (option.Cases[0] as ScenarioSetup)?.Link ?? "its program";
+        return new ProvedClaim(_question.Id, subject, name, expected, actual, expected == actual, _run.Line)
+        {
+            Problem = $"The key says that {name} is {expected}, but in the run, it's {actual}.",
+        };
+    }
+}

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+
+namespace Interview.Questions.Runs;
+
+/// <summary>What runs for one possible answer, and what has to come out if that answer is correct.</summary>
+/// <param name="cases">What to run. Empty if the answer can't be run.</param>
+internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
+{
+    public ImmutableArray<RunSetup> Cases => cases;
+
+    public string Label { get; init; } = "";
+
+    public OptionRole Role { get; init; }
+
+    /// <summary>The condition that every result has to satisfy.</summary>
+    public string? Always { get; init; }
+
+    /// <summary>The condition that at least one result has to satisfy.</summary>
+    public string? Sometimes { get; init; }
+
+    /// <summary>Whether the run gives the answer away, so that it can't be shown before the last try.</summary>
+    public bool Waits { get; init; }
+
+    /// <summary>Runs it on first use, and throws a <see cref="FormatException"/> if that fails.</summary>
+    public OptionVerdict Verdict => field ??= Evaluate();
+
+    private OptionVerdict Evaluate()
+    {
+        var results = cases.SelectMany(setup => setup.Run()).ToList();
+        var counterexample = Always is null ? null : results.Find(result => !result.Satisfies(Always));
+        var example = Sometimes is null ? results[0] : results.Find(result => result.Satisfies(Sometimes));
+        return new OptionVerdict(counterexample is null && example is not null, counterexample ?? example ?? results[0]);
+    }
+}
+
+/// <summary>Whether the run confirms an answer, and the result that shows it best.</summary>
+internal sealed record OptionVerdict(bool IsConfirmed, RunResult Evidence);
+
+internal enum OptionRole
+{
+    /// <summary>It says what will happen.</summary>
+    Prediction,
+
+    /// <summary>It changes the system in order to reach the question's goal.</summary>
+    Fix,
+
+    /// <summary>It proposes a cause for the question's symptom.</summary>
+    Explanation,
+}

@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Interview.Simulation;
+using Interview.Simulation.Programs;
+using Interview.Simulation.Races;
+
+namespace Interview.Questions.Runs;
+
+/// <summary>Runs a program for a question.</summary>
+/// <param name="Program">The source text.</param>
+/// <param name="Order">The only order to run, such as ABAB, or null for all of them.</param>
+internal sealed record ProgramSetup(string Program, string? Order) : RunSetup
+{
+    private const int MaxStates = 2_000;
+
+    public override ImmutableArray<RunResult> Run()
+    {
+        var system = RaceRun.CreateSystem(ProgramText.Parse(Program));
+        var orders = Order is null ? ListOrders(system) : [ParseOrder(Order)];
+        return [.. orders.Select(order => CreateResult(RaceRun.Start(system, order).Finish()))];
+    }
+
+    public override string GetFingerprint()
+    {
+        var lines = ProgramText.Print(ProgramText.Parse(Program)).Split(['\n', ';'], StringSplitOptions.TrimEntries);
+        var order = Order is null ? [] : Run()[0].Race!.Order;
+        return string.Join(';', lines.Where(line => line != "skip")) + string.Concat(order);
+    }
+
+    private static Sequence<int> ParseOrder(string order) => [.. order.Select(letter => letter - 'A')];
+
+    /// <summary>Lists the program's example, and then an order for each set of final values.</summary>
+    private static IEnumerable<Sequence<int>> ListOrders(ProgramSystem system)
+    {
+        var space = ScheduleSpace.Count(system, MaxStates).Space
+            ?? throw new FormatException($"The program has over {MaxStates} states. Shorten it, or give an order.");
+        return space.Endings.Select(ending => ending.State)
+            .GroupBy(state => (state.Values, state.Counters, state.Events, system.IsBroken(state)))
+            .Select(endings => space.FindRun(endings.ToHashSet()))
+            .Prepend(ParseOrder(system.Program.Labels.Example));
+    }
+
+    private static object GetValue(RaceRun run, string name)
+    {
+        var value = run.System.ValueOf(run.Last, name);
+        var isMissing = run.Last.Ttls.ElementAtOrDefault(run.Program.Variable(name)) == RedisKeys.Missing;
+        var texts = run.Program.Labels.Texts;
+        return isMissing && !texts.IsEmpty ? "nil" : texts.Find(value) ?? (object)(decimal)value;
+    }
+
+    private RunResult CreateResult(RaceRun run)
+    {
+        var values = run.Program.Variables.Select(variable => variable.Name)
+            .Concat(run.Program.Counters)
+            .Concat(EventQueue.Metrics)
+            .Where(run.Program.HasValue)
+            .Select(name => (name, GetValue(run, name)));
+        return new RunResult(this, [(RunResult.Holds, !run.System.IsBroken(run.Last)), .. values]) { Race = run };
+    }
+}

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+
+namespace Interview.Questions.Runs;
+
+/// <summary>A question's <c>run</c>, which decides its key and shows its answers.</summary>
+/// <param name="Line">The line of <c>run:</c> in the file.</param>
+/// <param name="Original">The system as the question describes it.</param>
+/// <param name="Options">One for each option of a choice, or none.</param>
+/// <param name="Slots">The question's words for the scenario's slots.</param>
+internal sealed record QuestionRun(
+    int Line, OptionRun Original, ImmutableArray<OptionRun> Options, IReadOnlyDictionary<string, string> Slots)
+{
+    /// <summary>The formula for a numeric answer.</summary>
+    public string? Answer { get; init; }
+
+    /// <summary>The condition that a fix has to satisfy.</summary>
+    public string? Goal { get; init; }
+
+    /// <summary>If the answer is a setting, -1 if the smallest that reaches the goal is correct, or else 1.</summary>
+    public int? BetterStep { get; init; }
+
+    /// <summary>Creates the run for an answer that changes the scenario's settings.</summary>
+    public OptionRun CreateVariant(string link) =>
+        new([new ScenarioSetup(link) { Headline = Original.Cases[0].Headline }]) { Role = OptionRole.Fix, Always = Goal };
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Interview.Questions.Families;
+using Interview.Simulation.Races;
+
+namespace Interview.Questions.Runs;
+
+/// <summary>The values that a run ends with. An invalid formula throws a <see cref="FormatException"/>.</summary>
+internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string Name, object Value)> Outputs)
+{
+    /// <summary>The name of the value that says whether every invariant holds.</summary>
+    public const string Holds = "holds";
+
+    /// <summary>A scenario's settings.</summary>
+    public ImmutableArray<(string Name, object Value)> Inputs { get; init; } = [];
+
+    /// <summary>A program's steps.</summary>
+    public RaceRun? Race { get; init; }
+
+    public bool Satisfies(string condition) => Evaluate(condition) switch
+    {
+        "true" => true,
+        "false" => false,
+        _ => throw new FormatException($"\"{condition}\" is neither true nor false."),
+    };
+
+    public string Evaluate(string formula)
+    {
+        RequireOutput(formula, formula);
+        return Compute(formula);
+    }
+
+    /// <summary>Replaces each formula in the headline with its value. Returns null if there's no headline.</summary>
+    public string? FormatHeadline()
+    {
+        if (Setup.Headline is not { } template)
+        {
+            return null;
+        }
+
+        RequireOutput(template, string.Concat(PlaceholderRegex().Matches(template)));
+        return PlaceholderRegex().Replace(template, match => ProseNumbers.GroupThousands(Compute(match.Value[1..^1])));
+    }
+
+    private static string ToIdentifier(string name) => name.Replace('-', '_');
+
+    [GeneratedRegex(@"\{[^{}]+\}", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex PlaceholderRegex();
+
+    [GeneratedRegex(@"'[^']*'|\w+", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex TokenRegex();
+
+    /// <summary>Rejects a text that would come out the same in any run.</summary>
+    private void RequireOutput(string text, string formulas)
+    {
+        var names = Outputs.Select(output => ToIdentifier(output.Name)).ToList();
+        if (!TokenRegex().Matches(formulas).Any(token => names.Contains(token.Value, StringComparer.Ordinal)))
+        {
+            throw new FormatException($"\"{text}\" uses none of the run's results: {string.Join(", ", names)}.");
+        }
+    }
+
+    private string Compute(string formula)
+    {
+        var (text, problem) = Formula.Compute(
+            formula, name => Outputs.Concat(Inputs).FirstOrDefault(value => ToIdentifier(value.Name) == name).Value);
+        return text ?? throw new FormatException($"\"{formula.Trim()}\" has no value: {problem}.");
+    }
+}
