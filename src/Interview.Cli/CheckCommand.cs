@@ -14,7 +14,7 @@ internal static class CheckCommand
         {
             Description = "Measure how well someone can guess from the options' wording alone.",
         };
-        const string Purpose = "Proves every answer that the simulator can compute.";
+        const string Purpose = "Compares each answer key with its question's run.";
         var command = options.CreateCommand("check", Purpose, (bank, arguments) =>
         {
             if (!arguments.GetValue(guess))
@@ -36,6 +36,12 @@ internal static class CheckCommand
     private static int Prove(QuestionBank bank, InvocationConfiguration console, bool asJson)
     {
         var claims = AnswerProof.Prove(bank);
+        var questions = bank.Questions.Concat(bank.ReservedQuestions);
+        foreach (var question in questions.Where(HasUncheckedKey))
+        {
+            (asJson ? console.Error : console.Output).WriteLine($"{question.Id}: the key isn't checked by a run.");
+        }
+
         if (asJson)
         {
             BankOptions.WriteJson(console.Output, claims.Select(claim => new
@@ -62,6 +68,9 @@ internal static class CheckCommand
 
         return faults.IsEmpty && claims.All(claim => claim.Holds) ? 0 : 1;
     }
+
+    private static bool HasUncheckedKey(Question question) =>
+        question is not { Check: null, Run: null } && !Coverage.IsProved(question) && !KeyProof.IsRefuted(question);
 
     private static void Write(TextWriter output, QuestionBank bank, IReadOnlyCollection<ProvedClaim> claims)
     {

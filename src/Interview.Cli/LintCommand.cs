@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Interview.Mocks.Runs;
+using Interview.Playback.Answers;
 using Interview.Questions;
 using Interview.Questions.Checking;
 
@@ -20,6 +21,7 @@ internal static class LintCommand
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
+                .AddRange(bank.Questions.SelectMany(AnswerWidgetFactory.FindUnknownSlots))
                 .AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))
             {

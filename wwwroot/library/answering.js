@@ -15,7 +15,7 @@ define("in-row", (element) => requestAnimationFrame(() => {
 // <focus-left>: comes with a try or a hint. If that ruled out the option with the focus, the first one left gets it.
 define("focus-left", (element) => requestAnimationFrame(() => {
   if (document.activeElement.matches("body, :disabled")) {
-    element.closest("form")?.querySelector(".answer input:enabled")?.focus();
+    element.closest("form")?.querySelector(".answer input:enabled")?.focus({ preventScroll: true });
   }
 }));
 

@@ -569,8 +569,14 @@ if (!customElements.get("saving-note")) {
 
 // <in-view>: what has just come below it can be seen, on a small screen too.
 class InView extends HTMLElement {
+  static observedAttributes = ["version"]; // Enhanced navigation reuses the element.
+
   connectedCallback() {
-    requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
+    requestAnimationFrame(() => this.scrollIntoView({ block: this.getAttribute("block") ?? "nearest" }));
+  }
+
+  attributeChangedCallback() {
+    this.connectedCallback();
   }
 }
 

@@ -29,7 +29,7 @@ internal static class BankItem
             Tags = [$"{Label.Topic}{question.Topic}", $"{Label.Level}{question.Level}", .. question.Tags],
             File = question.Source,
             IsVariant = question.Family is not null,
-            IsSimulated = question.Scenario is not null || question.Check is not null,
+            IsSimulated = question.Scenario is not null || question.Check is not null || question.Run is not null,
         };
         return question switch
         {

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions;
+using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 
@@ -9,59 +11,90 @@ namespace Interview.Playback.Answers;
 
 /// <summary>An answer, and what runs for it.</summary>
 /// <param name="Label">Its short name. Empty if the question has one run for all answers.</param>
-/// <param name="Run">Null if the answer can't be run.</param>
 /// <param name="IsCorrect">Whether it's a correct answer.</param>
-internal sealed record AnswerTab(string Label, OptionRun? Run, bool IsCorrect)
+public sealed record AnswerTab(string Label, bool IsCorrect)
 {
-    /// <summary>The option, if the question is a choice.</summary>
-    public ChoiceOption? Option { get; init; }
+    /// <summary>Null if the answer can't be run.</summary>
+    internal OptionRun? Run { get; init; }
+
+    /// <summary>The answer in full.</summary>
+    public RichText? Text { get; init; }
+
+    /// <summary>The feedback for giving this answer.</summary>
+    public Grade? Grade { get; init; }
+
+    /// <summary>Identifies its widget within the question. Predictions about the same run share one.</summary>
+    public string WidgetKey { get; init; } = "";
 
     /// <summary>The index of the last try that gave this answer, or -1.</summary>
     public int Try { get; init; } = -1;
 
-    /// <summary>Lists the tabs for a question whose run is valid. Returns none if nothing can show its answer.</summary>
+    /// <summary>Lists a question's tabs, or none if nothing can show its answer.</summary>
     /// <param name="order">The indexes of the options, as they were shown.</param>
     /// <param name="tries">The learner's canonical responses.</param>
     public static List<AnswerTab> ListAll(Question question, IEnumerable<int> order, List<string> tries)
     {
-        if (question is ChoiceQuestion { Run.Options: [_, ..] runs } choice)
+        if (KeyProof.IsRefuted(question))
         {
-            return [.. order.Select(index => CreateForOption(choice.Options[index], runs[index], index, tries))];
+            return [];
         }
 
-        if (AnswerSettings.FindCorrect(question) is { } correct)
+        if (question is ChoiceQuestion { Run.Options: [_, ..] runs } choice)
         {
-            return ListForSettings(question, correct, tries);
+            return [.. order.Select(index => CreateForOption(choice, runs, index, tries))];
+        }
+
+        if (AnswerSettings.FindCorrect(question) is not null)
+        {
+            return ListForSettings(question, AnswerSettings.FindCorrectResponse(question)!, tries);
         }
 
         var original = question.Run?.Original
             ?? (question is PredictQuestion ? new([new ScenarioSetup(question.Scenario!)]) { Waits = true } : null);
-        return original is null ? [] : [new AnswerTab("", original, IsCorrect: true)];
+        return original is null ? [] : [new AnswerTab("", IsCorrect: true) { Run = original }];
     }
 
-    private static AnswerTab CreateForOption(ChoiceOption option, OptionRun run, int index, List<string> tries)
+    private static AnswerTab CreateForOption(
+        ChoiceQuestion question, ImmutableArray<OptionRun> runs, int index, List<string> tries)
     {
+        var run = runs[index];
         var pick = index.ToString(CultureInfo.InvariantCulture);
-        return new AnswerTab(run.Label, run.Cases.IsEmpty ? null : run, option.IsRight)
+        var firstAlike = runs.TakeWhile(other => other != run && !ShowSameResult(other, run)).Count();
+        return new AnswerTab(run.Label, question.Options[index].IsRight)
         {
-            Option = option,
+            Run = run.Cases.IsEmpty ? null : run,
+            Text = question.Options[index].Text,
+            Grade = question.Mark(pick),
+            WidgetKey = firstAlike.ToString(CultureInfo.InvariantCulture),
             Try = tries.FindLastIndex(response => response.Split(',').Contains(pick, StringComparer.Ordinal)),
         };
     }
 
+    private static bool ShowSameResult(OptionRun first, OptionRun second) =>
+        (first.Role, second.Role) is (OptionRole.Prediction, OptionRole.Prediction)
+        && first.Verdict.Evidence.Setup == second.Verdict.Evidence.Setup
+        && first.Verdict.Evidence.Race?.Order == second.Verdict.Evidence.Race?.Order;
+
     private static List<AnswerTab> ListForSettings(Question question, string correct, List<string> tries)
     {
-        var tabs = tries.Select((response, index) => new AnswerTab(
-            question is DrillQuestion or ChoiceQuestion ? $"Try {index + 1}" : question.Describe(response).Plain,
-            CreateVariant(question, AnswerSettings.FindForResponse(question, response)),
-            question.Mark(response).Score >= 1)
+        var tabs = tries.Select((response, index) => CreateForSettings(question, response, index)).ToList();
+        return tabs.Exists(tab => tab.IsCorrect) ? tabs : [.. tabs, CreateForSettings(question, correct, -1)];
+    }
+
+    private static AnswerTab CreateForSettings(Question question, string response, int tryIndex)
+    {
+        var link = AnswerSettings.FindForResponse(question, response);
+        var grade = question.Mark(response);
+        var text = question.Describe(response);
+        var name = tryIndex < 0 ? "Solution" : $"Try {tryIndex + 1}";
+        return new(question is NumericQuestion ? text.Plain : name, grade.Score >= 1)
         {
-            Try = index,
-        }).ToList();
-        var label = question is DrillQuestion or ChoiceQuestion ? "Solution" : question.RightAnswer.Plain;
-        return tabs.Exists(tab => tab is { IsCorrect: true, Run: not null })
-            ? tabs
-            : [.. tabs, new AnswerTab(label, CreateVariant(question, correct), IsCorrect: true)];
+            Run = CreateVariant(question, link),
+            Text = text,
+            Grade = grade,
+            WidgetKey = link ?? "",
+            Try = tryIndex,
+        };
     }
 
     private static OptionRun? CreateVariant(Question question, string? link)

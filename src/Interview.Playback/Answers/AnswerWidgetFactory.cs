@@ -6,6 +6,7 @@ using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
+using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 using Interview.Simulation.Races;
@@ -14,8 +15,10 @@ namespace Interview.Playback.Answers;
 
 /// <summary>Creates the widget for an answer's run, in the question's words.</summary>
 /// <param name="isFinal">Whether the last try is over. Until then, the widget offers no hint of the fix.</param>
-internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, bool isFinal)
+internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, AnswerTab tab, bool isFinal)
 {
+    private OptionVerdict Verdict => tab.Run!.Verdict;
+
     /// <summary>Reports the slots that a question fills, but that none of its runs has.</summary>
     public static IEnumerable<Fault> FindUnknownSlots(Question question) =>
         from slot in question.Run?.Slots.Keys ?? []
@@ -34,52 +37,69 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         ? Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run).Slots.Select(slot => slot.Name)
         : [];
 
-    public WidgetModel Create(OptionRun option)
+    /// <summary>Returns null if one of the question's formulas has no value for this answer.</summary>
+    public WidgetModel? Create()
     {
-        var result = option.Verdict.Evidence;
-        if (result.Setup is not ProgramSetup setup)
+        try
         {
-            return CreateForScenario(option, ((ScenarioSetup)result.Setup).Link);
+            return Verdict.Evidence.Setup is ProgramSetup program
+                ? CreateForProgram(program, Verdict.Evidence.Race!)
+                : CreateForScenario(((ScenarioSetup)Verdict.Evidence.Setup).Link);
         }
-
-        var order = new RaceSelection(result.Race!.Order);
-        if (isFinal && setup is { Order: null, Headline: null } && option.Always is null or RunResult.Holds)
+        catch (FormatException)
         {
-            return ProgramWidget.Create(setup.Program, order.ToString())!;
+            return null;
         }
-
-        var race = setup.Order is null ? RaceCache.GetOrExplore(setup.Program)! : new Race(result.Race);
-        var view = new RaceView(race, order);
-        var frame = WidgetFrame.Create(view) with { Query = "", Race = RaceMarkup.CreateReadOnly(view), Taps = [] };
-        if (setup is not { Order: null, Headline: null })
-        {
-            var noun = race.Program.Labels.Noun;
-            var scope = race.Total.IsOne ? "" : $"This is one of the {Prose.FormatCount((double)race.Total, noun)} that ran.";
-            frame = frame with { Formula = [new(scope)], Outcome = RaceSummary.ToOutcome(view.Summary.RunOutcome) };
-        }
-
-        return new WidgetModel(ApplyVerdict(frame, option), pageUrl: "");
     }
 
-    private WidgetModel CreateForScenario(OptionRun option, string link)
+    private WidgetModel CreateForProgram(ProgramSetup setup, RaceRun run)
+    {
+        var race = setup.Order is null ? RaceCache.GetOrExplore(setup.Program)! : new Race(run);
+        var view = new RaceView(race, new RaceSelection(run.Order));
+        var full = WidgetFrame.Create(view);
+        var frame = full with { Query = "", Race = RaceMarkup.CreateReadOnly(view), Taps = [] };
+        if (setup is not { Order: null, Headline: null })
+        {
+            var orders = Prose.FormatCount((double)race.Total, race.Program.Labels.Noun);
+            frame = frame with
+            {
+                Formula = race.Total.IsOne ? [] : [new($"This is one of the {orders} that ran.")],
+                Outcome = RaceSummary.ToOutcome(view.Summary.RunOutcome),
+            };
+        }
+        else if (isFinal && tab.Run!.Always is null or RunResult.Holds)
+        {
+            // The program words each order itself, so the learner can reorder it.
+            return new WidgetModel(frame, ProgramWidget.GetUrl(setup.Program)) { DeferredQuery = full.Query };
+        }
+
+        return new WidgetModel(ApplyVerdict(frame), pageUrl: "");
+    }
+
+    private WidgetModel CreateForScenario(string link)
     {
         var (scenario, settings) = ScenarioLink.Read(link);
         var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
         var wording = new RunWording(question.Run?.Slots ?? RunWording.Default.Slots, HidesFix: !isFinal);
-        var frame = WidgetFrame.CreateReadOnly(widget, settings, scenario.Run(settings, SituationRunCache.Seed), wording);
-        return new WidgetModel(ApplyVerdict(frame, option), pageUrl: "");
+        var run = scenario.Run(settings, SituationRunCache.Seed);
+        return new WidgetModel(ApplyVerdict(WidgetFrame.CreateReadOnly(widget, settings, run, wording)), pageUrl: "");
     }
 
     /// <summary>Adds the question's headline. A fix is judged by the question's goal, not the scenario's.</summary>
-    private WidgetFrame ApplyVerdict(WidgetFrame frame, OptionRun option)
+    private WidgetFrame ApplyVerdict(WidgetFrame frame)
     {
-        var headline = option.Verdict.Evidence.FormatHeadline()
+        var headline = Verdict.Evidence.FormatHeadline()
             ?? (question is PredictQuestion drill ? $"{drill.Drill.Asked.Label}: {drill.RightAnswer.Plain}." : null);
-        var outcome = option.Verdict.IsConfirmed ? Outcome.Holds : Outcome.Breaks;
+        bool? reachesGoal = tab.Run switch
+        {
+            _ when question is FixQuestion => tab.Grade!.Score > 0,
+            { Role: OptionRole.Fix, Always: not null } => Verdict.IsConfirmed,
+            _ => null,
+        };
         return frame with
         {
             Sentence = headline is null ? frame.Sentence : [new(headline)],
-            Outcome = option is { Role: OptionRole.Fix, Always: not null } ? outcome : frame.Outcome,
+            Outcome = reachesGoal switch { true => Outcome.Holds, false => Outcome.Breaks, null => frame.Outcome },
         };
     }
 }

@@ -166,7 +166,7 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
     private XElement WriteEnding(RaceSummary summary) => Element(
         "p",
         "race-ending",
-        Attribute("style", $"grid-row:{board.LastRow + 1}"),
+        Attribute("style", $"grid-row:{board.LastRow + 1};--row:{board.LastRow + 1}"),
         Attribute("data-later", NextRow is not null),
         Attribute("data-result", RaceSummary.ToOutcome(summary.RunOutcome)),
         Element("span", null, "Ends at "),
@@ -180,7 +180,7 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
 
     private XAttribute?[] Place(int client, int firstRow, int lastRow, string style = "") =>
     [
-        Attribute("style", $"grid-row:{firstRow}/{lastRow + 1}{style}"),
+        Attribute("style", $"grid-row:{firstRow}/{lastRow + 1};--row:{firstRow}{style}"),
         Attribute("data-client", client),
         Attribute("data-right", client >= LeftLanes),
         Attribute("data-later", firstRow >= NextRow),

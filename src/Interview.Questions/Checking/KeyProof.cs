@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.TrueFalse;
@@ -10,6 +11,8 @@ namespace Interview.Questions.Checking;
 /// <summary>Compares a question's answer key with the results of its run.</summary>
 internal sealed class KeyProof
 {
+    private static readonly ConditionalWeakTable<QuestionRun, ProvedClaim[]> CachedClaims = [];
+
     private readonly Question _question;
     private readonly QuestionRun _run;
 
@@ -21,9 +24,12 @@ internal sealed class KeyProof
 
     /// <summary>Whether the run decides the whole key, and agrees with it.</summary>
     public static bool IsProved(Question question) =>
-        Prove(question) is [_, ..] claims
-        && claims.All(claim => claim.Holds)
+        GetClaims(question).Length > 0
+        && !IsRefuted(question)
         && question.Run!.Options.All(option => !option.Cases.IsEmpty);
+
+    /// <summary>Whether the run is invalid, or contradicts the key.</summary>
+    public static bool IsRefuted(Question question) => GetClaims(question).Any(claim => !claim.Holds);
 
     /// <summary>Returns a claim for each part of the key that's tied to the run. An invalid run is refuted.</summary>
     public static ImmutableArray<ProvedClaim> Prove(Question question)
@@ -45,6 +51,9 @@ internal sealed class KeyProof
             return [claim with { Problem = $"The run isn't valid. {invalid.Message}" }];
         }
     }
+
+    private static ProvedClaim[] GetClaims(Question question) =>
+        question.Run is { } run ? CachedClaims.GetValue(run, _ => [.. Prove(question)]) : [];
 
     private static string Describe(bool isCorrect) => isCorrect ? "correct" : "wrong";
 

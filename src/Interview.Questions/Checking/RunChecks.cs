@@ -7,7 +7,7 @@ namespace Interview.Questions.Checking;
 internal static class RunChecks
 {
     public static IEnumerable<Fault> FindFaults(Question question) =>
-        question.Run is { } run && KeyProof.Prove(question).All(claim => claim.Holds)
+        question.Run is { } run && !KeyProof.IsRefuted(question)
             ? CheckVariants(run).Concat(question is DrillQuestion ? [] : CheckHeadlines(run))
                 .Select(fault => new Fault(QuestionIds.GetFilePath(question.Id), run.Line, fault.Problem, fault.Advice))
             : [];

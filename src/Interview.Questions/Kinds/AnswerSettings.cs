@@ -50,7 +50,7 @@ internal static class AnswerSettings
         return reading.Notices.IsEmpty ? $"{scenario.Id}?{reading.Settings.Query}" : null;
     }
 
-    private static string? FindCorrectResponse(Question question) => question switch
+    public static string? FindCorrectResponse(Question question) => question switch
     {
         NumericQuestion numeric => numeric.Answer.ToString(),
         SingleChoiceQuestion choice => $"{choice.Options.TakeWhile(option => !option.IsRight).Count()}",

@@ -51,9 +51,10 @@ internal abstract class RaceNarrator : Narrator
     public static bool Narrates(IScenario scenario) => GetNarratorType(scenario.Id).IsSubclassOf(typeof(RaceNarrator));
 
     /// <summary>Creates a scenario's narrator, or returns null if the scenario isn't a race.</summary>
-    public static RaceNarrator? Find(IScenario scenario, Settings settings) => Narrates(scenario)
-        ? (RaceNarrator)Create(story: null, settings, scenario.Run(settings, seed: 1))
-        : null;
+    public static RaceNarrator? Find(IScenario scenario, Settings settings, RunWording? wording = null) =>
+        Narrates(scenario)
+            ? (RaceNarrator)Create(story: null, settings, scenario.Run(settings, seed: 1), wording: wording)
+            : null;
 
     public sealed override ScenarioResult Summarize() => View.Apply(Conclude(View.Summary.Summarize()));
 

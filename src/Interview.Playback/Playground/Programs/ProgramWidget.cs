@@ -16,10 +16,16 @@ internal static class ProgramWidget
     /// <exception cref="FormatException">The text isn't a valid program, or doesn't fit in a URL.</exception>
     public static WidgetModel? Create(string program, string selection = "", Counting counting = default)
     {
+        var url = GetUrl(program, counting);
+        return CreateFrame(program, selection) is { } frame ? new(frame, url) : null;
+    }
+
+    public static string GetUrl(string program, Counting counting = default)
+    {
         var encoded = UrlTextCodec.Encode(program, MaxEncodedLength) ?? throw new FormatException(
             $"The program's link would be longer than {MaxEncodedLength} characters. Shorten its comments or labels.");
         var option = counting == Counting.Executions ? "counting=executions&" : "";
-        return CreateFrame(program, selection) is { } frame ? new(frame, $"{Route}?{option}shared={encoded}") : null;
+        return $"{Route}?{option}shared={encoded}";
     }
 
     public static WidgetFrame? CreateFrame(string program, string selection)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Questions;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Web.Library.Questions;
 
@@ -11,12 +12,13 @@ internal static class ItemExamples
     /// <summary>The examples and what each demonstrates.</summary>
     public static ImmutableArray<(string Shows, string Text)> List(QuestionBank bank)
     {
-        var plain = bank.Questions.Where(question => question.Family is null && question.Check is null);
+        var plain = bank.Questions.Where(
+            question => question is { Family: null, Check: null, Run: null } or DrillQuestion);
         return
         [
             ("One answer", ItemText.Example),
             .. FindShortest("One answer, proved by a simulation", bank.Questions.Where(question =>
-                question is SingleChoiceQuestion { Check: not null, Family: null })),
+                question is SingleChoiceQuestion { Run.Options.IsEmpty: false, Family: null })),
             .. FindShortest("Different numbers for each candidate", bank.Questions.Where(question =>
                 question.Family is not null)),
             .. plain.GroupBy(QuestionKindLabels.Get, StringComparer.Ordinal)

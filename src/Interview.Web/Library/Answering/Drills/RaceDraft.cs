@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Playback.Narrators;
 using Interview.Playback.Narrators.Races;
 using Interview.Playback.Races;
 using Interview.Simulation.Races;
@@ -10,8 +11,8 @@ namespace Interview.Web.Library.Answering.Drills;
 internal sealed class RaceDraft(RaceNarrator narrator)
 {
     /// <summary>Returns null unless the drill is answered with a run that the board can draw.</summary>
-    public static RaceDraft? Create(BreakDrill drill) =>
-        drill is RunDrill && RaceNarrator.Find(drill.Scenario, drill.Settings) is { } narrator
+    public static RaceDraft? Create(BreakDrill drill, RunWording? wording) =>
+        drill is RunDrill && RaceNarrator.Find(drill.Scenario, drill.Settings, wording) is { } narrator
         && narrator.Replay([]) is not null
             ? new RaceDraft(narrator)
             : null;

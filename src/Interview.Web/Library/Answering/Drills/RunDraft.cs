@@ -14,12 +14,12 @@ namespace Interview.Web.Library.Answering.Drills;
 /// <remarks>A run shows violations as it's built. Settings are evaluated only on submission.</remarks>
 public sealed class RunDraft
 {
-    private RunDraft(BreakDrill drill, PhraseReplacer phrases, bool canBelieve)
+    private RunDraft(BreakDrill drill, DrillQuestion question, bool canBelieve)
     {
-        Phrases = phrases;
+        Phrases = question.Phrases;
         (Drill, CanBelieve, Settings) = (drill, canBelieve, drill.Settings);
         Playback = (drill as RunDrill)?.Start();
-        Race = RaceDraft.Create(drill);
+        Race = RaceDraft.Create(drill, question.Run is { } run ? new(run.Slots, HidesFix: false) : null);
     }
 
     /// <summary>The drill whose invariant the learner tries to violate.</summary>
@@ -72,8 +72,8 @@ public sealed class RunDraft
     /// <summary>Creates a draft for a question, or returns null if it isn't answered with a run or settings.</summary>
     public static RunDraft? Of(DrillQuestion question) => question switch
     {
-        ScheduleQuestion schedule => new RunDraft(schedule.Drill, question.Phrases, canBelieve: false),
-        ClaimQuestion claim => new RunDraft(claim.Drill.Refutation, question.Phrases, canBelieve: true),
+        ScheduleQuestion schedule => new RunDraft(schedule.Drill, question, canBelieve: false),
+        ClaimQuestion claim => new RunDraft(claim.Drill.Refutation, question, canBelieve: true),
         _ => null,
     };
 
