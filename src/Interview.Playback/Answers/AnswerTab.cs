@@ -4,7 +4,6 @@ using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
-using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 
 namespace Interview.Playback.Answers;
@@ -49,9 +48,9 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return ListForSettings(question, AnswerSettings.FindCorrectResponse(question)!, tries);
         }
 
-        var original = question.Run?.Original
-            ?? (question is PredictQuestion ? new([new ScenarioSetup(question.Scenario!)]) { Waits = true } : null);
-        return original is null ? [] : [new AnswerTab("", IsCorrect: true) { Run = original }];
+        return question.Run?.Original is { Cases: [{ Headline: not null }, ..] } original
+            ? [new AnswerTab("", IsCorrect: true) { Run = original }]
+            : [];
     }
 
     private static AnswerTab CreateForOption(

@@ -7,7 +7,6 @@ using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds.Fix;
-using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 using Interview.Simulation.Races;
 
@@ -88,8 +87,7 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     /// <summary>Adds the question's headline. A fix is judged by the question's goal, not the scenario's.</summary>
     private WidgetFrame ApplyVerdict(WidgetFrame frame)
     {
-        var headline = Verdict.Evidence.FormatHeadline()
-            ?? (question is PredictQuestion drill ? $"{drill.Drill.Asked.Label}: {drill.RightAnswer.Plain}." : null);
+        var headline = Verdict.Evidence.FormatHeadline();
         bool? reachesGoal = tab.Run switch
         {
             _ when question is FixQuestion => tab.Grade!.Score > 0,

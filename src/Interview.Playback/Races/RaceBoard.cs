@@ -73,13 +73,23 @@ internal sealed class RaceBoard
         _ => RaceCardKind.Write,
     };
 
+    /// <summary>Labels replace a card's pseudocode, unless it's highlighted.</summary>
+    private static bool ShowsCode(Statement statement, Happening step) => statement switch
+    {
+        { IsHighlighted: true } => true,
+        Require => statement.FailureLabel is null,
+        Assign or Branch => step.Statements.All(other => other.Statement is { Label: null, FailureLabel: null }),
+        _ => true,
+    };
+
     private void Add(Happening happening)
     {
         var index = _cards.FindLastIndex(card => card.Client == happening.Thread);
         var card = _cards[index];
 
         // A card that resumes already shows the statement that was waiting.
-        var sent = happening.Statements.Skip(card.WaitsFor is null ? 0 : 1);
+        var sent = happening.Statements.Skip(card.WaitsFor is null ? 0 : 1)
+            .Where(executed => ShowsCode(executed.Statement, happening));
         var finished = happening.Statements.Where(executed => executed.Result.Holder is null).ToList();
         card = card with
         {
@@ -107,10 +117,8 @@ internal sealed class RaceBoard
         }
     }
 
-    /// <summary>A check that has a label needs no pseudocode.</summary>
     private Command? FormatCommand(ExecutedStatement executed) =>
-        executed.Statement is not Require { FailureLabel: not null }
-        && new CommandFormatter(Program, executed).Format() is { } command
+        new CommandFormatter(Program, executed).Format() is { } command
             ? command with { KeyClause = executed.Statement.IsHighlighted ? command.KeyClause ?? command.Text : null }
             : null;
 

@@ -1,4 +1,5 @@
 using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Runs;
 
 namespace Interview.Questions.Checking;
@@ -8,7 +9,7 @@ internal static class RunChecks
 {
     public static IEnumerable<Fault> FindFaults(Question question) =>
         question.Run is { } run && !KeyProof.IsRefuted(question)
-            ? CheckVariants(run).Concat(question is DrillQuestion ? [] : CheckHeadlines(run))
+            ? CheckVariants(run).Concat(question is DrillQuestion and not PredictQuestion ? [] : CheckHeadlines(run))
                 .Select(fault => new Fault(QuestionIds.GetFilePath(question.Id), run.Line, fault.Problem, fault.Advice))
             : [];
 

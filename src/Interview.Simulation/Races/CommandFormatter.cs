@@ -39,9 +39,11 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
             Sql($"INSERT INTO {Quote(insert.Marker)} VALUES (1) ON CONFLICT DO NOTHING", "ON CONFLICT DO NOTHING"),
         KeyStatement command => FormatRedis(command),
         QueueStatement statement => FormatQueue(statement, executed.Before.Events!.Clients[executed.Thread]),
+        Require require when require.Condition.Names.Any(program.Counters.Contains) =>
+            Code($"check({ProgramText.Format(require.Condition)})"),
         Require require => Code($"check({Format(require.Condition, row: null)})"),
         Compute compute => Code($"{compute.Local} = {ProgramText.Format(compute.Value)}"),
-        Branch branch => Code($"if {ProgramText.Format(branch.Condition)}:"),
+        Branch branch => Code($"check({ProgramText.Format(branch.Condition)})"),
         Assign assign when !program.Labels.HiddenCounters.Contains(assign.Name, StringComparer.Ordinal) =>
             Code($"{assign.Name} = {ProgramText.Format(assign.Value)}"),
         Acquire acquire => Code($"{acquire.Mutex}.lock()"),

@@ -2,6 +2,7 @@ using Interview.Architecture.Tests;
 using Interview.Playback.Narrators;
 using Interview.Playback.Narrators.Races;
 using Interview.Playback.Playground.Programs;
+using Interview.Questions.Runs;
 using Interview.Simulation.Programs;
 using Interview.Simulation.Races;
 using Interview.Simulation.Scenarios;
@@ -21,6 +22,7 @@ internal static class ShippedPrograms
     [
         .. ProgramExamples.All.Select(example => example.Text).Concat(ListFences()).SelectMany(AtEachLevel)
             .Concat(ScenarioCatalog.All.Where(RaceNarrator.Narrates).SelectMany(ListPrograms))
+            .Concat(ListQuestionPrograms())
             .DistinctBy(ProgramText.Print)
             .Where(program => RaceScript.Create(RaceRun.Start(RaceRun.CreateSystem(program), [])) is not null),
     ];
@@ -32,6 +34,11 @@ internal static class ShippedPrograms
         .OfType<ConcurrentProgram>()
         .Prepend(ProgramText.Parse(text))
         .DistinctBy(ProgramText.Print);
+
+    public static IEnumerable<ProgramSetup> ListQuestionSetups() => Repository.Bank.Questions
+        .SelectMany(question => question.Run?.Options.DefaultIfEmpty(question.Run.Original) ?? [])
+        .SelectMany(option => option.Cases.OfType<ProgramSetup>())
+        .DistinctBy(setup => (setup.Program, setup.Order));
 
     private static ConcurrentProgram? TryParse(string text)
     {
@@ -51,6 +58,9 @@ internal static class ShippedPrograms
         .SelectMany(text => Markdown.Parse(text).Descendants<FencedCodeBlock>())
         .Where(block => block.Info == "race")
         .Select(block => block.Lines.ToString());
+
+    private static IEnumerable<ConcurrentProgram> ListQuestionPrograms() =>
+        ListQuestionSetups().Where(setup => setup.Order is null).Select(setup => ProgramText.Parse(setup.Program));
 
     private static IEnumerable<ConcurrentProgram> ListPrograms(IScenario scenario)
     {

@@ -1,7 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Playback.Answers;
 using Interview.Questions;
-using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.TrueFalse;
@@ -63,8 +62,4 @@ public sealed partial class AnswerRuns
         { Grade.Score: > 0 } => "Not the best",
         _ => "Wrong",
     };
-
-    /// <summary>Only a failed fix has findings that don't hint at the solution.</summary>
-    private IEnumerable<RichText> ListReasons(Grade grade) =>
-        Question is FixQuestion && grade.Score == 0 ? grade.Findings : grade.Remarks.Select(remark => remark.Feedback);
 }
