@@ -113,9 +113,10 @@ public sealed class CommandTests : IDisposable
 
         Assert.Equal(0, result.ExitCode);
         var lines = result.Output.Split('\n');
-        Assert.StartsWith("replication/overlap: holds: quorum?n=3&w=2&r=2", lines[0], StringComparison.Ordinal);
-        Assert.EndsWith("overlap is 1, the file says 1", lines[0], StringComparison.Ordinal);
-        Assert.Equal("Questions: 1, with a check or a drill: 1, claims that hold: 1, claims refuted: 0.", lines[1]);
+        Assert.Equal("replication/overlap: the key isn't checked by a run.", lines[0]);
+        Assert.StartsWith("replication/overlap: holds: quorum?n=3&w=2&r=2", lines[1], StringComparison.Ordinal);
+        Assert.EndsWith("overlap is 1, the file says 1", lines[1], StringComparison.Ordinal);
+        Assert.Equal("Questions: 1, with a check or a drill: 1, claims that hold: 1, claims refuted: 0.", lines[2]);
     }
 
     [Fact]
@@ -151,7 +152,7 @@ public sealed class CommandTests : IDisposable
 
         Assert.Equal(0, result.ExitCode);
         Assert.StartsWith(
-            "replication: topics 1, questions 1, proved 1, kinds 1\n", result.Output, StringComparison.Ordinal);
+            "replication: topics 1, questions 1, proved 0, kinds 1\n", result.Output, StringComparison.Ordinal);
         Assert.Contains("  replication/quorum has no guide.\n", result.Output, StringComparison.Ordinal);
     }
 

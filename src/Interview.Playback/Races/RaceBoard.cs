@@ -170,7 +170,9 @@ internal sealed class RaceBoard
                 var hasRead = _reads.Remove((client, column), out var seen);
                 if (hasRead && seen != happening.After.Values[column] && !Program.HasEnded(happening.After, client))
                 {
-                    var copy = Program.Variables.Length == 1 ? Program.FormatValue(seen) : "read";
+                    var copy = Program is { Variables: [_], Labels.Texts.IsEmpty: true }
+                        ? Program.FormatValue(seen)
+                        : "read";
                     AddNote(client, $"{Program.GetName(client)}'s {copy} is now stale");
                 }
             }

@@ -25,6 +25,17 @@ public class ReplayTests(Terminals terminals, Tally tally, ITestOutputHelper out
     public Task The_shipped_programs_agree(bool onMySql) =>
         AssertAgreement(ShippedPrograms.All.Where(program => program.IsMySql == onMySql), Orders.ListAllOrSample);
 
+    [Fact]
+    public Task The_orders_that_questions_fix_agree()
+    {
+        var runs = ShippedPrograms.ListQuestionSetups().Where(setup => setup.Order is not null)
+            .Select(setup => setup.Run()[0].Race!)
+            .Where(run => RaceScript.Create(run) is not null)
+            .ToDictionary(run => run.Program);
+
+        return AssertAgreement(runs.Keys, program => [runs[program]]);
+    }
+
     [Theory]
     [MemberData(nameof(Levels))]
     public Task The_classic_anomalies_agree(string level) => AssertAgreement(

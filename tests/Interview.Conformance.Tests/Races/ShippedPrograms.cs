@@ -35,7 +35,7 @@ internal static class ShippedPrograms
         .Prepend(ProgramText.Parse(text))
         .DistinctBy(ProgramText.Print);
 
-    public static IEnumerable<ProgramSetup> ListQuestionSetups() => Repository.Bank.Questions
+    public static IEnumerable<ProgramSetup> ListQuestionSetups() => ShippedContent.Bank.Questions
         .SelectMany(question => question.Run?.Options.DefaultIfEmpty(question.Run.Original) ?? [])
         .SelectMany(option => option.Cases.OfType<ProgramSetup>())
         .DistinctBy(setup => (setup.Program, setup.Order));

@@ -12,7 +12,7 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
         ("Preparing for an interview", ["start", "practice", "mocks", "code", "scenarios", "races", "privacy"]),
         ("Hiring", ["teams", "deciding", "api"]),
         ("Running the site", ["operating", "settings", "commands", "users", "runbook"]),
-        ("Writing content", ["question-files", "content-files", "exchange"]),
+        ("Writing content", ["question-files", "question-runs", "content-files", "exchange"]),
     ];
 
     /// <summary>Groups documents by audience. Custom documents come last.</summary>

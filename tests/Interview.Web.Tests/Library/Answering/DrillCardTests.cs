@@ -27,7 +27,7 @@ public sealed class DrillCardTests(DrillApp app) : IClassFixture<DrillApp>
     {
         var page = await Answer(app.CreateClient(), "fix", fix);
 
-        var widget = Assert.Single(page.QuerySelectorAll(".answer-widget scenario-widget"));
+        var widget = Assert.Single(page.QuerySelectorAll(".answer-runs [data-tabs='0'] scenario-widget"));
         Assert.Equal(outcome, widget.GetAttribute("data-outcome"));
     }
 

@@ -51,9 +51,9 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task The_scenario_appears_only_once_the_code_holds()
     {
-        Assert.Empty((await _browser.Page(Address)).QuerySelectorAll(".answer-widget"));
-        Assert.Empty((await Judge(Exercise.Start)).QuerySelectorAll(".answer-widget"));
-        Assert.Single((await Judge(Exercise.Solutions[0].Code)).QuerySelectorAll(".answer-widget"));
+        Assert.Empty((await _browser.Page(Address)).QuerySelectorAll("a.try"));
+        Assert.Empty((await Judge(Exercise.Start)).QuerySelectorAll("a.try"));
+        Assert.Single((await Judge(Exercise.Solutions[0].Code)).QuerySelectorAll("a.try"));
     }
 
     [Fact]

@@ -12,7 +12,7 @@ namespace Interview.Web.Tests.Library.Questions;
 
 public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
 {
-    private const string Widget = ".answer-widget";
+    private const string Widget = ".answer-runs";
     private const string ReadQuorum = "replication/from-three-copies-to-five";
 
     private readonly HttpClient _browser = app.CreateClient();
@@ -29,18 +29,46 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
 
         var page = await _browser.Answer(ReadQuorum, ("answer", "3"));
 
-        Assert.Matches("(?s)Your answer: R = 3.*Correct: R = 4", page.QuerySelector(Widget)!.TextContent);
-        AssertOpensOn("quorum?n=5&w=2&r=3", page);
+        Assert.Equal(["3 Your answer", "4 Correct"], ListTabs(page));
     }
 
     [Theory, InlineData(1u), InlineData(2u)]
-    public async Task A_variant_shows_its_own_numbers(uint seed)
+    public async Task A_wrong_number_is_shown_beside_the_result_for_its_variant(uint seed)
     {
-        const string Family = "replication/family-missed-photo";
+        const string Family = "consensus/family-majority";
+        var key = app.Services.GetRequiredService<QuestionBank>().Find(Family)!.Draw(seed).RightAnswer.Plain;
 
-        var page = await _browser.Answer($"{Family}?variant={seed}", ("answer", "1"));
+        var page = await _browser.Answer($"{Family}?variant={seed}", ("answer", "77"));
 
-        AssertOpensOn(app.Services.GetRequiredService<QuestionBank>().Find(Family)!.Draw(seed).Scenario!, page);
+        Assert.Equal("Your answer: 77", page.QuerySelector(".run-answer")!.TextContent.Trim());
+        Assert.Contains(key, page.QuerySelector(".widget-sentence")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task At_a_miss_the_source_has_only_the_run_of_that_try()
+    {
+        const string Oversell = "concurrency/oversell-one-update";
+        await _browser.GiveUp(Oversell, await Miss(Oversell, "transaction")); // Fills the cache with the final widgets.
+
+        var page = await Miss(Oversell, "transaction");
+
+        var source = page.QuerySelector(Widget)!.OuterHtml;
+        Assert.Single(page.QuerySelectorAll("scenario-widget"));
+        Assert.Contains("COMMIT", source, StringComparison.Ordinal);
+        Assert.DoesNotMatch("(&gt;|>)=|shared=|/scenarios/|Correct|too few pairs", source);
+    }
+
+    [Fact]
+    public async Task A_run_that_shows_the_answer_waits_and_then_opens_on_the_mistake()
+    {
+        const string Prediction = "replication/cancel-unpaid-orders";
+
+        var missed = await Miss(Prediction, "gets errors");
+        var final = await _browser.GiveUp(Prediction, missed);
+
+        Assert.Null(missed.QuerySelector(Widget));
+        Assert.Equal(4, ListTabs(final).Count());
+        Assert.Equal("Errors", final.QuerySelector(".run-tabs [checked] + b")!.TextContent);
     }
 
     [Theory, InlineData("practice", 1), InlineData("exam", 0)]
@@ -51,17 +79,18 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         Assert.Null((await _browser.Page(url)).QuerySelector(Widget));
 
         await Answer(session, attempt: 1, "1");
+        Assert.Equal(widgets, (await _browser.Page(url)).QuerySelectorAll(Widget).Length);
         await Answer(session, attempt: 2, "2");
         await Answer(session, attempt: 3, "3");
 
         Assert.Equal(widgets, (await _browser.Page(url)).QuerySelectorAll(Widget).Length);
         Assert.Null((await _browser.Page($"{url}/result")).QuerySelector(Widget));
         await app.Finish(url);
-        AssertOpensOn("cache-race?", await _browser.Page($"{url}/result"));
+        Assert.Contains("Cached late Correct", ListTabs(await _browser.Page($"{url}/result")), StringComparer.Ordinal);
     }
 
     [Fact]
-    public async Task It_stays_hidden_while_another_try_is_open()
+    public async Task A_corrected_mistake_keeps_its_tab()
     {
         var user = await FindOwner(Guid.Parse((await _browser.StartQuiz()).Split('/')[^1]));
         var wishes = new PracticeOptions(Wish.Best, 1, [], []) { Questions = [ReadQuorum] };
@@ -70,10 +99,10 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         var url = $"/quiz/{(await Sessions.Find(user, session, Cancel))!.Quiz}/{session}";
 
         await Answer(session, attempt: 1, "3");
-        Assert.Null((await _browser.Page(url)).QuerySelector(Widget));
+        Assert.Matches("R = 3, a read can miss", (await _browser.Page(url)).QuerySelector(Widget)!.TextContent);
 
         await Answer(session, attempt: 2, "4");
-        AssertOpensOn("quorum?n=5&w=2&r=4", await _browser.Page(url));
+        Assert.Equal(["3 Your 1st try", "4 Correct"], ListTabs(await _browser.Page(url)));
     }
 
     [Fact]
@@ -97,12 +126,16 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         Assert.All([running, finished], page => Assert.Null(page.QuerySelector(Widget)));
     }
 
-    private static void AssertOpensOn(string link, IHtmlDocument page) => Assert.StartsWith(
-        $"/scenarios/{link}",
-        page.QuerySelectorAll($"{Widget} a")
-            .First(anchor => anchor.TextContent.Contains("Open the full scenario", StringComparison.Ordinal))
-            .GetAttribute("href"),
-        StringComparison.Ordinal);
+    private static IEnumerable<string> ListTabs(IHtmlDocument page) =>
+        page.QuerySelectorAll(".run-tabs label").Select(tab => tab.TextContent.Trim());
+
+    private async Task<IHtmlDocument> Miss(string question, string option)
+    {
+        var page = await _browser.Page($"/questions/{question}");
+        var choice = page.QuerySelectorAll(".choice")
+            .Single(label => label.TextContent.Contains(option, StringComparison.Ordinal));
+        return await _browser.SubmitCard(question, page, ("answer", choice.Children[0].GetAttribute("value")!));
+    }
 
     private async Task Answer(Guid session, int attempt, string response)
     {
