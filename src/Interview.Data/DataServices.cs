@@ -86,6 +86,7 @@ public static class DataServices
         .AddService<QuizSessions>()
         .AddService<PracticeSessions>()
         .AddService<PracticeCards>()
+        .AddService<OfflineSnapshots>()
         .AddService<TypedAnswers>()
         .AddService<BestScores>()
         .AddService<SeenQuestions>()

@@ -96,12 +96,7 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         return found;
     }
 
-    private Question? FindInMemory(string id, string hash) =>
-        bank.Find(id) is { } today && string.Equals(today.ContentHash, hash, StringComparison.Ordinal)
-            ? today
-            : _restored.GetValueOrDefault(hash);
-
-    private Question Restore(ContentRow content)
+    public Question Restore(ContentRow content)
     {
         if (_restored.Count >= MaxCacheSize)
         {
@@ -110,6 +105,11 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
 
         return _restored.GetOrAdd(content.Hash, _ => Read(content));
     }
+
+    private Question? FindInMemory(string id, string hash) =>
+        bank.Find(id) is { } today && string.Equals(today.ContentHash, hash, StringComparison.Ordinal)
+            ? today
+            : _restored.GetValueOrDefault(hash);
 
     private Question Read(ContentRow content)
     {

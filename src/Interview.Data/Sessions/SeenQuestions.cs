@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
 
-/// <summary>Finds which questions any learner has encountered, in a quiz or by answering them directly.</summary>
+/// <summary>Finds which questions any learner has answered, been given in a quiz, or saved offline.</summary>
 public sealed class SeenQuestions
 {
     private readonly IDbContextFactory<InterviewDb> _contexts;

@@ -50,6 +50,7 @@ internal static class OfflineQuestions
         QuestionBank bank,
         OwnQuestions own,
         PracticeCards cards,
+        OfflineSnapshots snapshots,
         VisitorAccounts visitors,
         HttpContext context)
     {
@@ -59,12 +60,12 @@ internal static class OfflineQuestions
         }
 
         var found = bank.Find(answer.Question ?? "") ?? await own.Find(answer.Owner, answer.Question ?? "");
-        if (found is null || found.ContentHash != answer.Content)
+        if (found is null || await snapshots.Find(found, answer.Content ?? "") is not { } answered)
         {
             return TypedResults.UnprocessableEntity("The question has changed since it was answered.");
         }
 
-        var question = found.Draw(answer.Seed);
+        var question = answered.Draw(answer.Seed);
         var shown = AnswerParts.Combine(question, answer.Parts ?? []);
         var text = OptionPositions.ToSubmission(question, PracticeOrder.Compute(question), shown);
         var previousTry = Guid.TryParse(answer.PreviousTry, out var parsed) ? parsed : (Guid?)null;

@@ -1,0 +1,68 @@
+using System.IO.Compression;
+using System.Text.Json;
+using Interview.Data.Model;
+using Interview.Data.Writing;
+using Interview.Questions;
+using Interview.Questions.Reading;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Sessions;
+
+/// <summary>Keeps the questions that devices save, so that an answer is graded against the text it was for.</summary>
+/// <remarks>
+/// The release with data format 4 didn't keep them. <c>format-4-questions.json.gz</c> has the texts that it could save
+/// offline, by question ID, and never changes.
+/// </remarks>
+public sealed class OfflineSnapshots
+{
+    private static readonly Lazy<Dictionary<string, string>> Released = new(ReadReleased);
+
+    private readonly IDbContextFactory<InterviewDb> _contexts;
+    private readonly ITransactionRunner _transactions;
+    private readonly QuestionSnapshots _snapshots;
+
+    internal OfflineSnapshots(
+        IDbContextFactory<InterviewDb> contexts, ITransactionRunner transactions, QuestionSnapshots snapshots)
+    {
+        _contexts = contexts;
+        _transactions = transactions;
+        _snapshots = snapshots;
+    }
+
+    /// <summary>Stores the questions' texts. It writes nothing if all of them are stored already.</summary>
+    public async Task Save(IReadOnlyCollection<Question> questions)
+    {
+        if (await new SeenQuestions(_contexts).ListUnseen(questions) is { Count: > 0 } missing)
+        {
+            await _transactions.Run(db => QuestionSnapshots.SaveAll(db, missing), CancellationToken.None);
+        }
+    }
+
+    /// <summary>Finds a question's version by an untrusted hash, or returns null if its text is unknown.</summary>
+    public async Task<Question?> Find(Question current, string hash)
+    {
+        if (hash == current.ContentHash)
+        {
+            return current;
+        }
+
+        if (!hash.All(char.IsAsciiHexDigit))
+        {
+            return null;
+        }
+
+        await using var db = await _contexts.CreateDbContextAsync();
+        var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
+        var source = stored?.Source ?? Released.Value.GetValueOrDefault(current.Id);
+        return source is not null && QuestionReader.ComputeHash(source) == hash
+            ? _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 })
+            : null;
+    }
+
+    private static Dictionary<string, string> ReadReleased()
+    {
+        using var resource = typeof(OfflineSnapshots).Assembly.GetManifestResourceStream("format-4-questions")!;
+        using var json = new GZipStream(resource, CompressionMode.Decompress);
+        return JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
+    }
+}
