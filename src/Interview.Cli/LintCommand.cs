@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Interview.Mocks.Runs;
 using Interview.Playback.Answers;
+using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
 
@@ -22,6 +23,7 @@ internal static class LintCommand
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
                 .AddRange(bank.Questions.SelectMany(AnswerWidgetFactory.FindUnknownSlots))
+                .AddRange(FigureSlots.FindFaults(bank))
                 .AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))
             {

@@ -5,6 +5,7 @@ using Interview.Questions.Claims;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
+using Interview.Questions.Rendering;
 using Interview.Questions.Scripts;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
@@ -100,6 +101,13 @@ public sealed class QuestionBank : IQuestionSource
 
     /// <summary>The pages of <c>lookups/</c>, by rank.</summary>
     public ImmutableArray<Lookup> Lookups => _lookups.Value;
+
+    /// <summary>The links of each guide, lookup, doc, and scenario text.</summary>
+    internal IEnumerable<(string Path, ImmutableArray<LinkUse> Links)> DocumentLinks =>
+        _content.Guides.All.Select(read => (read.File.Path, read.Links))
+            .Concat(_content.Lookups.All.Select(read => (read.File.Path, read.Links)))
+            .Concat(_content.Docs.All.Select(read => (read.File.Path, read.Links)))
+            .Concat(_content.Scenarios.All.Select(read => (read.File.Path, read.Links)));
 
     /// <summary>The terms of the glossary, by name.</summary>
     public ImmutableArray<GlossaryTerm> Glossary => _content.Glossary;

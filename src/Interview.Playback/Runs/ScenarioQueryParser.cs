@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Interview.Questions.Checking;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Scenarios;
@@ -27,6 +28,7 @@ internal sealed class ScenarioQueryParser(
         var link = ParseRunId();
         var reading = link is null
             ? words.Read(scenario, _given.Where(group => !ReservedKeys.Contains(group.Key))
+                .Where(group => !ScenarioLink.IsSlot(group.Key)) // The page's text uses the scenario's own words.
                 .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value))))
             : Settings.Read(scenario, link.Parameters);
         _notices = reading.Notices.AddRange(_notices);

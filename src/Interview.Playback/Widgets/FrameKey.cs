@@ -8,6 +8,9 @@ namespace Interview.Playback.Widgets;
 /// <summary>Everything that a widget's frame depends on.</summary>
 internal sealed record FrameKey(IScenario Scenario, Settings Settings, ulong Seed, string Selection)
 {
+    /// <summary>A figure's own words, from <see cref="FigureSlots.Filter"/>.</summary>
+    public string Slots { get; init; } = "";
+
     public static FrameKey FromState(ScenarioState state) =>
         new(state.Scenario, state.Settings, state.Seed, state.Selection);
 

@@ -56,10 +56,11 @@ internal sealed record WidgetFrame
         Settings settings,
         Func<Settings, ScenarioRun> getRun,
         string selection = "",
-        Func<string, string>? rename = null)
+        Func<string, string>? rename = null,
+        RunWording? wording = null)
     {
         var run = getRun(settings);
-        var narrator = Narrator.Create(widget.Story, settings, run, selection);
+        var narrator = Narrator.Create(widget.Story, settings, run, selection, wording);
         var result = narrator.Summarize();
         var picture = narrator.Draw(narrator.Narrate(""));
         var query = UrlQuery.Append(

@@ -88,7 +88,7 @@ internal sealed record LinkTargets(
         var path = link.Address;
         if (StripPrefix(path, ScenarioLink.Folder) is { } scenario)
         {
-            foreach (var problem in ScenarioLink.FindProblems(scenario))
+            foreach (var problem in ScenarioLink.FindProblems(ScenarioLink.WithoutSlots(scenario)))
             {
                 faults.Add(link.Line, $"The link \"{path}\" does not work: {problem}", "Correct the URL.");
             }

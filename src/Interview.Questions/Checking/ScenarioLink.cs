@@ -9,6 +9,17 @@ internal static class ScenarioLink
     /// <summary>The URL prefix of scenario pages.</summary>
     public const string Folder = "/scenarios/";
 
+    /// <summary>The prefix of the parameters with which a figure fills its scenario's slots.</summary>
+    public const string SlotPrefix = "slot.";
+
+    public static bool IsSlot(string parameter) => parameter.StartsWith(SlotPrefix, StringComparison.Ordinal);
+
+    public static string WithoutSlots(string link)
+    {
+        var (id, query) = SplitUrl(link);
+        return $"{id}?{string.Join('&', query.Split('&').Where(parameter => !IsSlot(parameter)))}";
+    }
+
     /// <summary>Returns the error messages for a scenario link, or none if it's valid.</summary>
     public static ImmutableArray<string> FindProblems(string link)
     {

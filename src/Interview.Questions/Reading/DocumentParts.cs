@@ -48,7 +48,7 @@ internal static class DocumentParts
     private static FigurePart? ReadFigure(Block block) =>
         MarkdownBody.LoneLink(block) is var (address, words)
         && address.StartsWith(Folder, StringComparison.Ordinal)
-        && ScenarioLink.FindProblems(address[Folder.Length..]).IsEmpty
+        && ScenarioLink.FindProblems(ScenarioLink.WithoutSlots(address[Folder.Length..])).IsEmpty
             ? new FigurePart(address[Folder.Length..], words)
             : null;
 }

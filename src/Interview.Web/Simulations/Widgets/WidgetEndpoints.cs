@@ -34,9 +34,10 @@ internal static class WidgetEndpoints
         }
 
         var cache = context.RequestServices.GetRequiredService<WidgetFrameCache>();
+        var slots = FigureSlots.Filter(context.Request.QueryString.Value);
         return await ListFrames(context, async query =>
         {
-            var key = FrameKey.Parse(scenario, query);
+            var key = FrameKey.Parse(scenario, query) with { Slots = slots };
             return (rename is null ? cache.Find(key) : null)
                 ?? await Compute(context, () => cache.GetOrCreate(key, rename));
         });

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Interview.Playback.Narrators;
 using Interview.Playback.Narrators.Races;
 using Interview.Playback.Widgets;
 using Interview.Questions;
@@ -32,7 +33,7 @@ internal sealed class WidgetFrameCache(QuestionBank bank)
         : Frames.GetOrCreate((_version, key), entry =>
         {
             var frame = Create(key, rename: null);
-            entry.Size = BytesPerCharacter * (frame.ToJson().Length + key.Selection.Length);
+            entry.Size = BytesPerCharacter * (frame.ToJson().Length + key.Selection.Length + key.Slots.Length);
             return frame;
         })!;
 
@@ -57,8 +58,11 @@ internal sealed class WidgetFrameCache(QuestionBank bank)
 
     private WidgetFrame Create(FrameKey key, Func<string, string>? rename)
     {
-        var run = RaceNarrator.Narrates(key.Scenario) ? GetRaceRun(key) : key.Scenario.Run(key.Settings, key.Seed);
-        return WidgetFrame.Create(GetDefinition(key.Scenario), key.Settings, GetRun, key.Selection, rename);
+        var run = RaceNarrator.Narrates(key.Scenario)
+            ? GetRaceRun(key with { Slots = "" })
+            : key.Scenario.Run(key.Settings, key.Seed);
+        var wording = new RunWording(FigureSlots.Parse(key.Slots), HidesFix: false);
+        return WidgetFrame.Create(GetDefinition(key.Scenario), key.Settings, GetRun, key.Selection, rename, wording);
 
         ScenarioRun GetRun(Settings settings) =>
             settings.Equals(key.Settings) ? run : key.Scenario.Run(settings, key.Seed);

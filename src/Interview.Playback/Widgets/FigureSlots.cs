@@ -1,0 +1,50 @@
+using Interview.Playback.Narrators;
+using Interview.Playback.Runs;
+using Interview.Questions;
+using Interview.Questions.Checking;
+using Interview.Questions.Reading;
+
+namespace Interview.Playback.Widgets;
+
+/// <summary>Reads and checks the slots that a figure's link fills, as in <c>hot-key?slot.item=video</c>.</summary>
+internal static class FigureSlots
+{
+    private const int MaxLength = 60;
+
+    /// <summary>Reduces an untrusted query to its valid slots. It starts with "?" unless it's empty.</summary>
+    public static string Filter(string? query) => UrlQuery.Append(
+        "",
+        from slot in Parse(query)
+        where IsValid(slot.Value)
+        select new KeyValuePair<string, string?>(ScenarioLink.SlotPrefix + slot.Key, slot.Value));
+
+    public static Dictionary<string, string> Parse(string? query) => UrlQuery.Parse(query)
+        .Where(values => ScenarioLink.IsSlot(values.Key))
+        .ToDictionary(values => values.Key[ScenarioLink.SlotPrefix.Length..], Enumerable.First, StringComparer.Ordinal);
+
+    public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
+        from document in bank.DocumentLinks
+        from link in document.Links
+        where link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
+        from fault in FindFaults(document.Path, link.Line, link.Address[ScenarioLink.Folder.Length..])
+        select fault;
+
+    private static IEnumerable<Fault> FindFaults(string path, int line, string link)
+    {
+        var slots = Parse(link.Split('?', 2)[^1]);
+        if (slots.Count == 0 || ScenarioLink.RunOf(ScenarioLink.WithoutSlots(link)) is not { } run)
+        {
+            return [];
+        }
+
+        var narrator = Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run);
+        var names = narrator.Slots.Select(slot => slot.Name).ToList();
+        var advice = names.Count == 0 ? "It needs none." : $"Its slots are: {string.Join(", ", names)}.";
+        var unknown = slots.Keys.Except(names, StringComparer.Ordinal)
+            .Select(name => new Fault(path, line, $"The run has no slot \"{name}\".", advice));
+        return unknown.Concat(slots.Where(slot => !IsValid(slot.Value)).Select(slot => new Fault(
+            path, line, $"The slot \"{slot.Key}\" isn't valid.", $"Use plain words, up to {MaxLength} characters.")));
+    }
+
+    private static bool IsValid(string value) => value.Length <= MaxLength && SlotReader.IsValid(value);
+}
