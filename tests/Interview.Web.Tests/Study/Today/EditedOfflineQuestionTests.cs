@@ -27,19 +27,6 @@ public sealed class EditedOfflineQuestionTests(EditedOfflineQuestionTests.Edited
 
     private OfflineSnapshots Snapshots => app.Services.GetRequiredService<OfflineSnapshots>();
 
-    [Fact]
-    public async Task The_text_of_every_card_on_the_offline_page_outlives_an_edit()
-    {
-        var cards = (await _browser.Page("/practice/offline")).QuerySelectorAll("[data-card]");
-
-        Assert.NotEmpty(cards);
-        foreach (var shown in cards.Select(card => Bank.Find(card.GetAttribute("data-card")!)!))
-        {
-            var edited = Bank.Restore(shown.Id, shown.Source + " Edited.");
-            Assert.Equal(shown, await Snapshots.Find(edited, shown.ContentHash));
-        }
-    }
-
     [Theory]
     [InlineData(0, 0)]
     [InlineData(1, 0)]

@@ -90,6 +90,21 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
+    public async Task The_text_of_every_card_on_the_offline_page_outlives_an_edit()
+    {
+        var snapshots = App.Services.GetRequiredService<OfflineSnapshots>();
+
+        var cards = (await Browser.Page("/practice/offline")).QuerySelectorAll("[data-card]");
+
+        Assert.NotEmpty(cards);
+        foreach (var shown in cards.Select(card => Bank.Find(card.GetAttribute("data-card")!)!))
+        {
+            var edited = Bank.Restore(shown.Id, shown.Source + " Edited.");
+            Assert.Equal(shown, await snapshots.Find(edited, shown.ContentHash));
+        }
+    }
+
+    [Fact]
     public void Every_question_with_options_has_an_outcome_that_is_correct() => Assert.All(
         Bank.Questions.Where(question => question is ChoiceQuestion or TrueFalseQuestion),
         question => Assert.Contains(
