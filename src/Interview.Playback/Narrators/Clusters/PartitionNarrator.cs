@@ -59,7 +59,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 _ => $"{string.Join(" + ", model.Sides)} nodes, and [policy|every side accepts writes]",
             },
             new KeyFigure("Nodes that answer", $"{model.Served.Length} of {model.Nodes}"),
-            CreateFigure("In conflict", "conflicts"),
+            new KeyFigure("In conflict", Item.FormatCount(GetFact("conflicts"))),
             CreateFigure("Stale", "stale-reads"));
     }
 

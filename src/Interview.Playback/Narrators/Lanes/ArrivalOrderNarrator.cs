@@ -40,8 +40,8 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
                 "wall-clock" => "[store|Latest timestamp] wins: " + string.Join(", ", ListTimestamps()),
                 _ => "[store|The highest version] wins, whenever it arrives",
             },
-            new KeyFigure("Your last change", $"{GetInt("events")}"),
-            new KeyFigure("Cart in this run", $"{ListValues("store", "state").Last().From.Numbers[0]}"),
+            new KeyFigure($"Your last {Item}", $"{GetInt("events")}"),
+            new KeyFigure($"{Store.Label} in this run", $"{ListValues("store", "state").Last().From.Numbers[0]}"),
             new KeyFigure("Correct orderings", $"{GetFact("right")} of {orders}"));
     }
 

@@ -63,9 +63,9 @@ internal sealed class FanOutNarrator : LanesNarrator
             Spare == 0
                 ? $"1 − (1 − {call})^{width} {result}"
                 : $"P(over [spare|{Spare}] of {width} slow, at {call} each) {result}",
-            new KeyFigure("Slow searches", Share),
+            new KeyFigure($"Slow {Request.Plural}", Share),
             new KeyFigure("Goal", "At most 1%"),
-            new KeyFigure("Extra calls per search", Prose.FormatNumber(GetFact("extra-calls"))));
+            new KeyFigure($"Extra calls per {Request}", Prose.FormatNumber(GetFact("extra-calls"))));
     }
 
     protected override void Fill(LanesScene picture)

@@ -53,11 +53,11 @@ internal sealed class BacklogNarrator : Narrator
             GetOutcome(refuses),
             $"{waiting}{limit}{refusal}.",
             FormatWait(wait),
-            new("Peak backlog", double.IsNaN(wait) ? "Keeps growing" : Prose.FormatCount(GetFact("peak"), "order")),
+            new("Peak backlog", double.IsNaN(wait) ? "Keeps growing" : Unit.FormatCount(GetFact("peak"))),
             wait == 0 && GetInt("rate") < GetInt("capacity")
                 ? new("Mean latency (M/M/1)", $"{Prose.FormatNumber(GetFact("time-in-system"))} ms")
                 : CreateFigure("Time to drain", "drain"),
-            new("Turned away", keepsRefusing ? "Keeps growing" : Prose.FormatCount(GetFact("refused"), "order")))
+            new("Turned away", keepsRefusing ? "Keeps growing" : Unit.FormatCount(GetFact("refused"))))
         {
             Time = Queue.Fluid.GrowsForEver || GetInt("burst") == 0 ? null : GetInt("burst") - 1e-6,
         };

@@ -36,7 +36,7 @@ internal sealed class FailoverLossNarrator : LogsNarrator
             _ => $"{Settings.Highlight("rate", $" {Item.Plural}/s")} × {Settings.Highlight("lag", " s")} of lag "
                 + $"{Equation.FormatResult(GetFact("lost"))} lost",
         },
-        CreateFigure("Lost", "lost"),
+        new KeyFigure("Lost", Item.FormatCount(GetFact("lost"))),
         CreateFigure("New leader behind by", "behind"),
         CreateFigure("Copies when confirmed", "copies"));
 

@@ -101,9 +101,9 @@ internal sealed class RingNarrator : Narrator
             $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} {Item.Plural} move, {detail}.",
             $"Ideal: 1 ÷ {(Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n"))} "
                 + $"{Equation.FormatResult(100 * IdealShare)}% move. Here: [scheme|{FormatShare(Moved)}]",
-            new("Source servers", Prose.FormatNumber(GetFact("donors"))),
-            new("Fullest server before", $"{Prose.FormatNumber(GetFact("imbalance"))}× its share"),
-            new("Fullest server after", $"{Prose.FormatNumber(GetFact("imbalance-after"))}× its share"))
+            new($"Source {Node.Plural}", Prose.FormatNumber(GetFact("donors"))),
+            new($"Fullest {Node} before", $"{Prose.FormatNumber(GetFact("imbalance"))}× its share"),
+            new($"Fullest {Node} after", $"{Prose.FormatNumber(GetFact("imbalance-after"))}× its share"))
         {
             Hint = GetFact("needless") > 0
                 ? "Inner ring: before. Outer: after. Red: moved needlessly."
