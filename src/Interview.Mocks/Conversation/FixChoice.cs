@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Runs;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
@@ -7,7 +8,8 @@ namespace Interview.Mocks.Conversation;
 /// <summary>A fix that the candidate chose, stored as a <see cref="MockEventKind.Repaired"/> event.</summary>
 /// <param name="Curveball">The curveball's index.</param>
 /// <param name="Option">The fix, or null for "None of these".</param>
-internal sealed record FixChoice(int Curveball, FixOption? Option)
+/// <param name="OriginalRun">The curveball's run, without the fix.</param>
+internal sealed record FixChoice(int Curveball, FixOption? Option, string OriginalRun)
 {
     public const string NoneLabel = "None of these";
 
@@ -15,14 +17,17 @@ internal sealed record FixChoice(int Curveball, FixOption? Option)
 
     public string Text => Option?.Text ?? NoneLabel;
 
+    /// <summary>The run that shows the fix, if any. Older scripts have settings that repeat the original.</summary>
+    public string? Run => Option?.Run is { } run && !RunComparer.LookTheSame(run, OriginalRun) ? run : null;
+
     /// <summary>The result, and whether it comes from a run.</summary>
     public string Outcome => Option switch
     {
         null => "I can't run your own fix, so I can't say whether it works.",
-        { Run: not null, Holds: true } => "I ran it, and it holds.",
-        { Run: not null } => "I ran it, and it fails.",
-        { Holds: true } => "That works, but I haven't run it: the simulator can't model it.",
-        _ => "That doesn't fix it. I haven't run it: the simulator can't model it.",
+        { Holds: true } when Run is not null => "I ran it, and it holds.",
+        _ when Run is not null => "I ran it, and it fails.",
+        { Holds: true } => "That works, but I haven't run it.",
+        _ => "That doesn't fix it. I haven't run it.",
     };
 
     public static NewMockEvent CreateEvent(MockPlace place, int option) =>
@@ -33,7 +38,8 @@ internal sealed record FixChoice(int Curveball, FixOption? Option)
         && mockEvent.Text.Split(' ') is [var position, Tag, var option]
         && MockPlace.Read(position) is { Number: var number }
         && script.Curveballs.ElementAtOrDefault(number) is { } curveball
-            ? new(number, curveball.Options.ElementAtOrDefault(int.Parse(option, CultureInfo.InvariantCulture)))
+        && int.TryParse(option, CultureInfo.InvariantCulture, out var index)
+            ? new(number, curveball.Options.ElementAtOrDefault(index), curveball.Run)
             : null;
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>

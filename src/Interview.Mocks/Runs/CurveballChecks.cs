@@ -10,13 +10,19 @@ internal static class CurveballChecks
 {
     public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
         from mock in bank.Mocks
-        from claim in bank.Scripts.GetScript(mock).Curveballs.SelectMany(curveball => curveball.Claims)
-        from problem in CheckFacts(claim).Append(CheckOutcome(bank, claim))
+        from curveball in bank.Scripts.GetScript(mock).Curveballs
+        from claim in curveball.Claims
+        from problem in CheckFacts(claim).Append(CheckDifference(curveball, claim) ?? CheckOutcome(bank, claim))
         where problem is not null
         select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");
 
     private static IEnumerable<string> CheckFacts(RunClaim claim) =>
         string.IsNullOrEmpty(claim.Facts) ? [] : MockChecks.CheckFacts(claim.Run, claim.Facts);
+
+    private static string? CheckDifference(Curveball curveball, RunClaim claim) =>
+        claim.Holds is not null && RunComparer.LookTheSame(claim.Run, curveball.Run)
+            ? "This fix's run looks the same as the curveball's. Omit settings that don't model the fix."
+            : null;
 
     private static string? CheckOutcome(QuestionBank bank, RunClaim claim)
     {

@@ -5,6 +5,9 @@ namespace Interview.Questions.Scripts;
 /// <summary>The script for a what-if question: when it applies, its expected answer, and its narration.</summary>
 internal sealed record Curveball
 {
+    /// <summary>The scenario and its settings, without any fix.</summary>
+    public string Run { get; init; } = "";
+
     /// <summary>The components of which a design must mention one, or none if it always applies.</summary>
     public Phrases Needs { get; init; } = Phrases.None;
 

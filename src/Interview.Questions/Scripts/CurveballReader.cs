@@ -26,6 +26,7 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
         var prediction = ReadPrediction();
         return new Curveball
         {
+            Run = prompt.Run!,
             Needs = ReadPhrases(entry, "needs"),
             Cause = ReadPhrases(entry, "cause"),
             Price = ReadPhrases(entry, "price"),

@@ -40,6 +40,7 @@ internal sealed class RetryStormNarrator : Narrator
         var failed = Storm.Steps.Sum(step => Storm.Load - step.Goodput);
         var sentence = (IsKept, failed) switch
         {
+            (false, _) when HasSetting("backoff") => $"Backoff delays the retries, but the {Service} stays overloaded.",
             (false, _) => $"The slowdown ends, but retries keep the {Service} overloaded.",
             (_, 0) => $"Even the slow {Service} keeps up, so no request fails.",
             _ => $"Requests fail during the slowdown, and then the {Service} recovers.",
@@ -57,7 +58,7 @@ internal sealed class RetryStormNarrator : Narrator
             new("Total failed", Prose.FormatCount(failed, "request")),
             HasSetting("budget", "none") && GetInt("layers") == 1 // The mean ignores budgets and layers.
                 ? new($"Tries if {GetInt("failure")}% fail", $"{GetFact("mean-attempts"):0.##} per request")
-                : new("Peak calls per second", Prose.FormatNumber((double)step.Offered)));
+                : new("Peak calls per second", Prose.FormatNumber((double)Storm.Steps.Max(each => each.Offered))));
     }
 
     protected override IEnumerable<Moment> BuildMoments()

@@ -23,6 +23,8 @@ internal sealed class HotKeyNarrator : Narrator
 
     private Slot Node => GetSlot("node", "shard");
 
+    private string HotItems => Model.HotKeys == 1 ? $"hot {Item}" : $"top {Item.FormatCount(Model.HotKeys)}";
+
     public override double GetTime(int number) => number < Events.Count - 1 ? 1 : End;
 
     public override StageScene Draw(Situation situation)
@@ -40,7 +42,7 @@ internal sealed class HotKeyNarrator : Narrator
                 Label = shard == loads.Hottest ? FormatShare("hottest-share") : null,
             });
         return new BarsScene(
-            $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the hot {Item}",
+            $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the {HotItems}",
             100 * Math.Min(1, Model.Capacity),
             $"{Node.WithArticle} can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))}",
             [.. columns.Select(column => column with { Parts = [.. column.Parts.Where(part => part.Value > 0)] })])
@@ -53,12 +55,15 @@ internal sealed class HotKeyNarrator : Narrator
         GetOutcome(),
         $"The busiest {Node} gets {FormatShare("hottest-share")} of all {Request.Plural}, "
             + (IsKept ? "and keeps up." : "and is overloaded."),
-        $"[5|{Prose.FormatPercent(Model.Loads.GetHotKeyLoad(Model.Loads.Hottest))} hot {Item}] + "
+        $"[5|{Prose.FormatPercent(Model.Loads.GetHotKeyLoad(Model.Loads.Hottest))} {HotItems}] + "
             + $"[0|{Prose.FormatPercent(Model.Loads.GetOtherKeysLoad(Model.Loads.Hottest))} other {Item.Plural}] "
             + $"{(IsKept ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
         new("Hot key's traffic", FormatShare("top-share")),
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),
-        new("Busiest vs. average", $"{Prose.FormatNumber(GetFact("times-fair"))}×"));
+        new("Busiest vs. average", $"{Prose.FormatNumber(GetFact("times-fair"))}×"))
+    {
+        Hint = GetInt("sized-for") == 0 ? $"Total capacity is fixed, so fewer {Node.Plural} are bigger ones." : "",
+    };
 
     protected override IEnumerable<Moment> BuildMoments()
     {
@@ -80,6 +85,7 @@ internal sealed class HotKeyNarrator : Narrator
     private string Rule => Settings.Text("remedy") switch
     {
         "salt" => $"It's split into {GetInt("k")} sub-keys, and a read has to gather them all.",
+        "replicate" => $"It has {GetInt("k")} copies. A read can use any of them, and a write has to reach them all.",
         "local-cache" => $"The router's cache answers {Prose.FormatPercent(Model.Absorbed)} of those.",
         "coalescing" =>
             $"The router merges identical requests, which saves {Prose.FormatPercent(Model.Absorbed)} of those.",

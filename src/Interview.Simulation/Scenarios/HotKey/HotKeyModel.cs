@@ -6,12 +6,13 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// <summary>The load of shards under the settings of the scenario <c>hot-key</c>.</summary>
 /// <param name="Law">The distribution of key popularity.</param>
 /// <param name="Remedy">The mitigation for the hot key.</param>
+/// <param name="HotKeys">How many of the most popular keys the mitigation covers.</param>
 /// <param name="Shards">The number of shards after the mitigation.</param>
-/// <param name="Parts">The number of sub-keys for the hot key, or 1 if it isn't split.</param>
+/// <param name="Parts">The number of sub-keys or copies of a hot key, or 1 if it isn't split.</param>
 /// <param name="Absorbed">The share of its requests that reach no shard; from 0 to 1.</param>
 /// <param name="Capacity">The share of all requests that a shard can serve.</param>
 internal sealed record HotKeyModel(
-    ZipfLaw Law, string Remedy, int Shards, int Parts, double Absorbed, double Capacity)
+    ZipfLaw Law, string Remedy, int HotKeys, int Shards, int Parts, double Absorbed, double Capacity)
 {
     /// <summary>The factor by which the <c>more-shards</c> mitigation multiplies the shard count.</summary>
     public const int MoreShards = 10;
@@ -24,17 +25,20 @@ internal sealed record HotKeyModel(
     {
         var shards = settings.Whole(HotKeyScenario.Shards);
         var remedy = settings.Text(HotKeyScenario.Remedy);
+        var hotKeys = settings.Whole(HotKeyScenario.HotKeys);
+        var sizedFor = settings.Whole(HotKeyScenario.SizedFor);
         return new(
             new ZipfLaw(settings.Whole(HotKeyScenario.Keys), (double)settings.Number(HotKeyScenario.Exponent)),
             remedy,
-            remedy == "more-shards" ? shards * MoreShards : shards,
-            remedy == "salt" ? settings.Whole(HotKeyScenario.Parts) : 1,
+            hotKeys,
+            remedy switch { "more-shards" => shards * MoreShards, "dedicated" => shards + hotKeys, _ => shards },
+            remedy is "salt" or "replicate" ? settings.Whole(HotKeyScenario.Parts) : 1,
             remedy is "local-cache" or "coalescing" ? (double)settings.Number(HotKeyScenario.Absorbed) : 0,
-            (double)settings.Number(HotKeyScenario.Headroom) / shards);
+            (double)settings.Number(HotKeyScenario.Headroom) / (sizedFor > 0 ? sizedFor : shards));
     }
 
     /// <summary>The load on each shard.</summary>
-    public ShardLoads Loads { get; } = new(Law, Shards, Parts, Absorbed);
+    public ShardLoads Loads => field ??= new(this);
 
     /// <summary>Whether no shard gets more than it can serve.</summary>
     public bool Holds => Loads.HottestShare.Value <= Capacity + Rounding;

@@ -13,6 +13,8 @@ public sealed class HotKeyScenario : IScenario
     internal const string Parts = "k";
     internal const string Absorbed = "absorbed";
     internal const string Headroom = "headroom";
+    internal const string HotKeys = "hot-keys";
+    internal const string SizedFor = "sized-for";
 
     /// <inheritdoc/>
     public string Id => "hot-key";
@@ -34,12 +36,12 @@ public sealed class HotKeyScenario : IScenario
         new WholeNumber(Shards, "Shards", "How many shards the keys are hashed across.", "shards", 1, 1000, 100),
         new OneOf(
             Remedy, "Remedy",
-            "The mitigation: none, ten times the shards, salting the hot key, a cache in front of the shards, or "
-            + "request coalescing.",
-            ["none", "more-shards", "salt", "local-cache", "coalescing"]),
+            "The mitigation: none, ten times the shards, salting the hot key, a cache in front of the shards, "
+            + "request coalescing, read-only copies, an extra shard for the key alone, or consistent hashing.",
+            ["none", "more-shards", "salt", "local-cache", "coalescing", "replicate", "dedicated", "ring"]),
         new WholeNumber(
             Parts, "k, sub-keys",
-            "How many sub-keys the hot key is split into. Each goes to a different shard, least busy first.",
+            "How many sub-keys or copies a hot key has. Each goes to a different shard, least busy first.",
             "sub-keys", 2, 100, 10),
         new DecimalNumber(
             Absorbed, "Share absorbed",
@@ -48,8 +50,14 @@ public sealed class HotKeyScenario : IScenario
         new DecimalNumber(
             Headroom, "Shard capacity",
             "How much a shard can serve, as a multiple of its fair share: 1/S of all requests, where S is the "
-            + "configured shard count.",
+            + "shard count that it's sized for.",
             "fair shares", 1, 20, 3),
+        new WholeNumber(HotKeys, "Hot keys", "How many of the most popular keys the remedy covers.", "keys", 1, 100, 1),
+        new WholeNumber(
+            SizedFor, "Sized for",
+            "The shard count that sets a shard's capacity. With 0, it's the configured count, so fewer shards are "
+            + "bigger ones.",
+            "shards", 0, 1000, 0),
     ];
 
     /// <inheritdoc/>
@@ -65,19 +73,19 @@ public sealed class HotKeyScenario : IScenario
             + "hottest below the hot key's own share. Now a read has to gather all sub-keys, and the service has to "
             + "know which keys are hot. The second most popular key is the next bottleneck.",
             "remedy=salt",
-            "headroom=10"),
+            "headroom=10&sized-for=100"),
         new(
             "Keep the hot key in a cache near the clients",
             "Most reads of it never reach its shard. Readers see a value as old as the cache allows, and it does "
             + "nothing for writes.",
             "remedy=local-cache",
-            "headroom=10"),
+            "headroom=10&sized-for=100"),
         new(
             "Coalesce identical in-flight requests",
             "While one request for the key is in flight, the others wait for its answer. One slow or failed request "
             + "delays all that wait for it, and writes don't benefit.",
             "remedy=coalescing",
-            "headroom=10"),
+            "headroom=10&sized-for=100"),
     ];
 
     /// <inheritdoc/>
@@ -112,6 +120,8 @@ public sealed class HotKeyScenario : IScenario
         var model = HotKeyModel.Of(settings);
         var (top, hottest) = (model.Law.Share(1), model.Loads.HottestShare);
         var fair = 1.0 / model.Shards;
+        var sizedFor = settings.Text(settings.Whole(SizedFor) > 0 ? SizedFor : Shards);
+        var gathers = model.Remedy == "salt" ? model.Parts : 1;
         return new RunBuilder(this, settings, seed)
             .Fact("top-share", new DecimalValue(top.Value, 4), top.Steps)
             .Fact("fair-share", new FractionValue(Fraction.Of(1, model.Shards)),
@@ -122,10 +132,10 @@ public sealed class HotKeyScenario : IScenario
                 $"{Figure.Percent(hottest.Value, 4)} / {Figure.Percent(fair, 4)} = "
                 + Figure.Format(hottest.Value * model.Shards, 2)))
             .Fact("capacity", new DecimalValue(model.Capacity, 4), new FormulaStep(
-                "Each shard's capacity, based on the configured shard count.",
-                $"{settings.Text(Headroom)} / {settings.Text(Shards)} = {Figure.Percent(model.Capacity, 4)}"))
-            .Fact("gathers", new WholeValue(model.Parts), new FormulaStep(
-                "The number of sub-keys for the hot key.", $"{model.Parts}"))
+                "Each shard's capacity, based on the shard count that it's sized for.",
+                $"{settings.Text(Headroom)} / {sizedFor} = {Figure.Percent(model.Capacity, 4)}"))
+            .Fact("gathers", new WholeValue(gathers), new FormulaStep(
+                "The number of sub-keys for the hot key.", $"{gathers}"))
             .Verdict("within-capacity", model.Holds, Explain(model))
             .Build(HotKeyTrace.Build(model, seed));
     }

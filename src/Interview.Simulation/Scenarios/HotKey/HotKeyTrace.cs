@@ -49,9 +49,10 @@ internal static class HotKeyTrace
     private static void Ask(TraceBuilder trace, HotKeyModel model, Xoshiro256 random)
     {
         var rank = model.Law.Draw(random);
+        var isHot = rank <= model.HotKeys;
         var key = $"key-{rank}";
         trace.Add(Clients, TraceEventKind.Invoke, $"A client asks for {key}.");
-        if (rank == 1 && random.NextDouble() < model.Absorbed)
+        if (isHot && random.NextDouble() < model.Absorbed)
         {
             var how = model.Remedy == "local-cache"
                 ? "from the cache"
@@ -60,9 +61,9 @@ internal static class HotKeyTrace
             return;
         }
 
-        var part = rank == 1 ? random.Below(model.Parts) : 0;
-        var shard = rank == 1 ? model.Loads.ShardOfPart(part) : model.Loads.ShardOf(rank);
-        var asked = rank == 1 && model.Parts > 1 ? $"{key}#{part}" : key;
+        var part = isHot ? random.Below(model.Parts) : 0;
+        var shard = isHot ? model.Loads.ShardOfPart(rank, part) : model.Loads.ShardOf(rank);
+        var asked = isHot && model.Remedy == "salt" ? $"{key}#{part}" : key;
         var sent = trace.Add(Front, TraceEventKind.Send, $"The router sends {asked} to shard {shard + 1}.");
         trace.Receive(shard == model.Loads.Hottest ? Hot : Other, sent, $"Shard {shard + 1} serves {asked}.");
     }

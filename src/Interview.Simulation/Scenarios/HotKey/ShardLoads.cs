@@ -1,4 +1,5 @@
 using Interview.Simulation.Formulas;
+using Interview.Simulation.Formulas.Hashing;
 using Interview.Simulation.Formulas.Sharding;
 using Interview.Simulation.Kernel;
 
@@ -7,30 +8,51 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// <summary>The load on each shard, given each key's share of requests and its placement.</summary>
 /// <remarks>
 /// The key of rank i is on shard mix(i) modulo S in every run, where mix is <see cref="SplitMix64.Mix"/>. Shards are
-/// numbered starting from the hot key's shard. If the hot key is split, its sub-keys go to the least loaded shards.
+/// numbered starting from the top key's shard. A hot key's sub-keys or copies go to the least loaded shards.
 /// </remarks>
 internal sealed class ShardLoads
 {
-    private readonly ZipfLaw _law;
-    private readonly double _absorbed;
+    private const int VirtualNodes = 100;
 
-    /// <summary>Each shard's share of requests, excluding the hot key.</summary>
+    private readonly HotKeyModel _model;
+    private readonly HashRing? _ring;
+
+    /// <summary>The number of shards that are reserved for one hot key each. They come first.</summary>
+    private readonly int _dedicated;
+    private readonly int _topKeyOwner;
+
+    /// <summary>Each shard's share of requests, excluding the hot keys.</summary>
     private readonly double[] _others;
+    private readonly double[] _hot;
 
-    /// <summary>The shard of each sub-key, or of the hot key itself if it isn't split.</summary>
-    private readonly int[] _subKeys;
+    /// <summary>For each hot key, the shard of each sub-key, or of the key itself if it isn't split.</summary>
+    private readonly List<int[]> _subKeys = [];
 
-    public ShardLoads(ZipfLaw law, int shards, int parts, double absorbed)
+    public ShardLoads(HotKeyModel model)
     {
-        (_law, _absorbed, _others) = (law, absorbed, new double[shards]);
-        for (var rank = 2; rank <= law.Keys; rank++)
+        _model = model;
+        _others = new double[model.Shards];
+        _hot = new double[model.Shards];
+        _dedicated = model.Remedy == "dedicated" ? model.HotKeys : 0;
+        _ring = model.Remedy == "ring"
+            ? new([.. Enumerable.Range(0, model.Shards).Select(shard => $"n{shard}")], VirtualNodes, Md5Position.Of)
+            : null;
+        _topKeyOwner = FindOwner(1);
+        for (var rank = model.HotKeys + 1; rank <= model.Law.Keys; rank++)
         {
-            _others[ShardOf(rank)] += law.ShareOf(rank);
+            _others[ShardOf(rank)] += model.Law.ShareOf(rank);
         }
 
-        var byLoad = Enumerable.Range(0, shards).OrderBy(shard => _others[shard]).ToArray();
-        _subKeys = parts == 1 ? [0] : [.. Enumerable.Range(0, parts).Select(part => byLoad[part % shards])];
-        Hottest = Enumerable.Range(0, shards).MaxBy(shard => _others[shard] + GetHotKeyLoad(shard));
+        for (var rank = 1; rank <= model.HotKeys; rank++)
+        {
+            _subKeys.Add(model.Parts == 1 ? [ShardOf(rank)] : FindLeastLoaded(model.Parts));
+            foreach (var shard in _subKeys[^1])
+            {
+                _hot[shard] += model.Law.ShareOf(rank) * (1 - model.Absorbed) / model.Parts;
+            }
+        }
+
+        Hottest = Enumerable.Range(0, model.Shards).MaxBy(shard => _others[shard] + _hot[shard]);
     }
 
     /// <summary>The zero-based index of the busiest shard.</summary>
@@ -47,7 +69,7 @@ internal sealed class ShardLoads
             var share = Math.Min(1, hot + rest);
             return new(share,
             [
-                new("The hottest shard's traffic from the most popular key.", Figure.Percent(hot, 4)),
+                new("The hottest shard's traffic from hot keys.", Figure.Percent(hot, 4)),
                 new("Its traffic from its other keys.", Figure.Percent(rest, 4)),
                 new(
                     "The sum of the two.",
@@ -60,27 +82,38 @@ internal sealed class ShardLoads
     /// <param name="rank">The key's rank, from 1.</param>
     public int ShardOf(int rank)
     {
-        var shards = (ulong)_others.Length;
-        return (int)(((SplitMix64.Mix((ulong)rank) % shards) + shards - (SplitMix64.Mix(1) % shards)) % shards);
+        var hashed = _model.Shards - _dedicated;
+        return rank <= _dedicated ? rank - 1 : _dedicated + ((FindOwner(rank) + hashed - _topKeyOwner) % hashed);
     }
 
-    /// <summary>Returns the zero-based shard of one of the hot key's sub-keys.</summary>
+    /// <summary>Returns the zero-based shard of one of a hot key's sub-keys.</summary>
     /// <param name="part">Which sub-key, from 0.</param>
-    public int ShardOfPart(int part) => _subKeys[part];
+    public int ShardOfPart(int rank, int part) => _subKeys[rank - 1][part];
 
     /// <summary>Estimates the hottest shard's share by sampling requests.</summary>
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
-        var rank = _law.Draw(random);
-        return rank > 1
+        var rank = _model.Law.Draw(random);
+        return rank > _model.HotKeys
             ? ShardOf(rank) == Hottest
-            : !random.Happens(_absorbed) && ShardOfPart(random.Below(_subKeys.Length)) == Hottest;
+            : !random.Happens(_model.Absorbed) && ShardOfPart(rank, random.Below(_model.Parts)) == Hottest;
     });
 
-    /// <summary>Returns the share of all requests that a shard receives for keys other than the hot key.</summary>
+    /// <summary>Returns the share of all requests that a shard receives for keys other than the hot keys.</summary>
     public double GetOtherKeysLoad(int shard) => _others[shard];
 
-    /// <summary>Returns the share of all requests that a shard receives for the hot key.</summary>
-    public double GetHotKeyLoad(int shard) =>
-        _law.ShareOf(1) * (1 - _absorbed) * _subKeys.Count(value => value == shard) / _subKeys.Length;
+    /// <summary>Returns the share of all requests that a shard receives for the hot keys.</summary>
+    public double GetHotKeyLoad(int shard) => _hot[shard];
+
+    private int FindOwner(int rank)
+    {
+        var hash = SplitMix64.Mix((ulong)rank);
+        return _ring?.OwnerOf(new UInt128(hash, 0)) ?? (int)(hash % (ulong)(_model.Shards - _dedicated));
+    }
+
+    private int[] FindLeastLoaded(int count)
+    {
+        var byLoad = Enumerable.Range(0, _model.Shards).OrderBy(shard => _others[shard] + _hot[shard]).ToArray();
+        return [.. Enumerable.Range(0, count).Select(part => byLoad[part % byLoad.Length])];
+    }
 }

@@ -4,7 +4,7 @@ using Interview.Simulation.Formulas.Resilience;
 
 namespace Interview.Simulation.Scenarios.RetryStorm;
 
-/// <summary>Sixty steps of a server whose clients retry what failed in the step before.</summary>
+/// <summary>Sixty steps of a server whose clients retry what failed.</summary>
 /// <remarks>
 /// N. Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021. A step is overloaded when more is
 /// offered than the capacity; without shedding it then answers nothing in time. Each layer that retries multiplies
@@ -20,6 +20,9 @@ internal sealed class RetryStormModel
 
     private readonly bool _sheds;
 
+    /// <summary>The longest wait before each round of retries, in steps. Without backoff, there's one round.</summary>
+    private readonly int[] _maxWaits;
+
     /// <summary>The number of retries that one failed request causes.</summary>
     private readonly decimal _retriesPerFailure;
 
@@ -28,6 +31,8 @@ internal sealed class RetryStormModel
         Load = settings.Whole(RetryStormScenario.Load);
         _sheds = settings.IsOn(RetryStormScenario.Shedding);
         var attempts = settings.Whole(RetryStormScenario.Attempts);
+        var backsOff = settings.IsOn(RetryStormScenario.Backoff) && attempts > 1;
+        _maxWaits = backsOff ? [.. Enumerable.Range(1, attempts - 1).Select(retry => 1 << retry)] : [1];
         var factor = settings.Text(RetryStormScenario.Budget) == RetryStormScenario.TenPercent
             ? new RetryBudget(0.1m).LoadFactor(attempts)
             : new Explained<decimal>(attempts, [new("Every failed attempt is retried.", $"factor {attempts}")]);
@@ -49,6 +54,12 @@ internal sealed class RetryStormModel
                 + $"{Figure.Format((double)StormLoad)} {sign} {Capacity}"),
         ];
         Steps = [.. Run()];
+        if (backsOff)
+        {
+            StormSteps = StormSteps.Add(new(
+                "With backoff, the load builds up gradually. This much arrives when the dip ends.",
+                Figure.Format((double)Steps[DipUntil].Offered)));
+        }
     }
 
     /// <summary>Requests in each step, without retries.</summary>
@@ -71,6 +82,7 @@ internal sealed class RetryStormModel
             $"Even in the dip, the server answers all {Load} requests, so none of them is retried.",
         (true, false) => $"With retries {FormatCalls(StormLoad)} calls are offered, not more than the capacity "
             + $"of {Capacity}: once the dip is over they are answered, and the goodput is {Load} again.",
+        (true, true) when !_sheds => "The dip ends before the delayed retries build up, so the server recovers.",
         (true, true) => $"The server sheds what is over its capacity, so all {Load} requests get an answer as soon as "
             + "the dip is over, and the retries end.",
         _ => $"After the dip the {Load} requests come with their retries as {FormatCalls(StormLoad)} calls, more "
@@ -85,13 +97,22 @@ internal sealed class RetryStormModel
 
     private IEnumerable<RetryStormStep> Run()
     {
-        var failed = 0;
+        // The expected number of requests that are due for a retry, by round and step.
+        var due = Array.ConvertAll(_maxWaits, maxWait => new decimal[LastStep + maxWait + 1]);
         for (var step = 0; step <= LastStep; step++)
         {
             var capacity = step is >= DipFrom and < DipUntil ? DipCapacity : Capacity;
-            var offered = Load + (failed * _retriesPerFailure);
+            var offered = Load + (due.Sum(round => round[step]) * _retriesPerFailure / due.Length);
             var goodput = offered <= capacity ? Load : _sheds ? Math.Min(Load, capacity) : 0;
-            failed = Load - goodput;
+            foreach (var (round, maxWait) in _maxWaits.Index())
+            {
+                var tried = round == 0 ? Load : due[round - 1][step];
+                for (var wait = 1; wait <= maxWait; wait++)
+                {
+                    due[round][step + wait] += tried * (Load - goodput) / Load / maxWait;
+                }
+            }
+
             yield return new RetryStormStep(step, capacity, offered, goodput);
         }
     }

@@ -12,6 +12,7 @@ public sealed class RetryStormScenario : IScenario
     internal const string Layers = "layers";
     internal const string Shedding = "shedding";
     internal const string Failure = "failure";
+    internal const string Backoff = "backoff";
 
     internal const string NoBudget = "none";
     internal const string TenPercent = "10-percent";
@@ -65,6 +66,9 @@ public sealed class RetryStormScenario : IScenario
             0,
             100,
             50),
+        new Switch(
+            Backoff, "Exponential backoff with jitter",
+            "The first retry waits a random 1 to 2 steps, the second 1 to 4, and so on.", false),
     ];
 
     /// <inheritdoc/>
