@@ -21,7 +21,7 @@ public sealed class CurveballTests
     }
 
     [Theory]
-    [InlineData("Select the alias", "I ran it, and it fails.", "Here's my fix. Make the alias")]
+    [InlineData("Wrap the check", "I ran it, and it fails.", "Here's my fix. Make the alias")]
     [InlineData("Upsert", "That doesn't fix it. I haven't run it", "Here's my fix.")]
     [InlineData("None of these", "I can't run your own fix", "Here's my fix.")]
     [InlineData("Make the alias", "I ran it, and it holds.", "What does that cost us?")]
@@ -96,6 +96,7 @@ public sealed class CurveballTests
     [Theory]
     [InlineData("w=2&r=2", "r=2", "says that this fix holds")]
     [InlineData("n=5", "w=3", "says that this fix fails")]
+    [InlineData("n=5", "n=3", "looks the same")]
     [InlineData("overlap=0", "overlap=1", "overlap is 0, not 1")]
     [InlineData("[Always, Twice]", "[Always]", "too few options")]
     [InlineData("fix: Retry", "fix: Add replicas", "the same text")]
@@ -121,7 +122,7 @@ public sealed class CurveballTests
 
     private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.GetScript);
 
-    private static PlayedRound PlayToTheFixes()
+    internal static PlayedRound PlayToTheFixes()
     {
         var played = new PlayedRound();
         played.Draw("API → DB");

@@ -302,7 +302,6 @@ curveballs:
         why: Nothing is repeated while the outcome is unknown. It's slow, but works for any tool.
       - fix: Send the worker's lease number as an idempotency key
         outcome: fails
-        settings: downstream-key=off
         why: The next worker has a new number, so it's the same as sending no key.
       - fix: Mark the step as done before calling the tool
         outcome: fails
@@ -312,8 +311,7 @@ curveballs:
           done.
       - fix: Commit the call and its result in a serializable transaction
         outcome: fails
-        settings: consumer=external-effect
-        why: "It's the same run as before: our rollback can't undo a refund in another system."
+        why: Our rollback can't undo a refund in another system.
     slots: { actor: worker, message: task, subject: order, done: refunded, effect: refund, store: provider }
 
   - curveball: A worker hangs for a minute. Another takes over the run, and then the first one wakes up.
@@ -340,12 +338,10 @@ curveballs:
         why: The number is a fencing token, so the late decision is refused.
       - fix: Renew the lease from a heartbeat thread in the worker process
         outcome: fails
-        settings: renewal=on
         why: The heartbeat freezes with the process, so the lease still expires.
       - fix: Have the worker verify its lease number before each write
         outcome: fails
-        settings: fencing=off
-        why: It can hang between the check and the write. Storage checks nothing, so the run is the same.
+        why: It can hang between the check and the write. Storage checks nothing.
       - fix: Cut the lease to 10 seconds, and reassign runs sooner
         outcome: fails
         settings: ttl=10
@@ -383,6 +379,13 @@ curveballs:
         outcome: fails
         settings: layers=2
         why: "Retries in two layers multiply: up to nine attempts for each call."
+      - fix: Retry model calls with exponential backoff and jitter
+        outcome: fails
+        settings: backoff=on
+        fact: goodput-at-end=0
+        why: >-
+          It's good practice, but a few seconds of backoff only delay the retries. New calls keep coming, so the load
+          still climbs to 240 a second, against a capacity of 100. Pair it with a retry budget or load shedding.
     slots: { client: run, service: provider }
 
   - curveball: A run has two subagents, and money for one more call. Both check the budget.
@@ -410,10 +413,15 @@ curveballs:
         why: The second subagent waits for the row lock, and then sees that the money is gone.
       - fix: Read the budget, then subtract with an atomic decrement
         outcome: fails
-        settings: style=check-then-decrement
-        why: "That's the same race as before: both pass the check, and both decrement."
+        why: >-
+          That's the same race as before: both pass the check, and both decrement.
       - fix: Check and subtract in one Read Committed transaction
         outcome: fails
-        settings: style=check-then-decrement
+        settings: isolation=read-committed
         why: A plain read locks nothing, so it's the same race as before.
+      - fix: Check and subtract in one Serializable transaction
+        outcome: holds
+        settings: isolation=serializable
+        fact: oversold=0
+        why: The database aborts a transaction whose check is out of date. The app has to handle that error.
     slots: { actor: subagent, item: credit, verb: take, refusal: over budget, failure: the run goes over its budget }

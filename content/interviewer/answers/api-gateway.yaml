@@ -266,6 +266,11 @@ curveballs:
       - fix: Drain connections before an instance is removed
         outcome: fails
         why: Draining helps with a planned shutdown. A crash gives no notice.
+      - fix: Run the health check every second
+        outcome: holds
+        settings: interval=1
+        fact: visible=600
+        why: It's out of rotation after 3 seconds. 600 requests still fail, which fits the error budget.
     slots: { balancer: gateway }
 
   - curveball: A service is slow for ten seconds. The apps retry, and so does the gateway.
@@ -312,6 +317,16 @@ curveballs:
       - fix: Hedge slow requests to a second instance
         outcome: fails
         why: All instances are overloaded, and hedging adds to their load.
+      - fix: Add exponential backoff and jitter to retries
+        outcome: fails
+        settings: backoff=on
+        fact: goodput-at-end=0
+        why: >-
+          It's good practice, but a few seconds of backoff only delay the retries. New requests keep coming, so the load
+          still climbs to 360 a second, against a capacity of 100. Pair it with a retry budget or load shedding.
+      - fix: Trip a circuit breaker, and ramp back up slowly
+        outcome: holds
+        why: While the breaker is open, calls fail without adding load. If they all return at once, the storm restarts.
     slots: { client: app, service: service }
 
   - curveball: The cached public key expires on a busy node.
@@ -343,15 +358,12 @@ curveballs:
         why: Requests don't miss, as long as a refresh succeeds in time.
       - fix: Jitter the key's TTL differently on each node
         outcome: fails
-        settings: jitter=20
         why: Nodes expire at different times, but each still sends its own 500 fetches.
       - fix: Cache the key for an hour instead of 30 seconds
         outcome: fails
-        settings: ttl=3600
         why: The stampede is rarer, and just as big.
       - fix: Evict the key on a timer, shortly before it would expire
         outcome: fails
-        settings: ttl=25
         why: That only moves the miss. The same 500 requests find no key.
     slots: { item: key, store: login service, request: lookup, verb: load, cause: expired }
 
@@ -378,13 +390,11 @@ curveballs:
         why: That's a circuit breaker. Only 16 calls reach the service while it's down.
       - fix: Fail fast, with a 100 ms timeout on every call
         outcome: fails
-        settings: breaker=none
-        why: The calls already fail instantly. Each is still sent, so the run is the same.
+        why: The calls already fail instantly. Each is still sent.
       - fix: Retry each failed call with exponential backoff and jitter
         outcome: fails
         why: Every new request still makes its first attempt, and the retries come on top.
       - fix: Tighten the service's bulkhead to 50 calls in flight
         outcome: fails
-        settings: breaker=none
-        why: Calls that fail instantly never fill a bulkhead, so the run is the same.
+        why: Calls that fail instantly never fill a bulkhead.
     slots: { client: gateway, service: service }

@@ -269,6 +269,16 @@ curveballs:
       - fix: Queue the excess calls in order on each server
         outcome: fails
         why: Calls time out in the queue, and the server works on ones that the app has given up on.
+      - fix: Retry with exponential backoff and jitter
+        outcome: fails
+        settings: backoff=on
+        fact: goodput-at-end=0
+        why: >-
+          It's good practice, but a few seconds of backoff only delay the retries. New checkouts keep coming, so the
+          load still climbs to 240 a second, against a capacity of 100. Pair it with a retry budget or load shedding.
+      - fix: Trip a circuit breaker, and ramp back up slowly
+        outcome: holds
+        why: While the breaker is open, calls fail without adding load. If they all return at once, the storm restarts.
     slots: { client: app, service: server }
 
   - curveball: A customer's checkout timed out, and was sent again. She was charged twice.
@@ -295,7 +305,6 @@ curveballs:
         why: We charge again only if the first attempt has definitely failed. The customer has to wait for that.
       - fix: Give the provider a fresh idempotency key with every attempt
         outcome: fails
-        settings: downstream-key=off
         why: The provider can't match the attempts, so it's the same as sending no key.
       - fix: Look for the charge in our payments table before trying again
         outcome: fails
@@ -339,8 +348,7 @@ curveballs:
         why: A crash in between now gives points for an order that doesn't exist.
       - fix: Publish from an after-commit hook, with retries
         outcome: fails
-        settings: order=db-then-broker
-        why: The hook and its retries die with the process, so the run is the same.
+        why: The hook and its retries die with the process.
     slots: { producer: checkout, item: order, consumer: loyalty service, effect: reward }
 
   - curveball: Next week, the loyalty service is down for a minute. The worker keeps calling.
@@ -370,10 +378,8 @@ curveballs:
         why: Calls thin out quickly, and the points wait safely in the outbox.
       - fix: Put a strict deadline on the loyalty call
         outcome: fails
-        settings: breaker=none
-        why: The calls already fail in a millisecond, so the run is the same.
+        why: The calls already fail in a millisecond, so the deadline never applies.
       - fix: Move each failed entry to the back of the outbox
         outcome: fails
-        settings: breaker=none
-        why: The worker calls with the next entry right away, so the run is the same.
+        why: The worker calls with the next entry right away.
     slots: { client: worker, service: loyalty service }

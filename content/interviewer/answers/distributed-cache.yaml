@@ -205,11 +205,15 @@ curveballs:
         why: The slow reader's token is no longer valid, so the node rejects the old price.
       - fix: Retry the delete until the node acknowledges it
         outcome: fails
-        settings: policy=delete
-        why: The delete did arrive. The old price came after it, so the run is the same.
+        why: The delete did arrive. The old price came after it.
       - fix: Let readers store a value only if the key is absent
         outcome: fails
         why: After the delete, the key is absent, so the old price gets in.
+      - fix: Delete the key again five seconds later
+        outcome: fails
+        settings: policy=delete-twice&stall=10
+        why: >-
+          That catches most slow readers. This one stalls for 10 seconds, and stores the old price after both deletes.
     price: [extra/more/another miss, track/store … leases/tokens, rejected … fill, correct … rejected]
 
   - curveball: A popular entry expires at peak.
@@ -229,11 +233,15 @@ curveballs:
         why: The database sees one query, however many readers miss.
       - fix: Give the most popular entries a much longer time to live
         outcome: fails
-        settings: ttl=3600
         why: The spike comes less often, and is just as large.
       - fix: Add random jitter to the time to live of every cached entry
         outcome: fails
         why: That separates different keys. All readers of this one still miss together.
+      - fix: Refresh popular entries at random, shortly before they expire
+        outcome: holds
+        settings: policy=xfetch
+        fact: recomputes=2.7
+        why: A few readers reload the entry early, while the rest still hit the cache.
     price: [others/readers/requests wait, loader/holder … crashes/hangs/dies, more/extra latency]
     slots: { item: entry, store: database, request: query, verb: load, cause: expired }
 
@@ -250,6 +258,7 @@ curveballs:
     fixes:
       - fix: Keep the top keys in each app server for a second
         outcome: holds
+        settings: remedy=local-cache&hot-keys=13
         why: Each app server asks for a hot key about once a second, however many people want it.
       - fix: Spread the keys over ten times as many cache nodes
         outcome: fails
@@ -257,6 +266,11 @@ curveballs:
         why: That product's 13% still goes to one node, which can serve 10%.
       - fix: Move that product to a dedicated node of its own
         outcome: fails
+        settings: remedy=dedicated
         why: Its 13% is too much even for a node with nothing else to do.
+      - fix: Copy the top keys to five nodes, and read any copy
+        outcome: holds
+        settings: remedy=replicate&k=5&hot-keys=13
+        why: Each copy takes a fifth of the reads. A delete has to reach all five.
     price: [stale … second, local copies … stale/old, more stale/staleness, memory … app server]
     slots: { item: product, request: read, node: node }

@@ -285,11 +285,9 @@ curveballs:
         why: One server's rules only move forward. If it fails, the user can still go back once.
       - fix: Bucket users by a stable hash of the flag and user ID
         outcome: fails
-        settings: routing=alternate
-        why: The bucket is stable already. The servers have different rules, so the run is the same.
+        why: The bucket is stable already. The servers have different rules.
       - fix: Evaluate the flag once per request, and pass it on
         outcome: fails
-        settings: routing=alternate
         why: Each page agrees with itself, but reloads alternate just as before.
     slots: { item: flag's version, verb: go backward | goes backward, node: server }
 
@@ -314,8 +312,7 @@ curveballs:
         why: The off has the highest version, so it wins in all 6 orders.
       - fix: Give each change a unique ID, and skip any seen before
         outcome: fails
-        settings: store=last-arrival
-        why: A late change isn't a duplicate, so it's applied, and the run is the same.
+        why: A late change isn't a duplicate, so it's applied.
       - fix: Keep the change with the latest time on its author's laptop
         outcome: fails
         settings: store=wall-clock&skew=5
@@ -350,10 +347,8 @@ curveballs:
         why: The standby has each change before it's confirmed.
       - fix: Read each change back from the leader before confirming
         outcome: fails
-        settings: mode=async
-        why: That only proves that the leader has it, so the run is the same.
+        why: That only proves that the leader has it.
       - fix: Promote the most current asynchronous replica
         outcome: fails
-        settings: mode=async
-        why: Even the most current one can be 2 seconds behind, so the run is the same.
+        why: Even the most current one can be 2 seconds behind.
     slots: { item: change }

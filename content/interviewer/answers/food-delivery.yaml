@@ -265,8 +265,7 @@ curveballs:
           The queue isn't part of that transaction. After a crash, the restaurant hears of an order that doesn't exist.
       - fix: Publish with Kafka's exactly-once producer
         outcome: fails
-        settings: order=db-then-broker
-        why: The crash comes before the producer is called, so the run is the same.
+        why: The crash comes before the producer is called.
       - fix: Replay failed events from a dead-letter queue
         outcome: fails
         why: The event never reached any queue, so there's nothing to replay.
@@ -301,8 +300,7 @@ curveballs:
         why: If the tablet's clock is 10 minutes fast, its early update beats the courier's later ones.
       - fix: Send the whole state in an idempotent update
         outcome: fails
-        settings: store=last-arrival
-        why: That makes duplicates harmless. A late update still wins, so the run is the same.
+        why: That makes duplicates harmless. A late update still wins.
     slots: { item: status, store: app, first-sender: server A, second-sender: server B }
 
   - curveball: A worker charges the card, and dies before it records that.
@@ -334,7 +332,6 @@ curveballs:
         why: A crash between that commit and the call means that the card is never charged.
       - fix: Hold a distributed lock on the order while charging
         outcome: fails
-        settings: consumer=external-effect
         why: The attempts don't overlap. The next worker gets the lock, and charges just as before.
     slots: { actor: worker, message: message, subject: card, done: charged, effect: charge, store: provider }
 
@@ -369,7 +366,6 @@ curveballs:
         why: No accepted order waits more than a few seconds, and the other customers find out right away.
       - fix: Apply backpressure at 50,000 queued orders
         outcome: fails
-        settings: bounded=on&bound=50000
         why: The queue peaks at 30,000, so the bound never applies, and orders still wait 150 seconds.
       - fix: Keep 20% more workers running as headroom
         outcome: fails

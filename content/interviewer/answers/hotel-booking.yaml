@@ -300,16 +300,19 @@ curveballs:
         why: The second update finds a newer version, and its retry sees that the night is full.
       - fix: Put the check and the update in a Read Committed transaction
         outcome: fails
-        settings: style=check-then-decrement
+        settings: isolation=read-committed
         why: A plain read locks nothing, so it's the same race as before.
       - fix: Put a unique constraint on each booking's idempotency key
         outcome: fails
-        settings: style=check-then-decrement
         why: Two guests have two different keys, so it's the same race as before.
       - fix: Recheck on the primary right before the update
         outcome: fails
-        settings: style=check-then-decrement
         why: Both can pass that check, too. It's the same race as before.
+      - fix: Check and book in one Serializable transaction
+        outcome: holds
+        settings: isolation=serializable
+        fact: oversold=0
+        why: The database aborts a transaction whose check is out of date. The app has to handle that error.
     slots: { actor: guest, item: room, verb: book, refusal: sold out, failure: both guests get the last room }
 
   - curveball: One guest moves from Friday to Saturday, and another from Saturday to Friday.
@@ -343,7 +346,6 @@ curveballs:
         why: One guest's new night is the other's old one, so the orders are still opposite.
       - fix: Lock the booking's row before its nights
         outcome: fails
-        settings: t1=ab&t2=ba
         why: They're different bookings, so both go on to lock the nights just as before.
       - fix: Cancel and commit, then book the new night
         outcome: fails
@@ -376,8 +378,7 @@ curveballs:
         why: That's change data capture. Every committed booking is in the log.
       - fix: Write to an outbox in Redis after the commit
         outcome: fails
-        settings: order=db-then-broker
-        why: That's still a second write, and the crash comes before it, so the run is the same.
+        why: That's still a second write, and the crash comes before it.
       - fix: Publish to a durable queue before the commit
         outcome: fails
         settings: order=broker-then-db
@@ -413,8 +414,7 @@ curveballs:
         why: That ends at zero here, but a canceled room never goes back on sale.
       - fix: Have the site deduplicate updates by an idempotency key
         outcome: fails
-        settings: store=last-arrival
-        why: These are three different updates. The last arrival still wins, so the run is the same.
+        why: These are three different updates. The last arrival still wins.
       - fix: Send decrements, and retry until they're acknowledged
         outcome: fails
         why: Order no longer matters, but a retry subtracts twice.

@@ -305,8 +305,6 @@ curveballs:
         why: What gets in is fresh, but 90,000 batches are refused, so shed by log level.
       - fix: Size the queue for 100,000 batches, and absorb the burst
         outcome: fails
-        settings: bounded=on&bound=100000
-        fact: oldest-age=450
         why: Everything fits, but the writer is no faster, so the lines are still 450 seconds late.
       - fix: Move the writer to a machine with 50% more throughput
         outcome: fails
@@ -335,8 +333,9 @@ curveballs:
       - fix: Partition by a hash of the metric name and its labels
         outcome: holds
         why: The big metric consists of many small series, and they spread over all shards.
-      - fix: Salt every large metric, in proportion to its traffic
+      - fix: Salt every large metric, and spread it over ten shards
         outcome: holds
+        settings: remedy=salt&hot-keys=13
         why: No part is too big for a shard, as long as you keep track of which metrics are large.
       - fix: Rehash the metric names over ten times as many shards
         outcome: fails
@@ -350,6 +349,7 @@ curveballs:
         why: That helps, but the second biggest metric's shard still gets 7.1%, and it can take 3%.
       - fix: Place the names on a consistent-hash ring with virtual nodes
         outcome: fails
+        settings: remedy=ring
         why: A ring evens out how many names a shard owns. It doesn't split a name.
     price: [query/queries/read … all/many/every shards/shard, fan out, scatter gather, merge … results]
     slots: { item: metric, request: sample, node: shard }
@@ -393,6 +393,13 @@ curveballs:
       - fix: Queue the excess requests in the gateway's memory
         outcome: fails
         why: Batches time out in that queue, and the gateway works on them after the agents have given up.
+      - fix: Have agents retry with exponential backoff and jitter
+        outcome: fails
+        settings: backoff=on
+        fact: goodput-at-end=0
+        why: >-
+          It's good practice, but a few seconds of backoff only delay the retries. New batches keep coming, so the load
+          still climbs to 180 a second, against a capacity of 100. Pair it with a retry budget or load shedding.
     price: [some … fail/wait/rejected, gap, finish/arrive … later, take longer, delay, slower]
     slots: { client: agent, service: gateway }
   - curveball: Let's send increments. An ingester adds one, and crashes before it notes that.
@@ -426,7 +433,6 @@ curveballs:
         why: After a crash between the two, the redelivery is skipped, and the errors never count.
       - fix: Update the sum with the store's atomic increment
         outcome: fails
-        settings: consumer=check-effect-mark
-        why: "Atomic isn't idempotent. The run is the same: the redelivery increments again."
+        why: Atomic isn't idempotent. The redelivery increments again.
     price: [reset, restart, store/keep/remember … ids, compute … rate/difference, extra write/table]
     slots: { actor: ingester, message: message, subject: batch, done: counted, effect: increment, store: sum }

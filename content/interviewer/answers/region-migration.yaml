@@ -283,12 +283,10 @@ curveballs:
         why: No write is lost, but every kind of data needs a merge rule.
       - fix: Synchronize the regions' clocks, and keep the later write
         outcome: fails
-        settings: policy=lww
-        why: The clocks in this run are already perfect. One of two concurrent changes is still discarded.
+        why: Even with perfect clocks, one of two concurrent changes is discarded.
       - fix: Check the row's version in the local database on every write
         outcome: fails
-        settings: policy=lww
-        why: Each region checks its own copy, so both checks pass, and the run is the same.
+        why: Each region checks its own copy, so both checks pass.
     price: [round trip, "90 ms", writes … slower/longer, fail … link/home … down, app/application … merge/resolve]
     slots: { region-a: Virginia, region-b: Frankfurt, value-a: edit A, value-b: edit B }
   - curveball: Frankfurt goes dark at peak, a week after the move.
@@ -318,12 +316,10 @@ curveballs:
         why: 0.8 seconds is within the 5 that we agreed on. Alert before the lag gets near that.
       - fix: Commit each write on a majority of Frankfurt's zones
         outcome: fails
-        settings: mode=async
-        why: All of those zones went dark together. Virginia is just as far behind, so the run is the same.
+        why: All of those zones went dark together. Virginia is just as far behind.
       - fix: Promote Virginia automatically within a second
         outcome: fails
-        settings: mode=async
-        why: That shortens the outage. The run is the same, because the writes never left Frankfurt.
+        why: That shortens the outage, but the last writes never left Frankfurt.
       - fix: Replay Frankfurt's log over Virginia's data once it's back
         outcome: fails
         why: Customers have kept working, so the old changes would overwrite newer ones.
@@ -355,11 +351,9 @@ curveballs:
         why: The misses are spread over time, which makes the failover take longer.
       - fix: Serve stale entries while refreshing them in the background
         outcome: fails
-        settings: policy=none
-        why: A cold cache has no stale entries to serve, so the run is the same.
+        why: A cold cache has no stale entries to serve.
       - fix: Stagger the TTLs of the boards with random jitter
         outcome: fails
-        settings: jitter=20
         why: These entries didn't expire together. They were never there, so every request still misses.
       - fix: Split the shard's queries between it and a read replica
         outcome: fails

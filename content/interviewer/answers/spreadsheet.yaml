@@ -297,8 +297,7 @@ curveballs:
         why: The copies agree, but one person's edit is gone.
       - fix: Lock the row that each edit names while applying it
         outcome: fails
-        settings: mode=untransformed
-        why: The edits name different rows, so neither waits, and the run is the same.
+        why: The edits name different rows, so neither waits, and the insert still shifts the numbers.
     price: [tombstone, keep … deleted, id … every/each row, lookup, mapping, rule … pair, complex, complicated,
       more memory]
     slots: { item: sheet }
@@ -329,15 +328,17 @@ curveballs:
         why: The colleague has seen the first edit, so the correction gets a higher stamp.
       - fix: Stamp the edits in UTC, with nanosecond precision
         outcome: fails
-        settings: stamp=wall-clock
-        why: The clock is still five minutes fast, so the run is the same.
+        why: The clock is still five minutes fast.
       - fix: Stamp the edits with each laptop's monotonic clock
         outcome: fails
         why: Monotonic clocks start at arbitrary points, so you can't compare them across machines.
       - fix: Order the edits by timestamp, and then by the client's ID
         outcome: fails
-        settings: tie=lower-id
-        why: "A tiebreaker never applies: the stamps are 280 seconds apart."
+        why: >-
+          A tiebreaker never applies: the stamps are 280 seconds apart.
+      - fix: Synchronize the devices' clocks with NTP
+        outcome: fails
+        why: You don't control those devices. One that's offline, or whose clock is set by hand, is still wrong.
     price: [through … server/owner, round trip, offline/reconnect/late … overwrite/replace/wins, single point,
       bottleneck]
     slots: { node-a: laptop, node-b: laptop, item: edit, success: wins, failure: is silently lost }
@@ -362,16 +363,13 @@ curveballs:
         why: A result from older inputs is ignored, whenever it arrives.
       - fix: Keep the result whose worker has the latest finish time
         outcome: fails
-        settings: store=last-arrival
-        why: The slow, old calculation finishes last, so the run is the same.
+        why: The slow, old calculation finishes last, so it wins.
       - fix: Send the finished results through a single FIFO queue
         outcome: fails
-        settings: store=last-arrival
-        why: The queue keeps the order in which they finished, so the run is the same.
+        why: The queue keeps the order in which they finished, and the oldest can finish last.
       - fix: Write each result to the cell under an exclusive lock
         outcome: fails
-        settings: store=last-arrival
-        why: The old result can still get the lock last, so the run is the same.
+        why: The old result can still get the lock last.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
     slots: { item: result, store: cell, first-sender: worker A, second-sender: worker B }
@@ -400,16 +398,14 @@ curveballs:
         why: The new server has taken the revision, so the old one's append fails, and it steps down.
       - fix: Have the server verify its lease number before each append
         outcome: fails
-        settings: fencing=off
-        why: It can freeze right after that check, and then the run is the same.
+        why: It can freeze right after that check.
       - fix: Renew the lease at every third of its time to live
         outcome: fails
-        settings: renewal=on
-        why: A frozen server can't renew, so the lease still runs out.
+        settings: renewal=on&pause-start=4
+        why: Here, the server renews once, and then freezes. It can't renew again, so the lease still runs out.
       - fix: Keep the lease in a consensus store, such as etcd
         outcome: fails
-        settings: fencing=off
-        why: The lease was handed over correctly. The log never looks at it, so the run is the same.
+        why: The lease was handed over correctly. The log never looks at it.
     price: [storage/database/store/log … check/support/compare, check … every/each write, conditional write,
       work/call … wasted/thrown/lost, reconnect, resend]
     slots: { actor: server, item: edit, store: log }

@@ -301,16 +301,13 @@ curveballs:
         why: The mark itself becomes the message, so there's no second write to miss.
       - fix: Shorten the lease, and let the standby take over sooner
         outcome: fails
-        settings: order=db-then-broker
-        why: The standby skips a timer that's marked as fired, so the run is the same.
+        why: The standby skips a timer that's marked as fired.
       - fix: Use a replicated queue with exactly-once delivery
         outcome: fails
-        settings: order=db-then-broker
-        why: The firing never reached the queue, so the run is the same.
+        why: The firing never reached the queue.
       - fix: Reset the timer in a finally block unless it was queued
         outcome: fails
-        settings: order=db-then-broker
-        why: A crashed process runs no finally block, so the run is the same.
+        why: A crashed process runs no finally block.
     price: [extra/another/more table/process/component/write, duplicates, twice, at least once, delay,
       run/operate … relay]
     slots: { producer: poller, item: status, consumer: sender, effect: callback }
@@ -340,8 +337,7 @@ curveballs:
         why: If the check and the renewal are atomic, the second call changes nothing.
       - fix: Have receivers deduplicate by timer and time of sending
         outcome: fails
-        settings: downstream-key=off
-        why: The second attempt has another send time, so the run is the same as with no key.
+        why: The second attempt has another send time, so it looks like a new firing.
       - fix: Record the firing as delivered before calling the endpoint
         outcome: fails
         settings: consumer=mark-then-effect
@@ -374,15 +370,13 @@ curveballs:
         why: Only the caller knows the real order, and an older request can no longer win.
       - fix: Have the shard number the requests, and keep the highest
         outcome: fails
-        settings: store=last-arrival
-        why: The shard numbers them as they arrive, so the run is the same.
+        why: The shard numbers them as they arrive, so a late, old request gets the highest number.
       - fix: Compare the requests' due times, and keep the latest
         outcome: fails
         why: A meeting can be moved to an earlier time, and that change would be ignored.
       - fix: Apply each change in a serializable transaction
         outcome: fails
-        settings: store=last-arrival
-        why: Serializable promises some order, not the caller's, so the run is the same.
+        why: Serializable promises some order, not the caller's.
     price: [store/keep/track … version/revision, versions/numbers … one place, work … wasted/thrown,
       caller/site/they … support/number/send, extra column/field/check, slower]
     slots: { item: due time, store: timer, first-sender: caller A, second-sender: caller B }
@@ -418,11 +412,9 @@ curveballs:
         why: 18 confirmed timers are still lost, and every one of them had to fire.
       - fix: Have callers retry failed requests with the same timer ID
         outcome: fails
-        settings: mode=async
-        why: These requests succeeded, so no one retries, and the run is the same.
+        why: These requests succeeded, so no one retries.
       - fix: Have the new leader sweep for overdue timers, and fire them
         outcome: fails
-        settings: mode=async
-        why: It can't find rows that it never got, so the run is the same.
+        why: It can't find rows that it never got.
     price: [slower, latency, round trip, write … waits, three nodes/replicas]
     slots: { item: timer }

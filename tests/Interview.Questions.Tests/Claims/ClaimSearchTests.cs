@@ -22,7 +22,7 @@ public sealed class ClaimSearchTests
         "replication", 2, "failover-loss?rate=1000&lag=0.1&mode=async&promoted=acknowledging",
         "100 acknowledged writes are lost")]
     [InlineData(
-        "retries", 1, "retry-storm?load=50&attempts=3&budget=none&layers=1&shedding=off&failure=50",
+        "retries", 1, "retry-storm?load=50&attempts=3&budget=none&layers=1&shedding=off&failure=50&backoff=off",
         "come with their retries as 150 calls")]
     [InlineData(
         "clocks", 6, "lww-skew?skew=0.1&delay=0.01&stamp=wall-clock&heard=on&tie=higher-id",

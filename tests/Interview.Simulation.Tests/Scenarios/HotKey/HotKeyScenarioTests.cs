@@ -19,6 +19,15 @@ public sealed class HotKeyScenarioTests
     [InlineData("exponent=1.5&shards=20&remedy=salt&k=2", "20.11%")]
     [InlineData("exponent=1.5&shards=20&remedy=local-cache&absorbed=0.5", "21.19%")]
     [InlineData("shards=1&remedy=salt", "100%")]
+    // Computed separately in Python, from the same hashes.
+    [InlineData("remedy=salt&hot-keys=13", "1.79%")]
+    [InlineData("remedy=local-cache&hot-keys=13", "1.98%")]
+    [InlineData("shards=20&remedy=replicate&k=5&hot-keys=13", "5.12%")]
+    [InlineData("remedy=ring", "13.67%")]
+    [InlineData("shards=5&remedy=ring", "29.41%")]
+    // The top key alone is 1 / 7.4855, and a single other shard gets the rest.
+    [InlineData("remedy=dedicated&hot-keys=13", "13.36%")]
+    [InlineData("shards=1&remedy=dedicated", "86.64%")]
     public void The_hottest_shard_has_the_shares_of_all_its_keys(string query, string share)
     {
         var fact = Ran.Scenario("hot-key", query).Find("hottest-share")!;
@@ -87,6 +96,19 @@ public sealed class HotKeyScenarioTests
         Assert.Equal(holds, Assert.Single(run.Verdicts).Holds);
         Ran.Check(run);
     }
+
+    [Theory, InlineData(1), InlineData(50), InlineData(100), InlineData(1000)]
+    public void No_number_of_shards_of_one_size_cures_a_hot_key(int shards)
+    {
+        var run = Ran.Scenario("hot-key", $"headroom=10&sized-for=100&shards={shards}");
+
+        Assert.True(run.Find("capacity")!.Value.IsSaidBy("10%"));
+        Assert.False(Assert.Single(run.Verdicts).Holds);
+    }
+
+    [Fact]
+    public void A_copied_key_is_read_from_one_copy() =>
+        Assert.Equal(new WholeValue(1), Ran.Value("hot-key", "remedy=replicate&k=20", "gathers"));
 
     [Fact]
     public void The_reason_gives_both_numbers() => Assert.Equal(

@@ -32,8 +32,9 @@ public sealed class FixChoiceTests(App app)
         var page = await Choose(room, Right);
 
         Assert.Equal(
-            ["I ran it, and it fails.", "I ran it, and it holds."],
+            ["That doesn't fix it. I haven't run it.", "I ran it, and it holds."],
             page.QuerySelectorAll(".exchange .bubble > p > strong").Select(outcome => outcome.TextContent));
+        Assert.Single(page.QuerySelectorAll(".exchange .chat-run"));
         Assert.StartsWith(Wrong, await ReadReportedFix(room), StringComparison.Ordinal);
     }
 
@@ -49,7 +50,7 @@ public sealed class FixChoiceTests(App app)
 
         await Choose(room, Wrong);
 
-        Assert.Contains("it fails", (await partner.Page(room)).LastLine(), StringComparison.Ordinal);
+        Assert.Contains("doesn't fix it", (await partner.Page(room)).LastLine(), StringComparison.Ordinal);
     }
 
     [Fact]

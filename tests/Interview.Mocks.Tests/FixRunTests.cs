@@ -1,0 +1,65 @@
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Runs;
+using Interview.Mocks.Verdicts;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Tests;
+
+public sealed class FixRunTests
+{
+    [Theory]
+    [InlineData("quorum?w=1", "quorum?n=3&w=1", true)]
+    [InlineData("hot-key", "hot-key?k=20", true)] // Nothing is split, so k has no effect.
+    [InlineData("last-item", "last-item?isolation=read-committed", false)]
+    [InlineData("retry-storm", "retry-storm?backoff=on", false)]
+    public void Runs_are_compared_by_what_they_show(string first, string second, bool isSame) =>
+        Assert.Equal(isSame, RunComparer.LookTheSame(first, second));
+
+    [Theory]
+    [InlineData("Make the alias", "Wait", false)]
+    [InlineData("Select the alias", "Lock", true)]
+    public void A_stored_round_keeps_its_own_options_and_grades_but_claims_no_repeated_run(
+        string currentOption, string storedOption, bool isPassed)
+    {
+        const string Script = """
+            curveballs:
+              - curveball: Two customers claim the alias launch at the same moment.
+                fixes:
+                  - { fix: Wait, outcome: fails, settings: style=check-then-decrement, why: Both wait. }
+                  - { fix: Lock, outcome: holds, settings: buyers=2, why: One waits. }
+                  - { fix: Retry, outcome: fails, why: Both retry. }
+            """;
+        var played = CurveballTests.PlayToTheFixes();
+        played.Choose(currentOption);
+        var source = MockSource.Deserialize(PlayedRound.Bank.Scripts.CreateSnapshot("url-shortener")!);
+        var stored = played.Session with { Snapshot = (source with { Script = Script }).Serialize() };
+
+        var test = Assert.Single(TestedAnswer.ListForCurveballs(Round.Of(PlayedRound.Bank, stored)!));
+
+        Assert.Equal(isPassed, test.IsPassed);
+        Assert.Matches($"^“{storedOption}.” .* I haven't run it.$", test.Detail);
+    }
+
+    [Fact]
+    public void Every_hot_key_curveball_runs_a_right_and_a_wrong_fix() =>
+        Assert.All(ListCurveballs("hot-key"), curveball =>
+        {
+            Assert.Contains(curveball.Options, fix => fix is { Holds: true, Run: not null });
+            Assert.Contains(curveball.Options, fix => fix is { Holds: false, Run: not null });
+        });
+
+    [Fact]
+    public void Every_retry_storm_curveball_runs_backoff() => Assert.All(ListCurveballs("retry-storm"), curveball =>
+        Assert.Contains(curveball.Options, fix => fix.Run?.Contains("backoff=on", StringComparison.Ordinal) == true));
+
+    private static List<Curveball> ListCurveballs(string scenario)
+    {
+        var curveballs = PlayedRound.Bank.Mocks
+            .SelectMany(mock => PlayedRound.Bank.Scripts.GetScript(mock).Curveballs)
+            .Where(curveball => curveball.Run.StartsWith(scenario, StringComparison.Ordinal))
+            .ToList();
+        Assert.NotEmpty(curveballs);
+        return curveballs;
+    }
+}
