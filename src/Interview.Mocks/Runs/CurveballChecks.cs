@@ -12,19 +12,14 @@ internal static class CurveballChecks
         from mock in bank.Mocks
         from curveball in bank.Scripts.GetScript(mock).Curveballs
         from claim in curveball.Claims
-        from problem in CheckFacts(claim).Append(CheckDifference(curveball, claim) ?? CheckOutcome(bank, claim))
+        from problem in CheckFacts(claim).Append(CheckOutcome(bank, curveball, claim))
         where problem is not null
         select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");
 
     private static IEnumerable<string> CheckFacts(RunClaim claim) =>
         string.IsNullOrEmpty(claim.Facts) ? [] : MockChecks.CheckFacts(claim.Run, claim.Facts);
 
-    private static string? CheckDifference(Curveball curveball, RunClaim claim) =>
-        claim.Holds is not null && RunComparer.LookTheSame(claim.Run, curveball.Run)
-            ? "This fix's run looks the same as the curveball's. Omit settings that don't model the fix."
-            : null;
-
-    private static string? CheckOutcome(QuestionBank bank, RunClaim claim)
+    private static string? CheckOutcome(QuestionBank bank, Curveball curveball, RunClaim claim)
     {
         if (claim.Holds is not { } holds || RunUrlParser.Parse(claim.Run) is not (var scenario, var settings))
         {
@@ -35,6 +30,8 @@ internal static class CurveballChecks
         var narrator = Narrator.Create(story, settings, scenario.Run(settings, seed: 1), selection: "");
         return narrator.Summarize().Outcome switch
         {
+            _ when RunComparer.LookTheSame(claim.Run, curveball.Run) =>
+                "This fix's run looks the same as the curveball's. Omit settings that don't model the fix.",
             Outcome.Holds when !holds => $"The script says that this fix fails, but {claim.Run} holds.",
             Outcome.Breaks when holds => $"The script says that this fix holds, but {claim.Run} fails.",
             Outcome.Unavailable when claim.Facts is null =>

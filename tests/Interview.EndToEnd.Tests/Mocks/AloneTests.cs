@@ -52,7 +52,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Expect(room.Lines.Locator("scenario-widget")).ToBeInViewportAsync();
         await Expect(room.Say).ToBeFocusedAsync();
         await Type("I would use a token bucket.");
-        await Press(Page.Locator("#options [value*='Lua']"));
+        await Press(Page.Locator("#options [value*='holds 100']"));
         await Expect(room.Lines).ToContainTextAsync("I ran it, and it fails.");
         await Press("Finish");
 

@@ -12,14 +12,11 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// </remarks>
 internal sealed class ShardLoads
 {
-    private const int VirtualNodes = 100;
-
     private readonly HotKeyModel _model;
     private readonly HashRing? _ring;
 
     /// <summary>The number of shards that are reserved for one hot key each. They come first.</summary>
     private readonly int _dedicated;
-    private readonly int _topKeyOwner;
 
     /// <summary>Each shard's share of requests, excluding the hot keys.</summary>
     private readonly double[] _others;
@@ -34,10 +31,8 @@ internal sealed class ShardLoads
         _others = new double[model.Shards];
         _hot = new double[model.Shards];
         _dedicated = model.Remedy == "dedicated" ? model.HotKeys : 0;
-        _ring = model.Remedy == "ring"
-            ? new([.. Enumerable.Range(0, model.Shards).Select(shard => $"n{shard}")], VirtualNodes, Md5Position.Of)
-            : null;
-        _topKeyOwner = FindOwner(1);
+        var names = Enumerable.Range(0, model.Shards).Select(shard => $"n{shard}");
+        _ring = model.Remedy == "ring" ? new([.. names], pointsPerNode: 100, Md5Position.Of) : null;
         for (var rank = model.HotKeys + 1; rank <= model.Law.Keys; rank++)
         {
             _others[ShardOf(rank)] += model.Law.ShareOf(rank);
@@ -45,7 +40,9 @@ internal sealed class ShardLoads
 
         for (var rank = 1; rank <= model.HotKeys; rank++)
         {
-            _subKeys.Add(model.Parts == 1 ? [ShardOf(rank)] : FindLeastLoaded(model.Parts));
+            var byLoad = Enumerable.Range(0, model.Shards).OrderBy(shard => _others[shard] + _hot[shard]).ToArray();
+            var leastLoaded = Enumerable.Range(0, model.Parts).Select(part => byLoad[part % model.Shards]);
+            _subKeys.Add(model.Parts == 1 ? [ShardOf(rank)] : [.. leastLoaded]);
             foreach (var shard in _subKeys[^1])
             {
                 _hot[shard] += model.Law.ShareOf(rank) * (1 - model.Absorbed) / model.Parts;
@@ -83,7 +80,7 @@ internal sealed class ShardLoads
     public int ShardOf(int rank)
     {
         var hashed = _model.Shards - _dedicated;
-        return rank <= _dedicated ? rank - 1 : _dedicated + ((FindOwner(rank) + hashed - _topKeyOwner) % hashed);
+        return rank <= _dedicated ? rank - 1 : _dedicated + ((FindOwner(rank) + hashed - FindOwner(1)) % hashed);
     }
 
     /// <summary>Returns the zero-based shard of one of a hot key's sub-keys.</summary>
@@ -109,11 +106,5 @@ internal sealed class ShardLoads
     {
         var hash = SplitMix64.Mix((ulong)rank);
         return _ring?.OwnerOf(new UInt128(hash, 0)) ?? (int)(hash % (ulong)(_model.Shards - _dedicated));
-    }
-
-    private int[] FindLeastLoaded(int count)
-    {
-        var byLoad = Enumerable.Range(0, _model.Shards).OrderBy(shard => _others[shard] + _hot[shard]).ToArray();
-        return [.. Enumerable.Range(0, count).Select(part => byLoad[part % byLoad.Length])];
     }
 }

@@ -49,17 +49,11 @@ internal sealed class RetryStormModel
             .. factor.Steps,
             new(
                 "Each layer multiplies the load while requests fail. Compare that load with the capacity after the "
-                + "dip.",
+                + (backsOff ? "dip. Backoff delays the retries, so the dip can end before this is reached." : "dip."),
                 $"{(failing == Load ? $"{Load} x {power}" : $"{Load} + {failing} x ({power} - 1)")} = "
                 + $"{Figure.Format((double)StormLoad)} {sign} {Capacity}"),
         ];
         Steps = [.. Run()];
-        if (backsOff)
-        {
-            StormSteps = StormSteps.Add(new(
-                "With backoff, the load builds up gradually. This much arrives when the dip ends.",
-                Figure.Format((double)Steps[DipUntil].Offered)));
-        }
     }
 
     /// <summary>Requests in each step, without retries.</summary>

@@ -20,8 +20,9 @@ internal static class RetryStormTrace
                 Capacity(trace, step);
             }
 
+            var isSampled = step.Number % 10 <= 1; // With backoff, the load changes at almost every step.
             if (before is null || step.Number == RetryStormModel.LastStep
-                || before with { Number = step.Number } != step)
+                || (isSampled && before with { Number = step.Number } != step))
             {
                 Exchange(trace, model, step);
             }
