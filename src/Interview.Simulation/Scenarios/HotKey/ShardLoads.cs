@@ -1,6 +1,5 @@
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Formulas.Hashing;
-using Interview.Simulation.Formulas.Sharding;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.HotKey;
