@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Interview.Mocks.Runs;
-using Interview.Playback.Answers;
+using Interview.Playback.Narrators;
 using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
@@ -22,7 +22,7 @@ internal static class LintCommand
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
-                .AddRange(bank.Questions.SelectMany(AnswerWidgetFactory.FindUnknownSlots))
+                .AddRange(bank.Questions.SelectMany(ScenarioSlots.FindUnknown))
                 .AddRange(FigureSlots.FindFaults(bank))
                 .AddRange(isStrict ? advice : []);
             if (options.WantsJson(arguments))

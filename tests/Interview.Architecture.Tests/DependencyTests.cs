@@ -14,7 +14,7 @@ public class DependencyTests
     [InlineData("Mocks", "Simulation Questions Playback Practice")]
     [InlineData("Data", "Simulation Judge Questions Practice Mocks")]
     [InlineData("Exchange", "Simulation Questions")]
-    [InlineData("Cli", "Simulation Judge Questions Mocks Exchange Data")]
+    [InlineData("Cli", "Simulation Judge Questions Playback Mocks Exchange Data")]
     [InlineData("Web", "Simulation Judge Questions Playback Practice Mocks Data Exchange")]
     [InlineData("Tool", "Cli Web Data")]
     public void A_project_knows_only_the_projects_below_it(string project, string below)

@@ -57,7 +57,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
     public async Task The_scenario_of_a_question_opens_with_its_values_and_the_way_back_leads_to_the_question()
     {
         var quiz = await QuizPage.Start(Page);
-        var scenario = Page.GetByRole(AriaRole.Link, new() { Name = "Open the full scenario" });
+        var scenario = Page.GetByRole(AriaRole.Link, new() { Name = "Explore a related scenario" });
         for (var number = 1; number < 11; number++)
         {
             await quiz.Check(0);
@@ -67,7 +67,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
         await quiz.Check(0);
         await scenario.ClickAsync();
 
-        await Expect(Page).ToHaveURLAsync("/scenarios/quorum?n=3&w=2&r=2&down=2&sloppy=off");
+        await Expect(Page).ToHaveURLAsync("/scenarios/quorum?n=3&w=2&r=2&down=2");
         await Expect(Page.Locator("scenario-page")).ToBeVisibleAsync();
         await Page.GoBackAsync();
         await quiz.IsAt(11);
@@ -75,7 +75,7 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
     }
 
     [Theory, InlineData(1280, 800), InlineData(390, 844)]
-    public async Task The_widget_has_its_own_keys_and_the_next_button_stays_in_view(int width, int height)
+    public async Task The_next_button_stays_in_view_beside_the_runs(int width, int height)
     {
         const string IsUncovered = """
             button => {
@@ -86,16 +86,11 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
         await Page.SetViewportSizeAsync(width, height);
         var quiz = await QuizPage.Start(Page);
         await quiz.Check(0);
-        var widget = Page.Locator("scenario-widget");
+        var widget = Page.Locator("scenario-widget:visible");
         await widget.ScrollIntoViewIfNeededAsync();
-        await Expect(widget.Locator("svg text").First).ToBeVisibleAsync();
+        await Expect(widget.Locator(".race-card").First).ToBeVisibleAsync();
 
-        await widget.EvaluateAsync("element => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 200)");
         Assert.True(await quiz.Primary.EvaluateAsync<bool>(IsUncovered), "The widget covers the Next button.");
-        await widget.GetByRole(AriaRole.Slider).First.PressAsync("End");
-        await Page.Keyboard.PressAsync("Enter");
-
-        await Expect(widget.Locator(".widget-actions a[href*='stall=60']")).ToBeVisibleAsync();
         await Expect(quiz.Primary).ToBeInViewportAsync();
         await quiz.AdvanceTo(2);
         await Expect(widget).ToHaveCountAsync(0);

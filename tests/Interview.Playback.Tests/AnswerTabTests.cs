@@ -80,9 +80,10 @@ public sealed class AnswerTabTests
         Bank.Questions.Where(question => question is not { Run: null, Scenario: null }),
         question =>
         {
-            Assert.Empty(AnswerWidgetFactory.FindUnknownSlots(question));
+            Assert.Empty(ScenarioSlots.FindUnknown(question));
             Assert.All(
-                ListTabs(question).Where(tab => tab.Run is not null), tab => Assert.NotNull(CreateFrame(question, tab)));
+                ListTabs(question).Where(tab => tab.Run is not null),
+                tab => Assert.NotNull(CreateFrame(question, tab)));
         });
 
     private static List<AnswerTab> ListTabs(Question question, params string[] tries) =>

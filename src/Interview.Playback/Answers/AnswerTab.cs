@@ -48,9 +48,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return ListForSettings(question, AnswerSettings.FindCorrectResponse(question)!, tries);
         }
 
-        return question.Run?.Original is { Cases: [{ Headline: not null }, ..] } original
-            ? [new AnswerTab("", IsCorrect: true) { Run = original }]
-            : [];
+        return question.Run is { Headline: not null } run ? [new("", IsCorrect: true) { Run = run.Original }] : [];
     }
 
     private static AnswerTab CreateForOption(

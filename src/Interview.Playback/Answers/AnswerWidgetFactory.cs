@@ -18,24 +18,6 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
 {
     private OptionVerdict Verdict => tab.Run!.Verdict;
 
-    /// <summary>Reports the slots that a question fills, but that none of its runs has.</summary>
-    public static IEnumerable<Fault> FindUnknownSlots(Question question) =>
-        from slot in question.Run?.Slots.Keys ?? []
-        let known = question.Run!.Options.Append(question.Run.Original)
-            .SelectMany(option => option.Cases.OfType<ScenarioSetup>())
-            .SelectMany(setup => ListSlots(setup.Link))
-            .ToHashSet(StringComparer.Ordinal)
-        where !known.Contains(slot)
-        select new Fault(
-            QuestionIds.GetFilePath(question.Id),
-            question.Run!.Line,
-            $"The run has no slot \"{slot}\".",
-            known.Count == 0 ? "It needs none." : $"Its slots are: {string.Join(", ", known)}.");
-
-    private static IEnumerable<string> ListSlots(string link) => ScenarioLink.RunOf(link) is { } run
-        ? Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run).Slots.Select(slot => slot.Name)
-        : [];
-
     /// <summary>Returns null if one of the question's formulas has no value for this answer.</summary>
     public WidgetModel? Create()
     {

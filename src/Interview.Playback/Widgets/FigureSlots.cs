@@ -32,16 +32,8 @@ internal static class FigureSlots
     private static IEnumerable<Fault> FindFaults(string path, int line, string link)
     {
         var slots = Parse(link.Split('?', 2)[^1]);
-        if (slots.Count == 0 || ScenarioLink.RunOf(ScenarioLink.WithoutSlots(link)) is not { } run)
-        {
-            return [];
-        }
-
-        var narrator = Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run);
-        var names = narrator.Slots.Select(slot => slot.Name).ToList();
-        var advice = names.Count == 0 ? "It needs none." : $"Its slots are: {string.Join(", ", names)}.";
-        var unknown = slots.Keys.Except(names, StringComparer.Ordinal)
-            .Select(name => new Fault(path, line, $"The run has no slot \"{name}\".", advice));
+        var known = slots.Count == 0 ? [] : ScenarioSlots.ListAll([ScenarioLink.WithoutSlots(link)]);
+        var unknown = ScenarioSlots.FindUnknown(path, line, slots.Keys, known);
         return unknown.Concat(slots.Where(slot => !IsValid(slot.Value)).Select(slot => new Fault(
             path, line, $"The slot \"{slot.Key}\" isn't valid.", $"Use plain words, up to {MaxLength} characters.")));
     }

@@ -16,20 +16,23 @@ internal static class RunChecks
     private static IEnumerable<(string Problem, string Advice)> CheckVariants(QuestionRun run) =>
         from same in run.Options.Where(option => option.Role != OptionRole.Prediction && !option.Cases.IsEmpty)
             .Prepend(run.Original)
-            .GroupBy(option => string.Concat(option.Cases.Select(each => each.GetFingerprint())), StringComparer.Ordinal)
+            .GroupBy(GetFingerprint, StringComparer.Ordinal)
         from copy in same.Skip(1)
         let first = same.First() == run.Original ? "the original" : $"that of \"{same.First().Label}\""
         select ($"The run of \"{copy.Label}\" equals {first}.", "Make the option's change, or keep only its tab.");
 
+    private static string GetFingerprint(OptionRun option) =>
+        string.Concat(option.Cases.Select(setup => setup.GetFingerprint()));
+
     private static IEnumerable<(string Problem, string Advice)> CheckHeadlines(QuestionRun run)
     {
-        var predictions = run.Options.DefaultIfEmpty(run.Original).Where(option => option.Role == OptionRole.Prediction);
+        var predictions = run.Options.DefaultIfEmpty(run.Original)
+            .Where(option => option.Role == OptionRole.Prediction);
         if (run.Goal is null && predictions.SelectMany(option => option.Cases).Any(setup => setup.Headline is null))
         {
             yield return ("The run has no headline.", "Add one that states the fact that the question asks about.");
         }
-        else if (run.Answer is { } answer
-            && run.Original.Cases[0].Headline?.Contains(answer, StringComparison.Ordinal) != true)
+        else if (run.Answer is { } answer && run.Headline?.Contains(answer, StringComparison.Ordinal) != true)
         {
             yield return ("The headline doesn't show the answer.", $"Put {{ {answer} }} into it.");
         }

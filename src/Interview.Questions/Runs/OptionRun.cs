@@ -29,7 +29,7 @@ internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
         var results = cases.SelectMany(setup => setup.Run()).ToList();
         var counterexample = Always is null ? null : results.Find(result => !result.Satisfies(Always));
         var example = Sometimes is null ? results[0] : results.Find(result => result.Satisfies(Sometimes));
-        return new OptionVerdict(counterexample is null && example is not null, counterexample ?? example ?? results[0]);
+        return new(counterexample is null && example is not null, counterexample ?? example ?? results[0]);
     }
 }
 

@@ -19,7 +19,12 @@ internal sealed record QuestionRun(
     /// <summary>If the answer is a setting, -1 if the smallest that reaches the goal is correct, or else 1.</summary>
     public int? BetterStep { get; init; }
 
+    public string? Headline => Original.Cases[0].Headline;
+
     /// <summary>Creates the run for an answer that changes the scenario's settings.</summary>
-    public OptionRun CreateVariant(string link) =>
-        new([new ScenarioSetup(link) { Headline = Original.Cases[0].Headline }]) { Role = OptionRole.Fix, Always = Goal };
+    public OptionRun CreateVariant(string link) => new([new ScenarioSetup(link) { Headline = Headline }])
+    {
+        Role = OptionRole.Fix,
+        Always = Goal,
+    };
 }

@@ -44,7 +44,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         : statement switch
         {
             Begin or Commit or Acquire or Release or Crash or Restart or QueueStatement
-                when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\". Give it its own line.",
+                when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\" in a step.",
             Branch branch => CheckNames(branch.Condition, own: null),
             Assign assign => Counter(assign.Name) ?? CheckNames(assign.Value, own: null),
             Read read when Has(read.Variable, Storage.Marker) => Set(read.Local, read.Variable),

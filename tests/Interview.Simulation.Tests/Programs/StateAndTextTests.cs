@@ -36,7 +36,8 @@ public sealed class StateAndTextTests
     }
 
     [Fact]
-    public void A_program_prints_as_it_was_written() => Assert.Equal(Votes, ProgramText.Print(ProgramText.Parse(Votes)));
+    public void A_program_prints_as_it_was_written() =>
+        Assert.Equal(Votes, ProgramText.Print(ProgramText.Parse(Votes)));
 
     [Theory]
     [InlineData("let vote = 'a;b'", "letters, digits, and spaces")]
@@ -45,5 +46,7 @@ public sealed class StateAndTextTests
     [InlineData("let other = 1", "There is no counter")]
     [InlineData("if vote = 'A'; begin snapshot; commit", "can't follow")]
     public void An_invalid_step_is_explained(string step, string message) => Assert.Contains(
-        message, Assert.Throws<FormatException>(() => ProgramText.Parse(Votes + step)).Message, StringComparison.Ordinal);
+        message,
+        Assert.Throws<FormatException>(() => ProgramText.Parse(Votes + step)).Message,
+        StringComparison.Ordinal);
 }

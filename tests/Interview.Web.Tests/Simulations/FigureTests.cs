@@ -29,15 +29,14 @@ public sealed class FigureTests(FigureTests.IllustratedApp app) : IClassFixture<
     }
 
     [Fact]
-    public async Task A_question_shows_its_run_after_the_answer_and_never_before()
+    public async Task A_question_without_a_run_links_its_scenario_after_the_answer()
     {
-        Assert.Empty((await _browser.Page("/questions/replication/overlap")).QuerySelectorAll("figure"));
+        Assert.Empty((await _browser.Page("/questions/replication/overlap")).QuerySelectorAll("a.try"));
 
         var answered = await _browser.Answer("replication/overlap", ("answer", "0"));
 
-        var figure = Assert.Single(answered.QuerySelectorAll("figure"));
-        Assert.NotNull(figure.QuerySelector("scenario-widget[data-outcome=holds]"));
-        Assert.Single(answered.QuerySelectorAll(".widget-actions a"));
+        Assert.Single(answered.QuerySelectorAll("a.try[href^='/scenarios/quorum']"));
+        Assert.Empty(answered.QuerySelectorAll("scenario-widget, .proved"));
     }
 
     /// <summary>A bank with a run in a document and one in a question.</summary>

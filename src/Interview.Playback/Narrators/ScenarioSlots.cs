@@ -1,0 +1,37 @@
+using Interview.Questions;
+using Interview.Questions.Checking;
+using Interview.Questions.Runs;
+
+namespace Interview.Playback.Narrators;
+
+/// <summary>Compares the slots that content fills with those that its runs have.</summary>
+internal static class ScenarioSlots
+{
+    /// <summary>Lists the slots of some scenario links, and skips the invalid links.</summary>
+    public static IEnumerable<Slot> ListAll(IEnumerable<string> links) => links
+        .SelectMany(link => ScenarioLink.RunOf(link) is { } run
+            ? Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run).Slots
+            : [])
+        .DistinctBy(slot => slot.Name, StringComparer.Ordinal);
+
+    public static IEnumerable<Fault> FindUnknown(Question question)
+    {
+        if (question.Run is not { Slots.Count: > 0 } run)
+        {
+            return [];
+        }
+
+        var setups = run.Options.Append(run.Original).SelectMany(option => option.Cases.OfType<ScenarioSetup>());
+        var known = ListAll(setups.Select(setup => setup.Link));
+        return FindUnknown(QuestionIds.GetFilePath(question.Id), run.Line, run.Slots.Keys, known);
+    }
+
+    public static IEnumerable<Fault> FindUnknown(
+        string path, int line, IEnumerable<string> filled, IEnumerable<Slot> known)
+    {
+        var names = known.Select(slot => slot.Name).ToList();
+        var advice = names.Count == 0 ? "It needs none." : $"Its slots are: {string.Join(", ", names)}.";
+        return filled.Except(names, StringComparer.Ordinal)
+            .Select(name => new Fault(path, line, $"The run has no slot \"{name}\".", advice));
+    }
+}
