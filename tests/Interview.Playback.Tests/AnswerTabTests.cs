@@ -87,7 +87,7 @@ public sealed class AnswerTabTests
         });
 
     private static List<AnswerTab> ListTabs(Question question, params string[] tries) =>
-        AnswerTab.ListAll(question, Enumerable.Range(0, question.OptionCount), [.. tries]);
+        AnswerTab.ListAll(question, [.. tries]);
 
     private static WidgetFrame? CreateFrame(Question question, AnswerTab tab) =>
         tab.Run is null ? null : new AnswerWidgetFactory(Bank, question, tab, isFinal: true).Create()?.Frame;

@@ -16,6 +16,9 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     /// <summary>Null if the answer can't be run.</summary>
     internal OptionRun? Run { get; init; }
 
+    /// <summary>The answer as a canonical response.</summary>
+    public string? Response { get; init; }
+
     /// <summary>The answer in full.</summary>
     public RichText? Text { get; init; }
 
@@ -28,10 +31,9 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     /// <summary>The index of the last try that gave this answer, or -1.</summary>
     public int Try { get; init; } = -1;
 
-    /// <summary>Lists a question's tabs, or none if nothing can show its answer.</summary>
-    /// <param name="order">The indexes of the options, as they were shown.</param>
+    /// <summary>Lists a question's tabs in the file's order, or none if nothing can show its answer.</summary>
     /// <param name="tries">The learner's canonical responses.</param>
-    public static List<AnswerTab> ListAll(Question question, IEnumerable<int> order, List<string> tries)
+    internal static List<AnswerTab> ListAll(Question question, List<string> tries)
     {
         if (KeyProof.IsRefuted(question))
         {
@@ -40,7 +42,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
 
         if (question is ChoiceQuestion { Run.Options: [_, ..] runs } choice)
         {
-            return [.. order.Select(index => CreateForOption(choice, runs, index, tries))];
+            return [.. runs.Select((_, index) => CreateForOption(choice, runs, index, tries))];
         }
 
         if (AnswerSettings.FindCorrect(question) is not null)
@@ -60,6 +62,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         return new AnswerTab(run.Label, question.Options[index].IsRight)
         {
             Run = run.Cases.IsEmpty ? null : run,
+            Response = pick,
             Text = question.Options[index].Text,
             Grade = question.Mark(pick),
             WidgetKey = firstAlike.ToString(CultureInfo.InvariantCulture),
@@ -87,6 +90,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         return new(question is NumericQuestion ? text.Plain : name, grade.Score >= 1)
         {
             Run = CreateVariant(question, link),
+            Response = response,
             Text = text,
             Grade = grade,
             WidgetKey = link ?? "",

@@ -21,9 +21,10 @@ internal sealed record ProgramSetup(string Program, string? Order) : RunSetup
 
     public override string GetFingerprint()
     {
-        var lines = ProgramText.Print(ProgramText.Parse(Program)).Split(['\n', ';'], StringSplitOptions.TrimEntries);
+        var steps = ProgramText.Print(ProgramText.Parse(Program)).Split('\n', StringSplitOptions.TrimEntries)
+            .Select(step => string.Join(';', step.Split("; ").Where(statement => statement != "skip")));
         var order = Order is null ? [] : Run()[0].Race!.Order;
-        return string.Join(';', lines.Where(line => line != "skip")) + string.Concat(order);
+        return string.Join('\n', steps.Where(step => step.Length > 0)) + string.Concat(order);
     }
 
     private static Sequence<int> ParseOrder(string order) => [.. order.Select(letter => letter - 'A')];

@@ -43,7 +43,8 @@ internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
             }
 
             // All of the element's attributes have been read, so its listeners can be labeled.
-            label = label.Length == 0 && Int(frame) is TextKind or MarkupKind ? Text(Int(frame + 4)).Trim() : label;
+            var needsLabel = label.Length == 0 && ofElement < found.Count;
+            label = needsLabel && Int(frame) is TextKind or MarkupKind ? Text(Int(frame + 4)).Trim() : label;
             for (; ofElement < found.Count; ofElement++)
             {
                 found[ofElement] = found[ofElement] with { Label = label };

@@ -5,13 +5,13 @@ namespace Interview.Benchmarks.Circuits;
 /// <param name="Acts">The actions to repeat, in order.</param>
 internal sealed record Walk(string Name, Func<Visitor, CancellationToken, Task<LivePage>> Load, params Act[] Acts)
 {
-    /// <summary>Picks the first option, checks it, reveals the answer if it was wrong, and continues.</summary>
+    /// <summary>Picks the first option, checks it, reveals the answer or clicks another button, and continues.</summary>
     public static Walk Quiz { get; } = new(
         "quiz",
         (visitor, cancel) => visitor.StartQuiz("practice", cancel),
         new Act("onchange", Details: """{"value":"1"}"""),
         new Act("onsubmit"),
-        new Act("onclick", "Show answer") { Fallback = new Act("onchange", Details: """{"value":"1"}""") },
+        new Act("onclick", "Show answer") { Fallback = new Act("onclick", "End quiz") },
         new Act("onsubmit"));
 
     /// <summary>Picks the first option, which is saved immediately, and continues.</summary>

@@ -1,6 +1,7 @@
 using Interview.Data.Sessions;
 using Interview.Playback.Answers;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.TrueFalse;
@@ -28,6 +29,11 @@ public sealed partial class AnswerRuns
 
     private List<string> Tries => Item.Answer is { } last ? [.. Item.EarlierTries, last.Response] : [];
 
+    private IEnumerable<int> TabOrder =>
+        Question is ChoiceQuestion { Run.Options.IsEmpty: false } ? Item.OptionOrder : Enumerable.Range(0, _tabs.Count);
+
+    private string PanelsKey => $"panels {IsFinal} {string.Join(' ', _tabs.Select(tab => tab.Response))}";
+
     private bool IsPrediction =>
         _tabs is [{ Text: null }] && Question is NumericQuestion or PredictQuestion or TrueFalseQuestion;
 
@@ -41,7 +47,7 @@ public sealed partial class AnswerRuns
     protected override void OnParametersSet()
     {
         var tries = Tries;
-        var all = IsFinal || tries.Count > 0 ? AnswerTab.ListAll(Question, Item.OptionOrder, tries) : [];
+        var all = IsFinal || tries.Count > 0 ? AnswerTab.ListAll(Question, tries) : [];
         var misses = all.Where(tab => tab is { IsCorrect: false, Try: >= 0 }).OrderBy(tab => tab.Try).ToList();
         _tabs = IsFinal ? all : [.. misses.Where(tab => tab.Try == tries.Count - 1 && tab.Run?.Waits == false).Take(1)];
 
@@ -50,7 +56,7 @@ public sealed partial class AnswerRuns
         _selected = opening is null ? all.FindIndex(tab => tab.IsCorrect) : all.IndexOf(opening);
     }
 
-    private static string GetState(bool isCorrect) => isCorrect ? "right" : "wrong";
+    internal static string GetState(bool isCorrect) => isCorrect ? "right" : "wrong";
 
     private string GetTryName(int index) =>
         Item.EarlierTries.IsEmpty || index >= TryNames.Length ? "Your answer" : TryNames[index];
