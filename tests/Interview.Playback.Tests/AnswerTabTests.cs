@@ -32,6 +32,7 @@ public sealed class AnswerTabTests
         var tabs = ListTabs(Bank.Find("concurrency/break-lease-by-pause")!, response);
 
         Assert.Equal([false, true], tabs.Select(tab => tab.IsCorrect));
+        Assert.DoesNotContain("href", tabs[0].Text!.Html, StringComparison.Ordinal);
         Assert.Contains("&pause=6&", tabs[0].WidgetKey, StringComparison.Ordinal);
     }
 

@@ -3,7 +3,9 @@ using System.Globalization;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Schedule;
 using Interview.Questions.Runs;
 
 namespace Interview.Playback.Answers;
@@ -91,7 +93,8 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         {
             Run = CreateVariant(question, link),
             Response = response,
-            Text = text,
+            // A run's own description links to its scenario, whose controls show the solution.
+            Text = question is ScheduleQuestion or ClaimQuestion ? RichText.Of(text.Plain) : text,
             Grade = grade,
             WidgetKey = link ?? "",
             Try = tryIndex,

@@ -1,11 +1,13 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
+using Interview.Playback.Narrators.Races;
 using Interview.Playback.Playground.Programs;
 using Interview.Playback.Races;
 using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Runs;
 using Interview.Simulation.Races;
@@ -63,7 +65,11 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
         var wording = new RunWording(question.Run?.Slots ?? RunWording.Default.Slots, HidesFix: !isFinal);
         var run = scenario.Run(settings, SituationRunCache.Seed);
-        return new WidgetModel(ApplyVerdict(WidgetFrame.CreateReadOnly(widget, settings, run, wording)), pageUrl: "");
+        var frame = WidgetFrame.CreateReadOnly(widget, settings, run, wording);
+
+        // A drill counts the scenario's interleavings, so the board's own count would seem to contradict it.
+        var hidesCount = question is DrillQuestion && RaceNarrator.Find(scenario, settings)?.View.IsExcerpt == false;
+        return new WidgetModel(ApplyVerdict(hidesCount ? frame with { Formula = [], Hint = "" } : frame), pageUrl: "");
     }
 
     /// <summary>Adds the question's headline. A fix is judged by the question's goal, not the scenario's.</summary>

@@ -18,7 +18,6 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         RaceOutcome.Fails => IsDeadlocked ? "deadlock" : DescribeExpectation(),
         RaceOutcome.NeedsRetry => "needs a retry",
         RaceOutcome.HasDrawback => "with a drawback",
-        _ when race.IsFixedOrder => "",
         _ => Program.Promise.IsEmpty ? "no deadlock" : "correct",
     };
 

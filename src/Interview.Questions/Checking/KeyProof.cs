@@ -47,7 +47,7 @@ internal sealed class KeyProof
         }
         catch (FormatException invalid)
         {
-            var claim = proof.CreateClaim(run.Original, "the run", "valid", "invalid");
+            var claim = proof.CreateClaim(run.Original, "the run", "valid", $"invalid ({invalid.Message})");
             return [claim with { Problem = $"The run isn't valid. {invalid.Message}" }];
         }
     }
@@ -107,8 +107,15 @@ internal sealed class KeyProof
 
     private ProvedClaim Prove(OptionRun option, string name, bool isCorrect)
     {
-        _ = option.Verdict.Evidence.FormatHeadline();
-        return CreateClaim(option, name, Describe(isCorrect), Describe(option.Verdict.IsConfirmed));
+        try
+        {
+            _ = option.Verdict.Evidence.FormatHeadline();
+            return CreateClaim(option, name, Describe(isCorrect), Describe(option.Verdict.IsConfirmed));
+        }
+        catch (FormatException invalid)
+        {
+            throw new FormatException($"For {name}: {invalid.Message}", invalid);
+        }
     }
 
     private ProvedClaim CreateClaim(OptionRun option, string name, string expected, string actual)

@@ -15,6 +15,11 @@ internal sealed record ProgramSetup(string Program, string? Order) : RunSetup
     public override ImmutableArray<RunResult> Run()
     {
         var system = RaceRun.CreateSystem(ProgramText.Parse(Program));
+        if (ParseOrder(Order ?? "").Any(thread => thread >= system.Program.Threads.Length))
+        {
+            throw new FormatException($"The order {Order} names a thread that the program doesn't have.");
+        }
+
         var orders = Order is null ? ListOrders(system) : [ParseOrder(Order)];
         return [.. orders.Select(order => CreateResult(RaceRun.Start(system, order).Finish()))];
     }

@@ -27,6 +27,7 @@ internal sealed partial class RunReader
     private readonly Fields _question;
     private readonly Fields _run;
     private readonly List<Fields> _cases;
+    private readonly List<Fields> _options;
     private readonly FaultList _faults;
 
     private RunReader(Fields question, YamlMap run, FaultList faults)
@@ -35,6 +36,7 @@ internal sealed partial class RunReader
         _faults = faults;
         _run = new Fields(run, faults, RunKeys);
         _cases = [.. _run.Maps("cases").Select(map => new Fields(map, faults, ["name", .. SetupKeys]))];
+        _options = [.. _run.Maps("options").Select(map => new Fields(map, faults, OptionKeys))];
     }
 
     /// <summary>Returns null if the question has no run.</summary>
@@ -43,6 +45,10 @@ internal sealed partial class RunReader
 
     [GeneratedRegex(@"\$[a-z]\w*", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex VariableRegex();
+
+    private static IEnumerable<YamlEntry> ListValues(Fields layer) => layer.Map("with")?.Entries ?? [];
+
+    private static string GetText(YamlEntry entry) => (entry.Value as YamlText)?.Value ?? "";
 
     private static string? FindText(IEnumerable<Fields> layers, string key) =>
         layers.FirstOrDefault(layer => layer.Has(key))?.Text(key);
@@ -55,13 +61,18 @@ internal sealed partial class RunReader
             return null;
         }
 
+        if (_run.OptionalText("program") is { } program)
+        {
+            CheckNames(program);
+        }
+
         var original = new OptionRun(ReadCases(_run))
         {
             Always = _run.OptionalText("always"),
             Sometimes = _run.OptionalText("sometimes"),
             Waits = true,
         };
-        var options = _run.Maps("options").Select(map => ReadOption(new Fields(map, _faults, OptionKeys)));
+        var options = _options.Select(ReadOption);
         return new QuestionRun(_question.LineOf(Key), original, [.. options], SlotReader.Read(_run, _faults))
         {
             Answer = _run.OptionalText("answer"),
@@ -77,6 +88,8 @@ internal sealed partial class RunReader
         _ when _run.Has("program") && _question.Has(FamilyReader.Vary) =>
             ("A question with varied numbers can't run a program.", "Use a scenario, or remove vary."),
         _ when _run.Has("goal") && _run.Has("symptom") => ("The run has both a goal and a symptom.", "Remove one."),
+        _ when _options.CountBy(option => option.Text("tab"), StringComparer.Ordinal).Any(tab => tab.Value > 1) =>
+            ("Two tabs have the same name.", "Rename one."),
         _ when _cases.Count > MaxCases => ("The run has too many cases.", $"Give at most {MaxCases}."),
         _ when _run.OptionalText("best") is not (null or "smallest" or "largest") =>
             ("The value of best is unknown.", "Write smallest or largest."),
@@ -120,9 +133,9 @@ internal sealed partial class RunReader
 
     private RunSetup ReadSetup(Fields[] layers)
     {
-        var values = layers.SelectMany(layer => layer.Map("with")?.Entries ?? [])
+        var values = layers.SelectMany(ListValues)
             .DistinctBy(entry => entry.Key, StringComparer.Ordinal)
-            .ToDictionary(entry => entry.Key, entry => (entry.Value as YamlText)?.Value ?? "", StringComparer.Ordinal);
+            .ToDictionary(entry => entry.Key, GetText, StringComparer.Ordinal);
         var headline = FindText(layers, "headline");
         if (_run.OptionalText("program") is { } program)
         {
@@ -134,6 +147,17 @@ internal sealed partial class RunReader
         var settings = values.Select(value => $"{value.Key}={value.Value}")
             .Concat(link.Skip(1).Where(setting => !values.ContainsKey(setting.Split('=')[0])));
         return new ScenarioSetup($"{link[0]}?{string.Join('&', settings)}") { Headline = headline };
+    }
+
+    private void CheckNames(string program)
+    {
+        var values = _cases.Append(_run).Concat(_options).SelectMany(ListValues).ToList();
+        var texts = values.Select(GetText).Append(program);
+        var used = VariableRegex().Matches(string.Join(' ', texts)).Select(variable => variable.Value[1..]);
+        foreach (var entry in values.ExceptBy(used, entry => entry.Key, StringComparer.Ordinal))
+        {
+            _faults.Add(entry.Line, $"The program doesn't use ${entry.Key}.", "Correct the name, or remove it.");
+        }
     }
 
     private string? ReadOrder(Fields[] layers)

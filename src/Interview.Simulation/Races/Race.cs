@@ -16,7 +16,6 @@ internal sealed class Race
     public Race(RaceRun run)
     {
         System = run.System;
-        IsFixedOrder = true;
         Total = 1;
         Example = run.Order;
         Orders = [new OrderGroup(GetResult(run.Last), 1, run.Order)];
@@ -50,8 +49,6 @@ internal sealed class Race
     public ProgramSystem System { get; }
 
     public ConcurrentProgram Program => System.Program;
-
-    public bool IsFixedOrder { get; }
 
     public BigInteger Total { get; }
 

@@ -43,7 +43,8 @@ public sealed class KeyProofTests
     [InlineData(Quorums, "overlap >= 1", "overlap", "neither true nor false")]
     [InlineData(Quorums, "goal:", "headline: It works.\n  goal:", "uses none of the run's results")]
     [InlineData(Quorums, "- { tab: Three, with: { r: 2 } }", "", "one entry for each of the 3 options")]
-    [InlineData(Counter, "sleep 1", "nap 1", "expected a statement")]
+    [InlineData(Counter, "sleep 1", "nap 1", "For option 2 (Two): Line 5")]
+    [InlineData(Counter, "options:", "order: ABC\n  options:", "names a thread")]
     [InlineData(Counter, "options:", "symptom: x = 2\n  options:", "option 2 (Two)")]
     public void A_run_that_is_invalid_or_disagrees_is_refuted(string keys, string good, string bad, string problem)
     {
@@ -80,6 +81,8 @@ public sealed class KeyProofTests
     [InlineData("run: { goal: holds }", "There's nothing to run.")]
     [InlineData("run: { program: $steps }", "$steps has no value.")]
     [InlineData("run: { program: x, order: 1 2 }", "An order isn't valid.")]
+    [InlineData("run: { program: x, with: { stpes: skip } }", "The program doesn't use $stpes.")]
+    [InlineData("run: { program: x, options: [{ tab: A }, { tab: A }] }", "Two tabs have the same name.")]
     [InlineData("run: { program: x, best: least }", "The value of best is unknown.")]
     public void A_malformed_run_is_reported_when_the_bank_loads(string keys, string problem) => Assert.Equal(
         problem,

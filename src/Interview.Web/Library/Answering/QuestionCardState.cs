@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Data.Sessions;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Kinds.SingleChoice;
 
@@ -13,6 +14,8 @@ namespace Interview.Web.Library.Answering;
 /// <param name="HasCompared">Whether the learner asked to compare their text with the model answer.</param>
 public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bool HasCompared = false)
 {
+    private static readonly RichText Postponed = RichText.Of("You'll see what really happens after your last try.");
+
     public bool IsRevealed => !IsExam && Item.IsSettled;
 
     public bool IsComparing => Item.Question is OpenQuestion && (HasCompared || IsRevealed);
@@ -23,9 +26,13 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
 
     public bool HasHint => CanReveal && QuizHints.HasMore(Item);
 
-    /// <summary>The misconceptions behind a wrong try. They don't give the answer away.</summary>
+    /// <summary>The misconceptions behind a wrong try. If its run has to wait, so do their corrections.</summary>
     public ImmutableArray<Remark> Misconceptions =>
-        WrongTry?.Remarks.RemoveAll(remark => remark.Misconception is null) ?? [];
+    [
+        .. from remark in WrongTry?.Remarks ?? []
+           where remark.Misconception is not null
+           select Waits(remark) ? remark with { Feedback = Postponed } : remark,
+    ];
 
     /// <summary>The outcome of the last try, or null before there is one.</summary>
     public QuizNotice? Outcome => WrongTry switch
@@ -55,6 +62,10 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
 
     public string DeselectRuledOut(string draft) =>
         RuledOut.Where(place => OptionPositions.IsPicked(draft, place)).Aggregate(draft, OptionPositions.Toggle);
+
+    private bool Waits(Remark remark) => Item.Question is ChoiceQuestion { Run: { } run } choice
+        ? choice.Options.Zip(run.Options).Any(option => option.First.Text == remark.About && option.Second.Waits)
+        : Item.Question.Run?.Answer is not null;
 
     private string ToPositions(string response) =>
         OptionPositions.FromResponse(Item.Question, Item.OptionOrder, response);

@@ -67,6 +67,8 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         var final = await _browser.GiveUp(Prediction, missed);
 
         Assert.Null(missed.QuerySelector(Widget));
+        Assert.DoesNotContain("the replica showed", missed.Body!.InnerHtml, StringComparison.Ordinal);
+        Assert.Contains("the replica showed", final.QuerySelector(Widget)!.TextContent, StringComparison.Ordinal);
         Assert.Equal(4, ListTabs(final).Count());
         Assert.Equal("Errors", final.QuerySelector(".run-tabs [checked] + b")!.TextContent);
     }
