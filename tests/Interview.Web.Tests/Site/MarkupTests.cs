@@ -57,10 +57,8 @@ public sealed partial class MarkupTests(App app)
     [Fact]
     public async Task Neither_has_an_answered_card()
     {
-        using var answer = await _browser.Submit(
-            "/questions/replication/quorum-overlap", "main form", ("answer", "0"));
+        var page = await _browser.Answer("replication/quorum-overlap", ("answer", "0"));
 
-        var page = await answer.Page();
         Assert.NotNull(page.QuerySelector(".feedback"));
         IsPlain(page);
     }

@@ -12,7 +12,7 @@ namespace Interview.Web.Shared.Fragments;
 [SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
 internal sealed class FragmentCache(ILoggerFactory loggers)
 {
-    /// <summary>All content uses a tenth of this. Each language has its own copies.</summary>
+    /// <summary>The pages use a tenth of this, and feedback can fill the rest. Each language has its own.</summary>
     private const int MaxCharacters = 32 << 20;
 
     private readonly MemoryCache _rendered = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });

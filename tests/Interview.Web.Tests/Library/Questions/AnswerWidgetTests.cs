@@ -35,12 +35,12 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     [Theory, InlineData(1u), InlineData(2u)]
     public async Task A_wrong_number_is_shown_beside_the_result_for_its_variant(uint seed)
     {
-        const string Family = "consensus/family-majority";
+        const string Family = "replication/family-missed-photo";
         var key = app.Services.GetRequiredService<QuestionBank>().Find(Family)!.Draw(seed).RightAnswer.Plain;
 
         var page = await _browser.Answer($"{Family}?variant={seed}", ("answer", "77"));
 
-        Assert.Equal("Your answer: 77", page.QuerySelector(".run-answer")!.TextContent.Trim());
+        Assert.Equal("Your answer: 77%", page.QuerySelector(".run-answer")!.TextContent.Trim());
         Assert.Contains(key, page.QuerySelector(".widget-sentence")!.TextContent, StringComparison.Ordinal);
     }
 
