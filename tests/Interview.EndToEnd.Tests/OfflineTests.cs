@@ -164,7 +164,8 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         await quiz.FillIn(question, isRight: true);
         await quiz.Press("Check");
         await Expect(quiz.Verdict).ToHaveTextAsync("Missed: right on try 2");
-        Assert.Empty(await Axe.Findings(Page, "an offline question with its feedback"));
+        var findings = await Axe.Findings(Page, "an offline question with its feedback");
+        Assert.True(findings.Count == 0, string.Join('\n', findings));
 
         await Visitor.Context.SetOfflineAsync(false);
         await Page.WaitForFunctionAsync("() => !Object.keys(localStorage).join().includes('offline-answer')");

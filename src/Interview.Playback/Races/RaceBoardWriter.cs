@@ -36,6 +36,7 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
             "race-board",
             Attribute("role", "group"),
             Attribute("aria-label", "Statements in time order"),
+            Attribute("tabindex", CanMove || View is null ? null : 0), // It may scroll, and has no buttons.
             Attribute("style", $"--left:{LeftLanes};--right:{rightLanes};--values:{Math.Max(1, board.Columns.Length)}"),
             Attribute("data-crowded", Program.Threads.Length > 2 || board.Columns.Length > 2),
             Attribute("data-stacks", Program.Threads.Length > 2 || board.Columns.Length > 1),

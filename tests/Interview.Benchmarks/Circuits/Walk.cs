@@ -5,7 +5,7 @@ namespace Interview.Benchmarks.Circuits;
 /// <param name="Acts">The actions to repeat, in order.</param>
 internal sealed record Walk(string Name, Func<Visitor, CancellationToken, Task<LivePage>> Load, params Act[] Acts)
 {
-    /// <summary>Picks the first option, checks it, reveals the answer or clicks another button, and continues.</summary>
+    /// <summary>Picks the first option, checks it, reveals the answer if it can, and continues.</summary>
     public static Walk Quiz { get; } = new(
         "quiz",
         (visitor, cancel) => visitor.StartQuiz("practice", cancel),

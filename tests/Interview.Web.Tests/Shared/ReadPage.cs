@@ -1,5 +1,7 @@
 using Bunit;
+using Interview.Web.Shared.Fragments;
 using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
 using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Shared;
@@ -9,7 +11,7 @@ public abstract class ReadPage : BunitContext
 {
     protected ReadPage()
     {
-        Services.AddMudServices();
+        Services.AddMudServices().AddLogging().AddSingleton<FragmentCache>();
         SetRendererInfo(new RendererInfo("Static", isInteractive: false));
     }
 }

@@ -3,16 +3,12 @@ using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Tests;
 using Interview.Web.Library.Answering;
-using Interview.Web.Shared.Fragments;
 using Interview.Web.Tests.Shared;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Library.Answering;
 
 public sealed class FeedbackTests : ReadPage
 {
-    public FeedbackTests() => Services.AddLogging().AddSingleton<FragmentCache>();
-
     [Theory]
     [InlineData(Samples.SingleChoice, "0", "Correct", "right")]
     [InlineData(Samples.SingleChoice, "1", "Missed", "wrong")]

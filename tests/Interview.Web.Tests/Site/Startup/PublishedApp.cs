@@ -13,7 +13,7 @@ internal static class PublishedApp
 
     /// <summary>The folder of the published app.</summary>
     /// <param name="own">The folder to publish to when running outside tests/run.</param>
-    public static async Task<string> Folder(string own, [CallerFilePath] string thisFile = "")
+    public static async Task<string> Folder(string own)
     {
         if (Ready is not null)
         {
@@ -25,7 +25,7 @@ internal static class PublishedApp
             typeof(PublishedApp).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
         string[] arguments =
         [
-            "publish", Path.GetFullPath("../../../../../src/Interview.Web", thisFile), "--no-build", "-o", own,
+            "publish", FindProject(), "--no-build", "-o", own,
             "-c", configuration, "-p:PublishReadyToRun=false", "-nr:false",
         ];
         using var publish = Process.Start(
@@ -35,4 +35,7 @@ internal static class PublishedApp
         Assert.True(publish.ExitCode == 0, said);
         return own;
     }
+
+    private static string FindProject([CallerFilePath] string thisFile = "") =>
+        Path.GetFullPath("../../../../../src/Interview.Web", thisFile);
 }
