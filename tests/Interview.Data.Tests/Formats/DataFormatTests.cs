@@ -63,8 +63,12 @@ public abstract class DataFormatTests
 
         Assert.NotNull(exam!.FinishedAt);
         var answers = exam.Items.Select(item => item.Answer).OfType<GivenAnswer>().ToList();
-        Assert.Equal(shown.Exam.Score, string.Create(
-            CultureInfo.InvariantCulture, $"{answers.Sum(answer => answer.Score):0.##} of {exam.Items.Length}"));
+
+        // From format 5 on, the page's heading counts correct answers, without partial credit.
+        var showsPoints = int.Parse(format, CultureInfo.InvariantCulture) < 5;
+        var score = showsPoints ? answers.Sum(answer => answer.Score) : answers.Count(answer => answer.Score >= 1);
+        Assert.Equal(
+            shown.Exam.Score, string.Create(CultureInfo.InvariantCulture, $"{score:0.##} of {exam.Items.Length}"));
         var certainty = CertaintyMarking.Summarize(answers.Select(answer => (answer.Score, answer.Certainty!.Value)));
         Assert.Equal(shown.Exam.Certainty, certainty!.Levels.Select(level => string.Create(
             CultureInfo.InvariantCulture, $"{(int)level.Level} {level.Count} {level.Share:0.#%}")));

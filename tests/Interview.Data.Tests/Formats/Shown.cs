@@ -51,6 +51,6 @@ public sealed record RunShown(Guid Session, int Number, ImmutableArray<string> C
 
 /// <summary>The page of a study plan.</summary>
 /// <param name="Dates">When its days are due.</param>
-/// <param name="Ticks">The items that the user checked off.</param>
+/// <param name="Ticks">The items that the user checked off, and the plan's other log entries.</param>
 /// <param name="CalendarKey">The secret part of the calendar's address.</param>
 public sealed record PlanShown(string Slug, StudyDates Dates, ImmutableArray<string> Ticks, string CalendarKey);

@@ -114,7 +114,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         return new PlanShown(
             Plan,
             new StudyDates(first, Weekdays.All & ~(Weekdays.Saturday | Weekdays.Sunday)),
-            [$"Read {first:O} replication/why"],
+            [$"Read {first:O} replication/why", $"round {first:O} Design"],
             Path.GetFileNameWithoutExtension(address));
     }
 

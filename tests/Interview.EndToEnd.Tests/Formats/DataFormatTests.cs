@@ -21,6 +21,8 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
     [Fact]
     public async Task Using_every_feature_fills_every_table()
     {
+        await TakeShortInterview("replication/quorum", until: "Summary");
+        await TakeShortInterview("replication/lag", until: "Check");
         await ComeWithoutAccount();
         var ada = await CreateVisitor("localhost");
         var shown = await new Ada(ada, App).UseAll();
@@ -36,6 +38,24 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
             var file = Path.Combine(Repository.Formats, format);
             App.Database.CopyTo($"{file}.sqlite");
             shown.Write($"{file}.json");
+        }
+    }
+
+    /// <summary>A visitor answers each step of a ten-minute interview before the given one.</summary>
+    private async Task TakeShortInterview(string topic, string until)
+    {
+        await Page.GotoAsync($"/speak/guide/{topic}");
+        var interview = Page.Locator(".short-interview");
+        while (await interview.GetAttributeAsync("data-step") is { } step && step != until)
+        {
+            if (step is "Opening" or "FollowUp")
+            {
+                await Page.GetByLabel("Your answer").FillAsync("Write to two, and read from two.");
+            }
+
+            var button = step == "Check" ? "[name=help][value=reveal]" : "#reply :is([name=option], .primary)";
+            await Page.Locator(button).First.ClickAsync();
+            await Expect(interview).Not.ToHaveAttributeAsync("data-step", step);
         }
     }
 

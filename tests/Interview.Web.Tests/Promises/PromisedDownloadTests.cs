@@ -2,9 +2,11 @@ using System.IO.Compression;
 using System.Text.Json;
 using Interview.Architecture.Tests;
 using Interview.Data.Accounts;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.Records;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Site.PersonalData;
@@ -79,6 +81,7 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
             .. results!.Value,
             RecordTables.BuildPointsTable(points! with { Questions = [] }),
             RecordTables.BuildAuditTable([]),
+            .. ScorecardTables.Build([]),
         ];
 
         Promised.IsStillOffered("team-fields.txt",
@@ -87,6 +90,7 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
                from column in table.Columns
                select $"{table.Name}.{column.Name} as {table.Title}: {column.Title}",
             .. Enum.GetValues<Decision>().Select(decision => $"decision = {DecisionLabels.GetLabel(decision)}"),
+            .. Enum.GetValues<Recommendation>().Select(value => $"recommendation = {InterviewText.GetLabel(value)}"),
             .. Enum.GetValues<ScoreGroup>().Select(group => $"group = {RecordLabels.GetLabel(group)}"),
         ]);
     }
