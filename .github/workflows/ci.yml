@@ -16,16 +16,19 @@ jobs:
   linux:
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    # .ci/setup installs Debian's browsers. Ubuntu ships them only as snaps.
+    # Debian 12 and Node.js 20 are what .ci/run is tested on. Ubuntu ships its browsers only as snaps.
     container:
-      image: buildpack-deps:trixie
+      image: buildpack-deps:bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
-      # .ci/setup gets MySQL from conda-forge.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      # .ci/setup gets MySQL and Docker Compose from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -79,7 +79,7 @@ public sealed class HearCommandTests : IDisposable
         Assert.Equal((1, "", File + cause), (result.ExitCode, result.Output, result.Error.TrimEnd()));
     }
 
-    private static string[] SplitLines(CliResult result) => result.Output.TrimEnd().Split(Environment.NewLine);
+    private static string[] SplitLines(CliResult result) => result.Output.TrimEnd().Split('\n');
 
     private CliResult Run(string table, params string[] options)
     {
