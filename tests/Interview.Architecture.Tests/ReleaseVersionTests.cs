@@ -1,0 +1,33 @@
+using System.Xml.Linq;
+
+namespace Interview.Architecture.Tests;
+
+public sealed class ReleaseVersionTests
+{
+    /// <summary>The cells of the table of releases: version, commit, and data format.</summary>
+    private static readonly List<string[]> Releases = File
+        .ReadLines(Path.Combine(Repository.Root, "src", "docs", "releases.md"))
+        .Select(line => line.Split('|', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        .Where(cells => cells.Length == 3 && Version.TryParse(cells[0], out _))
+        .ToList();
+
+    [Fact]
+    public void The_next_release_has_a_higher_version_than_every_earlier_one()
+    {
+        var properties = XDocument.Load(Path.Combine(Repository.Root, "src", "Directory.Build.props"));
+        var next = Version.Parse(properties.Descendants("Version").Single().Value);
+
+        Assert.NotEmpty(Releases);
+        Assert.All(Releases, release => Assert.True(Version.Parse(release[0]) < next, $"{release[0]} is released."));
+    }
+
+    [Fact]
+    public void Every_released_data_format_has_a_recorded_database()
+    {
+        var recorded = Repository.Files("tests/Interview.Data.Tests/Formats", "*.sqlite");
+
+        Assert.Equal(
+            Releases.Select(release => release[2]).ToHashSet(StringComparer.Ordinal),
+            recorded.Select(file => Path.GetFileNameWithoutExtension(file)).ToHashSet(StringComparer.Ordinal));
+    }
+}
