@@ -251,6 +251,7 @@ public static class DataServices
     {
         services.AddService<PendingWrites>().AddService<ChangeNotifier>().AddService<DatabaseStatus>().AddLogging();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseUpgrade>(provider, options));
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseOrigin>(provider, options));
         if (options.Provider == DatabaseProvider.Sqlite)
         {
             var file = SqliteFile.Of(options);

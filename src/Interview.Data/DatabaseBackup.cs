@@ -46,6 +46,25 @@ public static class DatabaseBackup
         }
     }
 
+    /// <summary>Reads when a database was created, and whether anything has been saved in it.</summary>
+    /// <returns>Null for a database that was already in use before data format 6.</returns>
+    /// <exception cref="DatabaseUnavailableException">The database can't be read.</exception>
+    public static async Task<DatabaseCreation?> FindCreation(DatabaseOptions database)
+    {
+        var provider = BackupProvider.Create(database);
+        try
+        {
+            await using var db = provider.Open();
+            var origin = await DatabaseOrigin.Find(db);
+            return origin is null ? null : new DatabaseCreation(origin.CreatedAt, await DatabaseOrigin.IsUnused(db));
+        }
+        catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
+        {
+            throw new DatabaseUnavailableException(
+                $"{provider} cannot be read: {cause.Message.ReplaceLineEndings(" ")}", reason);
+        }
+    }
+
     /// <summary>Verifies a backup and replaces the database with it. The app must be stopped.</summary>
     /// <remarks>It ends all sessions, and reapplies what was blocked, deleted, or revoked since the backup.</remarks>
     /// <param name="file">The copy; a relative path starts at the current folder.</param>

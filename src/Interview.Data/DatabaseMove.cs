@@ -97,9 +97,10 @@ public static class DatabaseMove
             return;
         }
 
-        // An earlier attempt may have made the tables.
+        // An earlier attempt may have made the tables, and recorded their origin.
         var isUsed = (await db.Database.GetPendingMigrationsAsync(cancel)).Any();
-        foreach (var table in TableCopier.CreateAll(db.Model))
+        var tables = TableCopier.CreateAll(db.Model).Where(table => table is not TableCopier<DatabaseOriginRow>);
+        foreach (var table in tables)
         {
             isUsed = isUsed || await table.Count(db, cancel) > 0;
         }
@@ -116,6 +117,9 @@ public static class DatabaseMove
         // The transaction blocks other writers until the copy is complete.
         await using var reading = await from.Database.BeginTransactionAsync(cancel);
         await using var writing = await to.Database.BeginTransactionAsync(cancel);
+
+        // The copy continues the source's history, so it takes the source's origin.
+        await to.DatabaseOrigins.ExecuteDeleteAsync(cancel);
         foreach (var table in TableCopier.CreateAll(from.Model))
         {
             await table.Copy(from, to, cancel);

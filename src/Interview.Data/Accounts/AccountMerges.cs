@@ -69,8 +69,7 @@ public sealed class AccountMerges
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Subject, to));
         await db.UserActs.Where(row => row.By == from).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.By, to));
         await MemberMerge.Move(db, from, to);
-        await MergeCompletedItems(db, from, to);
-        await LearnerTables.MoveRows(db, from, to);
+        await LearnerMerge.MoveRows(db, from, to);
         await db.Accounts.Where(row => row.Id == from).ExecuteDeleteAsync();
         await db.Users.Where(row => row.Id == from).ExecuteDeleteAsync();
     }
@@ -90,16 +89,4 @@ public sealed class AccountMerges
 
     private static bool InheritsAuthenticator(Account other, Account kept) =>
         other.TwoFactorEnabled && !kept.TwoFactorEnabled;
-
-    /// <summary>If both accounts follow the same plan, keeps the items completed in either one.</summary>
-    private static async Task MergeCompletedItems(InterviewDb db, Guid from, Guid to)
-    {
-        var plans = await db.StudyPlans.Where(row => row.UserId == from || row.UserId == to).ToListAsync();
-        if (plans is [var first, var second] && first.Plan == second.Plan)
-        {
-            var ticks = first.Ticks.SetItems(second.Ticks);
-            await db.StudyPlans.Where(row => row.UserId == from || row.UserId == to)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, ticks));
-        }
-    }
 }

@@ -3,7 +3,6 @@ using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Sessions;
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -41,9 +40,9 @@ public sealed class LearnerData
     /// <remarks>The log keeps the ID, so that restoring a backup can repeat the deletion.</remarks>
     public Task Delete(Guid learner, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
-        await CandidateApplications.Withdraw(db, learner, _time.GetNow());
-        await LearnerTables.Delete(db, learner);
-        await UserActs.WriteAuditEntry(db, UserAct.Delete, learner, learner, _time.GetNow());
+        var now = _time.GetNow();
+        await UserActs.Apply(db, UserAct.Delete, learner, now);
+        await UserActs.WriteAuditEntry(db, UserAct.Delete, learner, learner, now);
         return true;
     }, cancel);
 

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Data.Bookmarks;
-using Interview.Data.Drafts;
-using Interview.Data.Learning;
+using Interview.Data.Deletions;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Partners;
@@ -67,6 +65,10 @@ internal static class LearnerTables
             "drafts",
             (db, learner) => db.Drafts.Where(row => row.UserId == learner),
             row => new { row.Name, row.Text, row.ChangedAt }),
+        new LearnerTable<ShortInterviewRow>(
+            "short interviews",
+            ShortInterviews.Query,
+            row => new { row.Topic, row.Number, row.Answers, row.Curveball, row.FinishedOn, row.ChangedAt }),
         new LearnerTable<OwnQuestionRow>(
             "own questions",
             OwnQuestions.QueryByOwner,
@@ -158,62 +160,16 @@ internal static class LearnerTables
             "learner", (db, learner) => db.Users.Where(row => row.Id == learner), row => new { row.Id, row.CreatedAt }),
     ];
 
-    /// <summary>
-    /// Moves a visitor's data into an account and deletes the visitor. Does nothing if the visitor has an account.
-    /// </summary>
-    public static async Task Merge(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
-    {
-        await db.LockUser(visitor);
-        if (await db.Accounts.AnyAsync(other => other.Id == visitor))
-        {
-            return;
-        }
-
-        await MoveRows(db, visitor, account);
-        await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
-        await MergeLog.AddFormerId(db, account, visitor, now);
-    }
-
-    /// <summary>Reassigns all of a learner's rows to an account.</summary>
-    public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account)
-    {
-        await AnswerRevision.Update(db, account);
-        await ReplaceStoppedPlan(db, visitor, account);
-        await CopyUpcomingInterview(db, visitor, account);
-        await SavedItemStore.Merge(db, visitor, account);
-        await FormDrafts.Merge(db, visitor, account);
-        await InvitationStore.ReplaceVisitor(db, visitor, account);
-        await LearnerMatches.DeleteMatchesBetween(db, visitor, account);
-        await LearnerMocks.ReassignInterviewer(db, visitor, account);
-        foreach (var table in All)
-        {
-            await table.Move(db, visitor, account);
-        }
-    }
-
-    /// <summary>Copies the visitor's upcoming interview to an account that has none.</summary>
-    private static async Task CopyUpcomingInterview(InterviewDb db, Guid visitor, Guid account)
-    {
-        if (await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor)
-            is { Settings: { InterviewOn: { } date } named })
-        {
-            await db.Settings
-                .Where(row => row.UserId == account && row.Settings.InterviewOn == null)
-                .ExecuteUpdateAsync(rows => rows
-                    .SetProperty(row => row.Settings.InterviewOn, date)
-                    .SetProperty(row => row.Settings.Level, named.Level));
-        }
-    }
-
     /// <summary>Deletes a learner and all of their data.</summary>
-    public static async Task Delete(InterviewDb db, Guid learner)
+    public static async Task Delete(InterviewDb db, Guid learner, DateTimeOffset now)
     {
         await db.LockUser(learner);
         await OwnQuestions.ClearSnapshots(db, learner);
         await InvitationStore.ReplaceVisitor(db, learner, account: null);
-        await TeamOffboarding.LeaveAll(db, learner);
+        await TeamOffboarding.LeaveAll(db, learner, now);
         await LearnerMocks.RemoveParticipant(db, learner);
         await LearnerMatches.RemoveLearner(db, learner);
+        await DeletionLog.RemoveItems(db, learner);
         await DeleteRows(db, learner);
     }
 
@@ -223,21 +179,6 @@ internal static class LearnerTables
         foreach (var table in All)
         {
             await table.Delete(db, learner);
-        }
-    }
-
-    /// <summary>
-    /// Replaces the account's stopped plan with the visitor's active plan, as if it had been started in the account.
-    /// </summary>
-    private static async Task ReplaceStoppedPlan(InterviewDb db, Guid visitor, Guid account)
-    {
-        var followed = db.StudyPlans.Where(plan => plan.UserId == visitor && !plan.IsStopped);
-        var stopped = db.StudyPlans.Where(plan => plan.UserId == account && plan.IsStopped);
-        var calendar = stopped.Select(plan => plan.CalendarKey);
-        if (await followed.AnyAsync() && await calendar.SingleOrDefaultAsync() is { } key)
-        {
-            await stopped.ExecuteDeleteAsync();
-            await followed.ExecuteUpdateAsync(plans => plans.SetProperty(plan => plan.CalendarKey, key));
         }
     }
 }

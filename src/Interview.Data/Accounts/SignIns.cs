@@ -36,7 +36,7 @@ public sealed class SignIns
             var now = _time.GetNow();
             if (visitor is { } before && before != account)
             {
-                await LearnerTables.Merge(db, before, account, now);
+                await LearnerMerge.MergeVisitor(db, before, account, now);
             }
 
             var stamp = await db.Accounts

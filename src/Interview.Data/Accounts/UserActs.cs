@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
@@ -73,7 +74,7 @@ public sealed class UserActs
             return AccountOutcome.Succeeded;
         }, cancel);
 
-    /// <summary>Applies an action without validating or logging it.</summary>
+    /// <summary>Applies an action without validating it or writing an audit entry.</summary>
     internal static Task Apply(InterviewDb db, UserAct act, Guid account, DateTimeOffset now) => act switch
     {
         UserAct.MakeOperator => Update(db, account, row => row.SetProperty(user => user.IsOperator, true)),
@@ -110,6 +111,14 @@ public sealed class UserActs
         return db.SaveChangesAsync();
     }
 
+    /// <summary>Withdraws a user's suspended keys and their applications, and deletes all of their data.</summary>
+    internal static async Task WithdrawAndDelete(InterviewDb db, Guid user, DateTimeOffset now)
+    {
+        await SuspendedKeys.Withdraw(db, user, now);
+        await CandidateApplications.Withdraw(db, user, now);
+        await LearnerTables.Delete(db, user, now);
+    }
+
     private static async Task Block(InterviewDb db, Guid account, DateTimeOffset now)
     {
         await Update(db, account, row => row.SetProperty(item => item.BlockedAt, item => item.BlockedAt ?? now));
@@ -118,9 +127,8 @@ public sealed class UserActs
 
     private static async Task Delete(InterviewDb db, Guid account, DateTimeOffset now)
     {
-        await SuspendedKeys.Withdraw(db, account);
-        await CandidateApplications.Withdraw(db, account, now);
-        await LearnerTables.Delete(db, account);
+        await WithdrawAndDelete(db, account, now);
+        await DeletionLog.Add(db, DeletionKind.User, account, now);
     }
 
     private static string CreateStamp() => RandomNumberGenerator.GetHexString(40);

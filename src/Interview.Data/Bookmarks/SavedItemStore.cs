@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Plans;
 using Interview.Data.Writing;
@@ -95,7 +96,16 @@ public sealed class SavedItemStore
     /// <summary>Adds or removes a bookmark.</summary>
     public Task Bookmark(Guid user, string item, bool isBookmarked, CancellationToken cancel = default) =>
         _transactions.Run(
-            db => Change(db, user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked)), cancel);
+            async db =>
+            {
+                await Change(db, user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked));
+                await DeletionLog.Remove(db, DeletionKind.Bookmark, user, item);
+                if (!isBookmarked)
+                {
+                    await DeletionLog.Add(db, DeletionKind.Bookmark, user, _time.GetNow(), item);
+                }
+            },
+            cancel);
 
     /// <summary>Marks items as read, or as not read.</summary>
     public Task MarkRead(
@@ -123,7 +133,15 @@ public sealed class SavedItemStore
 
         var text = string.IsNullOrWhiteSpace(note) ? null : note;
         await _transactions.Run(
-            db => Change(db, user, [item], row => row.SetProperty(kept => kept.Note, text)), cancel);
+            async db =>
+            {
+                await Change(db, user, [item], row => row.SetProperty(kept => kept.Note, text));
+                if (text is null)
+                {
+                    await DeletionLog.Add(db, DeletionKind.Note, user, _time.GetNow(), item);
+                }
+            },
+            cancel);
         return NoteOutcome.Succeeded;
     }
 
@@ -151,6 +169,10 @@ public sealed class SavedItemStore
         await common.ExecuteDeleteAsync();
     }
 
+    /// <summary>Deletes those of the rows that have no bookmark, read mark, or note left.</summary>
+    internal static Task<int> DeleteEmpty(IQueryable<KeptItemRow> rows) =>
+        rows.Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null).ExecuteDeleteAsync();
+
     private async Task<int> Change(
         InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)
     {
@@ -167,8 +189,6 @@ public sealed class SavedItemStore
             change(row);
             row.SetProperty(kept => kept.ChangedAt, now);
         });
-        return await rows
-            .Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null)
-            .ExecuteDeleteAsync();
+        return await DeleteEmpty(rows);
     }
 }

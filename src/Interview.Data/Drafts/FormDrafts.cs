@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -13,7 +14,7 @@ public sealed class FormDrafts
     /// <summary>The maximum length of a draft, in characters.</summary>
     public const int MaxTextLength = 500_000;
 
-    /// <summary>The name prefix that's reserved for ten-minute interviews, which don't expire.</summary>
+    /// <summary>A reserved name prefix: drafts that have it become ten-minute interviews at startup.</summary>
     public const string InterviewPrefix = "interview:";
 
     private const int MaxDrafts = 2_000;
@@ -72,6 +73,7 @@ public sealed class FormDrafts
                 ChangedAt = _time.GetNow(),
             });
             await db.SaveChangesAsync();
+            await UpdateDeletionLog(db, user, name, before, after);
             return after;
         }, cancel);
 
@@ -85,10 +87,7 @@ public sealed class FormDrafts
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
         var oldest = _time.GetNow() - RetentionPeriod;
-        return _transactions.Run(
-            db => db.Drafts.Where(row => row.ChangedAt < oldest && !EF.Functions.Like(row.Name, InterviewPrefix + "%"))
-                .ExecuteDeleteAsync(),
-            cancel);
+        return _transactions.Run(db => db.Drafts.Where(row => row.ChangedAt < oldest).ExecuteDeleteAsync(), cancel);
     }
 
     /// <summary>Deletes the users' drafts of forms whose names contain the ID.</summary>
@@ -98,15 +97,50 @@ public sealed class FormDrafts
         return db.Drafts.Where(row => users.Contains(row.UserId) && row.Name.Contains(id)).ExecuteDeleteAsync();
     }
 
-    /// <summary>If a visitor and their account both have a draft of a form, keeps the later one.</summary>
+    /// <summary>
+    /// If a visitor and their account both have a draft of a form, the form gets the later one. The other is renamed,
+    /// so it stays in the user's download until it expires.
+    /// </summary>
     internal static async Task Merge(InterviewDb db, Guid visitor, Guid account)
     {
-        foreach (var (user, other) in new[] { (visitor, account), (account, visitor) })
+        var accountNames = db.Drafts.Where(row => row.UserId == account).Select(row => row.Name);
+        var conflicts = await db.Drafts
+            .Where(row => row.UserId == visitor && accountNames.Contains(row.Name))
+            .ToListAsync();
+        foreach (var visitorDraft in conflicts)
         {
-            await db.Drafts
-                .Where(row => row.UserId == user && db.Drafts.Any(
-                    later => later.UserId == other && later.Name == row.Name && later.ChangedAt >= row.ChangedAt))
-                .ExecuteDeleteAsync();
+            var accountDraft = await QueryByName(db, account, visitorDraft.Name).SingleAsync();
+
+            // A submitted form leaves an empty draft, which must not displace unsent text.
+            var displaced = new[] { visitorDraft, accountDraft }.MinBy(row => (row.Text.Length > 0, row.ChangedAt))!;
+            var query = QueryByName(db, displaced.UserId, displaced.Name);
+            if (displaced.Text.Length == 0 || visitorDraft.Text == accountDraft.Text)
+            {
+                await query.ExecuteDeleteAsync();
+            }
+            else
+            {
+                var name = $"{displaced.Name} (earlier draft {visitor:n})";
+                await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, name));
+            }
+        }
+    }
+
+    /// <summary>Emptying a form deletes its draft, unless the user then types in it again.</summary>
+    private async Task UpdateDeletionLog(InterviewDb db, Guid user, string name, Draft? before, Draft after)
+    {
+        if (before is null)
+        {
+            return;
+        }
+
+        if (after.Text.Length == 0)
+        {
+            await DeletionLog.Add(db, DeletionKind.Draft, user, _time.GetNow(), name);
+        }
+        else if (before.Text.Length == 0)
+        {
+            await DeletionLog.Remove(db, DeletionKind.Draft, user, name);
         }
     }
 

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
@@ -49,6 +50,16 @@ internal static class MockDocumentStore
                     Number = saved.Number,
                 });
             await db.SaveChangesAsync();
+        }
+
+        // The other documents keep their earlier versions, so emptying one of them deletes nothing.
+        if (document == MockDocument.Private)
+        {
+            await DeletionLog.Remove(db, DeletionKind.InterviewerNotes, id);
+            if (string.IsNullOrWhiteSpace(saved.Text))
+            {
+                await DeletionLog.Add(db, DeletionKind.InterviewerNotes, id, now);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using Interview.Data.Deletions;
 using Interview.Data.Live;
 using Interview.Data.Model;
 using Interview.Data.Writing;
@@ -225,6 +226,7 @@ public sealed class MockSessions
                 return MockOutcome.NotFound;
             }
 
+            await DeletionLog.Add(db, DeletionKind.MockInterview, id, _time.GetNow());
             await db.PublishChange(id);
             return MockOutcome.Succeeded;
         }, cancel);

@@ -3,7 +3,8 @@ using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>A learner's ten-minute interview on a topic. It's stored as JSON, so don't rename its members.</summary>
+/// <summary>A learner's ten-minute interview on a topic.</summary>
+/// <remarks>It's parsed from stored JSON, as are its answers, so don't rename their members.</remarks>
 /// <param name="Topic">The topic's slug.</param>
 /// <param name="Number">How many interviews on the topic came before it.</param>
 public sealed record ShortInterview(string Topic, int Number)
@@ -16,6 +17,9 @@ public sealed record ShortInterview(string Topic, int Number)
 
     /// <summary>The study day on which it ended.</summary>
     public DateOnly? FinishedOn { get; init; }
+
+    /// <summary>The ID of its row, or null until it's saved.</summary>
+    internal Guid? Id { get; init; }
 
     internal int Version { get; init; }
 

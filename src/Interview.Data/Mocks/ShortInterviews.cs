@@ -1,29 +1,32 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Interview.Data.Drafts;
 using Interview.Data.Model;
+using Interview.Data.Writing;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
 
-/// <summary>Stores ten-minute interviews as drafts that don't expire.</summary>
+/// <summary>Stores ten-minute interviews. They're kept until their learner is deleted.</summary>
 public sealed class ShortInterviews
 {
-    private static readonly JsonSerializerOptions JsonOptions =
+    internal static readonly JsonSerializerOptions JsonOptions =
         new() { Converters = { new JsonStringEnumConverter() } };
 
+    private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly FormDrafts _drafts;
+    private readonly TimeProvider _time;
 
-    internal ShortInterviews(IDbContextFactory<InterviewDb> contexts, FormDrafts drafts)
+    internal ShortInterviews(
+        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
+        _transactions = transactions;
         _contexts = contexts;
-        _drafts = drafts;
+        _time = time;
     }
 
-    /// <summary>Lists a learner's interviews.</summary>
+    /// <summary>Lists a learner's interviews, by topic and then oldest first.</summary>
     public async Task<ImmutableArray<ShortInterview>> ListForUser(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -37,22 +40,90 @@ public sealed class ShortInterviews
         return await MockSessionStore.ListOtherRounds(db, user, mock, Guid.Empty, cancel);
     }
 
-    /// <summary>Saves an interview, unless another tab got there first. Returns false if storage is full.</summary>
-    public async Task<bool> Save(Guid user, ShortInterview interview)
-    {
-        var name = FormattableString.Invariant($"{FormDrafts.InterviewPrefix}{interview.Topic}:{interview.Number}");
-        var draft = new Draft(JsonSerializer.Serialize(interview, JsonOptions), interview.Version);
-        return await _drafts.Write(user, name, draft) is not null;
-    }
+    /// <summary>Saves an interview. Returns false, and changes nothing, if another tab got there first.</summary>
+    public Task<bool> TrySave(Guid user, ShortInterview interview) => _transactions.Run(
+        async db =>
+        {
+            await db.LockUser(user);
+            var row = CreateRow(user, interview, _time.GetNow());
+            if (interview.Id is null)
+            {
+                return await TryInsert(db, row);
+            }
+
+            var updated = await Query(db, user)
+                .Where(stored => stored.Id == interview.Id && stored.Version == interview.Version)
+                .ExecuteUpdateAsync(rows => rows
+                    .SetProperty(stored => stored.Answers, row.Answers)
+                    .SetProperty(stored => stored.Curveball, row.Curveball)
+                    .SetProperty(stored => stored.FinishedOn, row.FinishedOn)
+                    .SetProperty(stored => stored.Version, row.Version)
+                    .SetProperty(stored => stored.ChangedAt, row.ChangedAt));
+            return updated == 1;
+        },
+        CancellationToken.None);
+
+    internal static IQueryable<ShortInterviewRow> Query(InterviewDb db, Guid user) =>
+        db.ShortInterviews.Where(row => row.UserId == user);
 
     internal static async Task<ImmutableArray<ShortInterview>> Load(InterviewDb db, Guid user, CancellationToken cancel)
     {
-        var rows = await db.Drafts
-            .Where(row => row.UserId == user && row.Text != ""
-                && EF.Functions.Like(row.Name, FormDrafts.InterviewPrefix + "%"))
-            .ToListAsync(cancel);
-        var interviews = rows.Select(row =>
-            JsonSerializer.Deserialize<ShortInterview>(row.Text, JsonOptions)! with { Version = row.Number });
-        return [.. interviews];
+        var rows = await Query(db, user).OrderBy(row => row.Topic).ThenBy(row => row.Number).ToListAsync(cancel);
+        return [.. rows.Select(ToInterview)];
     }
+
+    /// <summary>Numbers a learner's interviews again, after others have been added from a different source.</summary>
+    /// <remarks>The page continues a topic's last interview, so unfinished ones go to the end.</remarks>
+    internal static async Task Renumber(InterviewDb db, Guid user)
+    {
+        var rows = await Query(db, user)
+            .OrderBy(row => row.FinishedOn == null)
+            .ThenBy(row => row.ChangedAt)
+            .ThenBy(row => row.Number)
+            .Select(row => new { row.Id, row.Topic, row.Number })
+            .ToListAsync();
+        foreach (var topic in rows.GroupBy(row => row.Topic, StringComparer.Ordinal))
+        {
+            foreach (var (number, row) in topic.Index().Where(entry => entry.Index != entry.Item.Number))
+            {
+                await db.ShortInterviews.Where(stored => stored.Id == row.Id)
+                    .ExecuteUpdateAsync(update => update.SetProperty(stored => stored.Number, number));
+            }
+        }
+    }
+
+    /// <summary>Creates the row for an interview's next version.</summary>
+    internal static ShortInterviewRow CreateRow(Guid user, ShortInterview interview, DateTimeOffset now) => new()
+    {
+        Id = interview.Id ?? Guid.CreateVersion7(now),
+        UserId = user,
+        Topic = interview.Topic,
+        Number = interview.Number,
+        Answers = JsonSerializer.Serialize(interview.Answers, JsonOptions),
+        Curveball = interview.Curveball is null ? null : JsonSerializer.Serialize(interview.Curveball, JsonOptions),
+        FinishedOn = interview.FinishedOn,
+        Version = interview.Version + 1,
+        ChangedAt = now,
+    };
+
+    private static async Task<bool> TryInsert(InterviewDb db, ShortInterviewRow row)
+    {
+        if (await Query(db, row.UserId).AnyAsync(stored => stored.Topic == row.Topic && stored.Number == row.Number))
+        {
+            return false;
+        }
+
+        db.ShortInterviews.Add(row);
+        await db.SaveChangesAsync();
+        return true;
+    }
+
+    private static ShortInterview ToInterview(ShortInterviewRow row) => new(row.Topic, row.Number)
+    {
+        Id = row.Id,
+        Answers = JsonSerializer.Deserialize<ImmutableArray<InterviewAnswer>>(row.Answers, JsonOptions),
+        Curveball = JsonSerializer.Deserialize<SeenCurveball>(row.Curveball ?? "null", JsonOptions),
+        FinishedOn = row.FinishedOn,
+        Version = row.Version,
+    };
 }

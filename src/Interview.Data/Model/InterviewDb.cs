@@ -28,6 +28,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<DraftRow> Drafts => Set<DraftRow>();
 
+    public DbSet<ShortInterviewRow> ShortInterviews => Set<ShortInterviewRow>();
+
     public DbSet<OwnQuestionRow> OwnQuestions => Set<OwnQuestionRow>();
 
     public DbSet<OwnPictureRow> OwnPictures => Set<OwnPictureRow>();
@@ -116,6 +118,10 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<AnnouncementRow> Announcements => Set<AnnouncementRow>();
 
+    public DbSet<DeletionRow> Deletions => Set<DeletionRow>();
+
+    public DbSet<DatabaseOriginRow> DatabaseOrigins => Set<DatabaseOriginRow>();
+
     /// <summary>
     /// The keys that protect cookies, stored so that sign-ins survive restarts and work on any server.
     /// </summary>
@@ -185,6 +191,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         ConfigureKeys(modelBuilder.Entity<OwnQuestionRow>());
         ConfigureKeys(modelBuilder.Entity<OwnPictureRow>());
         ConfigureKeys(modelBuilder.Entity<ProblemReportRow>());
+        ConfigureKeys(modelBuilder.Entity<ShortInterviewRow>());
+        ConfigureKeys(modelBuilder.Entity<DeletionRow>());
         StudyPlanTable.Configure(modelBuilder);
         TeamTables.Configure(modelBuilder);
         IntegrationTables.Configure(modelBuilder);
@@ -284,6 +292,18 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         drafts.HasKey(draft => new { draft.UserId, draft.Name });
         drafts.HasOne<UserRow>().WithMany().HasForeignKey(draft => draft.UserId).OnDelete(DeleteBehavior.Cascade);
         drafts.HasIndex(draft => draft.ChangedAt);
+    }
+
+    private static void ConfigureKeys(EntityTypeBuilder<ShortInterviewRow> interviews)
+    {
+        interviews.HasOne<UserRow>().WithMany().HasForeignKey(row => row.UserId).OnDelete(DeleteBehavior.Cascade);
+        interviews.HasIndex(row => new { row.UserId, row.Topic, row.Number });
+    }
+
+    private static void ConfigureKeys(EntityTypeBuilder<DeletionRow> deletions)
+    {
+        deletions.Property(deletion => deletion.Kind).HasConversion<string>();
+        deletions.HasIndex(deletion => deletion.Subject);
     }
 
     private static void ConfigureKeys(EntityTypeBuilder<OwnQuestionRow> questions)

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -39,7 +40,7 @@ public sealed class Announcements
 
         await _transactions.Run(async db =>
         {
-            await db.Announcements.ExecuteDeleteAsync();
+            await DeleteAll(db, now);
             db.Announcements.Add(new AnnouncementRow
             {
                 Id = Guid.CreateVersion7(now),
@@ -53,5 +54,12 @@ public sealed class Announcements
 
     /// <summary>Removes the current announcement.</summary>
     public Task Remove(CancellationToken cancel = default) =>
-        _transactions.Run(db => db.Announcements.ExecuteDeleteAsync(), cancel);
+        _transactions.Run(db => DeleteAll(db, _time.GetNow()), cancel);
+
+    private static async Task DeleteAll(InterviewDb db, DateTimeOffset now)
+    {
+        var ids = await db.Announcements.Select(row => row.Id).ToListAsync();
+        await db.Announcements.ExecuteDeleteAsync();
+        await DeletionLog.AddRange(db, DeletionKind.Announcement, ids, now);
+    }
 }

@@ -26,6 +26,9 @@ public sealed record SiteState
     /// <summary>When a backup was last restored, or null.</summary>
     public DateTimeOffset? LastRestore { get; init; }
 
+    /// <summary>When the database was created, or null if it was already in use before data format 6.</summary>
+    public DateTimeOffset? CreatedAt { get; init; }
+
     /// <summary>How many connections PostgreSQL accepts from ordinary roles; null for SQLite.</summary>
     public int? ConnectionLimit { get; init; }
 }

@@ -51,6 +51,7 @@ public sealed class SiteStates
                 await db.Deliveries.CountAsync(row => row.DueAt != null && row.CreatedAt <= lateCutoff, cancel),
             LastBackup = await db.GetLastBackupTime(cancel),
             LastRestore = await RestoreLog.GetLastTime(db, cancel),
+            CreatedAt = await db.DatabaseOrigins.MaxAsync(row => (DateTimeOffset?)row.CreatedAt, cancel),
             ConnectionLimit = db is PostgreSqlDb ? await ReadConnectionLimit(db, cancel) : null,
         };
     }

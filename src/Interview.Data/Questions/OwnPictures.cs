@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -60,15 +61,10 @@ public sealed partial class OwnPictures
         InterviewDb db,
         Guid learner,
         IEnumerable<string> added,
-        IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures)
+        IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
+        DateTimeOffset now)
     {
-        var texts = await OwnQuestions.QueryByOwner(db, learner)
-            .Select(row => row.Source)
-            .Where(text => text.Contains(Folder))
-            .ToListAsync();
-        var shown = texts.Concat(added).SelectMany(text => ImageReferenceRegex().Matches(text))
-            .Select(picture => picture.Groups["name"].Value)
-            .ToHashSet(StringComparer.Ordinal);
+        var shown = await ListShownNames(db, learner, added);
         var known =
             await QueryByOwner(db, learner).Select(row => new { row.Id, row.Name, row.Bytes.Length }).ToListAsync();
         var fresh = pictures.Where(picture => shown.Contains(picture.Key))
@@ -82,7 +78,12 @@ public sealed partial class OwnPictures
             return false;
         }
 
-        await QueryByOwner(db, learner).Where(row => unseen.Contains(row.Id)).ExecuteDeleteAsync();
+        if (unseen.Count > 0)
+        {
+            await QueryByOwner(db, learner).Where(row => unseen.Contains(row.Id)).ExecuteDeleteAsync();
+            await DeletionLog.Add(db, DeletionKind.UnusedPictures, learner, now);
+        }
+
         db.OwnPictures.AddRange(fresh.Select(picture => new OwnPictureRow
         {
             Id = Guid.CreateVersion7(),
@@ -92,6 +93,24 @@ public sealed partial class OwnPictures
             Bytes = picture.Value.ToArray(),
         }));
         return true;
+    }
+
+    /// <summary>Deletes the images that none of a learner's questions use. Returns false if there are none.</summary>
+    internal static async Task<bool> TryDeleteUnused(InterviewDb db, Guid learner)
+    {
+        var shown = await ListShownNames(db, learner, added: []);
+        return await QueryByOwner(db, learner).Where(row => !shown.Contains(row.Name)).ExecuteDeleteAsync() > 0;
+    }
+
+    private static async Task<HashSet<string>> ListShownNames(InterviewDb db, Guid learner, IEnumerable<string> added)
+    {
+        var texts = await OwnQuestions.QueryByOwner(db, learner)
+            .Select(row => row.Source)
+            .Where(text => text.Contains(Folder))
+            .ToListAsync();
+        return texts.Concat(added).SelectMany(text => ImageReferenceRegex().Matches(text))
+            .Select(picture => picture.Groups["name"].Value)
+            .ToHashSet(StringComparer.Ordinal);
     }
 
     [GeneratedRegex(

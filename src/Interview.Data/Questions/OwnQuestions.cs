@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Questions;
@@ -115,7 +116,7 @@ public sealed class OwnQuestions : IDisposable
             ContentHash = question.ContentHash,
             ChangedAt = now,
         }).ToList();
-        return _transactions.Run(db => AddRows(db, user, rows, pictures), cancel);
+        return _transactions.Run(db => AddRows(db, user, rows, pictures, now), cancel);
     }
 
     /// <summary>Saves questions that have no new images.</summary>
@@ -146,7 +147,14 @@ public sealed class OwnQuestions : IDisposable
     {
         var keys = ids.Select(ParseKey).OfType<Guid>().ToList();
         return _transactions.Run(
-            db => QueryByOwner(db, user).Where(row => keys.Contains(row.Id)).ExecuteDeleteAsync(), cancel);
+            async db =>
+            {
+                var questions = QueryByOwner(db, user).Where(row => keys.Contains(row.Id));
+                var found = await questions.Select(row => row.Id).ToListAsync();
+                await DeletionLog.AddRange(db, DeletionKind.OwnQuestion, found, _time.GetNow());
+                return await questions.ExecuteDeleteAsync();
+            },
+            cancel);
     }
 
     /// <inheritdoc/>
@@ -193,7 +201,11 @@ public sealed class OwnQuestions : IDisposable
         IsOwn(id) && Guid.TryParseExact(id[Prefix.Length..], "N", out var key) && FormatId(key) == id ? key : null;
 
     private static async Task<OwnQuestionOutcome> AddRows(
-        InterviewDb db, Guid user, List<OwnQuestionRow> rows, IReadOnlyDictionary<string, ReadOnlyMemory<byte>> images)
+        InterviewDb db,
+        Guid user,
+        List<OwnQuestionRow> rows,
+        IReadOnlyDictionary<string, ReadOnlyMemory<byte>> images,
+        DateTimeOffset now)
     {
         // Another tab may add questions concurrently.
         await db.LockUser(user);
@@ -213,11 +225,13 @@ public sealed class OwnQuestions : IDisposable
             return OwnQuestionOutcome.AlreadyExists;
         }
 
-        if (!await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), images))
+        if (!await OwnPictures.TrySave(db, user, rows.Select(row => row.Source), images, now))
         {
             return OwnQuestionOutcome.PicturesTooLarge;
         }
 
+        // Undoing a deletion adds the questions again, with their old IDs.
+        await DeletionLog.RemoveRange(db, DeletionKind.OwnQuestion, keys);
         db.OwnQuestions.AddRange(rows);
         await db.SaveChangesAsync();
         return OwnQuestionOutcome.Succeeded;

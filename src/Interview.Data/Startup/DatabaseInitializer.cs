@@ -6,7 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Startup;
 
 /// <summary>Opens and migrates the database at startup, or explains in one line why it can't.</summary>
-internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade)
+internal abstract class DatabaseInitializer(
+    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin)
 {
     /// <summary>Prepares the database.</summary>
     /// <param name="questions">Provides the questions for stored answers. Called only during an upgrade.</param>
@@ -33,7 +34,9 @@ internal abstract class DatabaseInitializer(IDbContextFactory<InterviewDb> conte
                     }
                 }
 
+                await origin.RecordIfNew(db, cancel);
                 await NumericAnswerRepair.Repair(db, questions, cancel);
+                await ShortInterviewDrafts.Move(db, cancel);
             }
             finally
             {

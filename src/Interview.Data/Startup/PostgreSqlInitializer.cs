@@ -6,8 +6,8 @@ namespace Interview.Data.Startup;
 
 /// <inheritdoc/>
 internal sealed class PostgreSqlInitializer(
-    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, PostgreSqlServer server)
-    : DatabaseInitializer(contexts, upgrade)
+    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin, PostgreSqlServer server)
+    : DatabaseInitializer(contexts, upgrade, origin)
 {
     private const int MaxAttempts = 200;
 

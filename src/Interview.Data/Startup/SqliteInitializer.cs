@@ -8,7 +8,8 @@ namespace Interview.Data.Startup;
 internal sealed class SqliteInitializer(
     IDbContextFactory<InterviewDb> contexts,
     DatabaseUpgrade upgrade,
-    SqliteFile file) : DatabaseInitializer(contexts, upgrade)
+    DatabaseOrigin origin,
+    SqliteFile file) : DatabaseInitializer(contexts, upgrade, origin)
 {
     // https://sqlite.org/rescode.html
     private const int Busy = 5;

@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -62,7 +63,7 @@ public sealed class IdleVisitors
     }
 
     /// <summary>Deletes a visitor after rechecking that they haven't returned or signed up.</summary>
-    private static async Task<bool> TryDeleteIdle(InterviewDb db, Guid visitor, DateTimeOffset since)
+    private async Task<bool> TryDeleteIdle(InterviewDb db, Guid visitor, DateTimeOffset since)
     {
         await db.LockUser(visitor);
         if (await db.Accounts.AnyAsync(account => account.Id == visitor))
@@ -79,7 +80,9 @@ public sealed class IdleVisitors
         }
 
         // Inactivity isn't a withdrawal: a team keeps its candidates until its own deletion date.
-        await LearnerTables.Delete(db, visitor);
+        var now = _time.GetNow();
+        await LearnerTables.Delete(db, visitor, now);
+        await DeletionLog.Add(db, DeletionKind.IdleVisitor, visitor, now);
         return true;
     }
 }

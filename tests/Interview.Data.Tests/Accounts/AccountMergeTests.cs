@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Crash;
+using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
@@ -135,6 +136,7 @@ public abstract class AccountMergeTests(Database database)
             user, "plan", new StudyDates(new DateOnly(2026, 3, 1), Weekdays.All), null, "UTC", Cancel);
         await database.Kept.Bookmark(user, "guide/lag", isBookmarked: true, Cancel);
         await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
+        await database.Services.GetRequiredService<ShortInterviews>().TrySave(user, new("a/b", Number: 0));
         await Acts.Perform(UserAct.Export, user, user, Cancel);
         await Team.SignsIn(database, user, email: null);
         await TurnOnApp(user);

@@ -33,6 +33,7 @@ public sealed class LearnerTableTests(SqliteDatabase database) : IClassFixture<S
 
     private static bool LeadsToLearner(IReadOnlyEntityType table) =>
         table.ClrType == typeof(UserRow)
+        || table.FindProperty(nameof(AttemptRow.UserId)) is not null
         || table.FindProperty(nameof(OwnQuestionRow.OwnerId)) is not null
         || table.GetForeignKeys().Select(key => key.PrincipalEntityType)
             .Any(target => target != table && LeadsToLearner(target));

@@ -2,6 +2,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
@@ -53,6 +54,21 @@ public abstract class MergeTests(Database database)
         await database.SignIn(owner, visitor);
 
         Assert.Equal("Later", (await database.Drafts.Find(owner, "note", Learner.Cancel)).Text);
+    }
+
+    [Fact]
+    public async Task A_submitted_form_does_not_displace_an_earlier_draft()
+    {
+        var owner = await Team.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await database.Drafts.Write(owner, "note", new("Unsent", 0), Learner.Cancel);
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        var sent = await database.Drafts.Write(visitor, "note", new("Sent", 0), Learner.Cancel);
+        await database.Drafts.Clear(visitor, "note", sent!.Number, Learner.Cancel);
+
+        await database.SignIn(owner, visitor);
+
+        Assert.Equal("Unsent", (await database.Drafts.Find(owner, "note", Learner.Cancel)).Text);
     }
 
     [Fact]
@@ -114,6 +130,7 @@ public abstract class MergeTests(Database database)
         var owner = await Learner.StartPractice(database);
         await database.Register(owner.User);
         await database.Plans.Follow(owner.User, "old", dates, null, "UTC", Learner.Cancel);
+        await database.Plans.UpdateCompleted(owner.User, ["Read old", "round old"], _ => false, Learner.Cancel);
         var calendar = await database.Calendars.FindKey(owner.User, Learner.Cancel);
         if (isStopped)
         {
@@ -122,10 +139,13 @@ public abstract class MergeTests(Database database)
 
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await database.Plans.Follow(visitor, "new", dates, null, "UTC", Learner.Cancel);
+        await database.Plans.UpdateCompleted(visitor, ["Read new", "round new"], _ => false, Learner.Cancel);
 
         await database.SignIn(owner.User, visitor);
 
-        Assert.Equal(then, (await database.Plans.FindLatest(owner.User, Learner.Cancel))?.Plan);
+        var plan = await database.Plans.FindLatest(owner.User, Learner.Cancel);
+        Assert.Equal(then, plan!.Plan);
+        Assert.Equal(["Read new", "Read old", $"round {then}"], plan.Ticks.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(calendar, await database.Calendars.FindKey(owner.User, Learner.Cancel));
     }
 

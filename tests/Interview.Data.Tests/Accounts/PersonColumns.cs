@@ -14,6 +14,7 @@ internal static class PersonColumns
         "match_id", "round_id", "users.answer_revision",
         "candidate_interviews.candidate_id", "decisions.candidate_id", "emails.candidate_id", "evidence.candidate_id",
         "reviews.candidate_id", "live_interviews.candidate_id", "interview_id",
+        "deletions.subject", // stays with the ID that a backup may still have
         "candidates.learner_id", // made for one attempt, and never has an account
     ];
 

@@ -157,6 +157,24 @@ public abstract class DataFormatTests
         Assert.Equal([1.75, 0.67], history.Entries.Select(entry => Math.Round(entry.Score!.Value, 2)));
     }
 
+    [Fact]
+    public async Task Ten_minute_interviews_move_out_of_the_drafts()
+    {
+        await using var database = await Open(new("5"));
+        await using var db = database.Context();
+        var visitor = await db.ShortInterviews.Select(row => row.UserId).Distinct().SingleAsync(Cancel);
+
+        var interviews = await database.Services.GetRequiredService<ShortInterviews>().ListForUser(visitor, Cancel);
+
+        Assert.Equal(
+            [("replication/lag", 1, false), ("replication/quorum", 7, true)],
+            interviews.Select(item => (item.Topic, item.Answers.Length, item.FinishedOn is not null)));
+        Assert.All(interviews, item => Assert.Equal("Write to two, and read from two.", item.Answers[0].Text));
+        Assert.NotNull(interviews[1].Curveball);
+        Assert.DoesNotContain(
+            await db.Drafts.ToListAsync(Cancel), row => row.Name.StartsWith("interview:", StringComparison.Ordinal));
+    }
+
     /// <summary>Opens and upgrades a data format's database.</summary>
     private protected abstract Task<Database> Open(DataFormat format);
 

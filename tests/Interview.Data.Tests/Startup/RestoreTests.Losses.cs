@@ -108,9 +108,7 @@ public abstract partial class RestoreTests
     {
         var (team, assessment, _) = await CreateAssessment();
         var link = await team.Invites(assessment);
-        await Migrate("Format4");
-        var backup = await BackUp();
-        await Migrate(target: null);
+        var backup = await BackUpAs("Format4");
         await Attempt.Start(database, link.Key);
 
         var result = await Restore(backup);
@@ -119,6 +117,20 @@ public abstract partial class RestoreTests
         Assert.NotNull(Assert.Single(await ReadLog(team, TeamAction.WithdrewCandidate)).Reason);
         Assert.Empty(await ReadLog(team, TeamAction.RestoredBackup));
         Assert.Contains("earlier release", Assert.Single(result.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_backup_of_data_format_5_gets_its_losses_logged()
+    {
+        var (team, assessment, _) = await CreateAssessment();
+        var link = await team.Invites(assessment);
+        var backup = await BackUpAs("Format5");
+        await Attempt.Start(database, link.Key);
+
+        var result = await Restore(backup);
+
+        Assert.Single(await ReadLog(team, TeamAction.LostAttempt));
+        Assert.Empty(result.Warnings);
     }
 
     private async Task<(Team Team, Guid Assessment, Question Question)> CreateAssessment()

@@ -5,14 +5,13 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
@@ -151,16 +150,14 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
         Assert.NotNull(await database.Organizations.Find(founder, team, Cancel));
         Assert.Contains(
-            $"Couldn't reapply the Delete action for user {founder}", result.ToString(), StringComparison.Ordinal);
+            $"Couldn't reapply the deletion of User {founder}", result.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_deletion_is_reapplied_to_a_backup_of_the_last_release()
     {
         var user = await Team.Account(database);
-        await Migrate("Format4");
-        var backup = await BackUp();
-        await Migrate(target: null);
+        var backup = await BackUpAs("Format5");
         await database.Data.Delete(user, Cancel);
 
         var result = await Restore(backup);
@@ -182,11 +179,16 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         var result = await Restore(backup);
 
         Assert.Equal(1, result.Data.Learners);
-        Assert.Contains("blocked and deleted users", Assert.Single(result.Warnings), StringComparison.Ordinal);
+        Assert.Collection(
+            result.Warnings,
+            warning => Assert.Contains("blocked users", warning, StringComparison.Ordinal),
+            warning => Assert.Contains("deleted users", warning, StringComparison.Ordinal));
     }
 
     /// <summary>Closes the pooled connections that a stopped app would no longer have.</summary>
     protected abstract Task CloseConnections(DatabaseOptions options);
+
+    protected abstract Task DeleteDatabase(DatabaseOptions options);
 
     private async Task RevokeEverything(Team team)
     {
@@ -226,10 +228,14 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
         });
     }
 
-    private async Task Migrate(string? target)
+    /// <summary>Takes a backup as an earlier release would have, and then upgrades the database again.</summary>
+    private async Task<string> BackUpAs(string migration)
     {
         await using var db = database.Context();
-        await db.GetService<IMigrator>().MigrateAsync(target, Cancel);
+        await Downgrade.To(db, migration);
+        var backup = await BackUp();
+        await db.Database.MigrateAsync(Cancel);
+        return backup;
     }
 
     private async Task<string> BackUp() => await DatabaseBackup.Write(
@@ -254,6 +260,12 @@ public sealed class RestoreOnSqlite() : RestoreTests(new SqliteDatabase())
         SqliteConnection.ClearAllPools();
         return Task.CompletedTask;
     }
+
+    protected override Task DeleteDatabase(DatabaseOptions options)
+    {
+        File.Delete(options.DescribeLocation());
+        return Task.CompletedTask;
+    }
 }
 
 public sealed class RestoreOnPostgreSql(OwnServer server) : RestoreTests(new PostgreSqlDatabase(server))
@@ -266,6 +278,13 @@ public sealed class RestoreOnPostgreSql(OwnServer server) : RestoreTests(new Pos
         await using var command =
             source.CreateCommand("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = $1");
         command.Parameters.AddWithValue(settings.Database!);
+        await command.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
+    }
+
+    protected override async Task DeleteDatabase(DatabaseOptions options)
+    {
+        await using var source = NpgsqlDataSource.Create(options.ConnectionString);
+        await using var command = source.CreateCommand("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
         await command.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
     }
 }

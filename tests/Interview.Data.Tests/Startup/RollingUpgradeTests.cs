@@ -15,7 +15,7 @@ namespace Interview.Data.Tests.Startup;
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>
-    private const string Released = "Format4";
+    private const string Released = "Format5";
 
     /// <summary>
     /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
@@ -148,7 +148,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 
     private static string FileAt(string path) => $"Data Source={path};Pooling=false";
 
-    private DatabaseOptions OldFile(string format = "4")
+    private DatabaseOptions OldFile(string format = "5")
     {
         var file = Path.Combine(_folder.FullName, "old.db");
         File.Copy(new DataFormat(format).File, file);

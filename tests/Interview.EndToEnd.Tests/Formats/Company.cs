@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Accounts;
+using Interview.Data.Bookmarks;
 using Interview.Data.Drafts;
 using Interview.Data.Emails;
 using Interview.Data.Mocks;
@@ -56,6 +57,9 @@ internal sealed class Company(IServiceProvider services)
         Assert.Equal(OwnQuestionOutcome.Succeeded, await SavePicture(owner));
         Assert.NotNull(await GetService<FormDrafts>().Write(
             owner, "/bookmarks#", new Draft("""{"note":["Ask"]}""", 0), Cancel));
+
+        await GetService<SavedItemStore>().Bookmark(owner, "guide/replication/lag", isBookmarked: true, Cancel);
+        await GetService<SavedItemStore>().Bookmark(owner, "guide/replication/lag", isBookmarked: false, Cancel);
 
         var organizations = GetService<Organizations>();
         var team = (await organizations.Create(owner, "Payments", Cancel)).Value;

@@ -1,7 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Losses;
 
@@ -22,8 +21,8 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         var teams = await TeamSnapshot.ReadAll(db);
         var (entries, withdrawals) = Compare(teams, now);
 
-        // The restore may be a rollback, and an earlier release fails on actions that it doesn't know.
-        var isEarlierRelease = (await db.Database.GetPendingMigrationsAsync()).Any();
+        // The restore may be a rollback, and releases before data format 5 fail on the actions that log losses.
+        var isEarlierRelease = !await db.HasDataFormat(5);
         foreach (var loss in withdrawals)
         {
             var work = new TeamContext(db, Guid.Empty, loss.OrganizationId, TeamRole.Owner, now);

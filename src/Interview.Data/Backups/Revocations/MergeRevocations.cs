@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;
 
-/// <summary>Applies an account's revocations to the users who were merged into it after the backup.</summary>
+/// <summary>Applies an account's lost access to the users who were merged into it after the backup.</summary>
 /// <remarks>
 /// The merge itself isn't repeated, because the backup may lack the account that was kept. Each user gets their own
 /// log entries instead, which the next restore replays like any others.
@@ -16,7 +16,7 @@ internal static class MergeRevocations
     private static readonly List<TeamAction> MembershipActions =
         [TeamAction.RemovedMember, TeamAction.ChangedRole, TeamAction.GaveAssessments];
 
-    public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActRow> log, HashSet<Guid> teams)
+    public static async Task<List<Revocation>> Read(InterviewDb old, List<UserActRow> log)
     {
         var revocations = new List<Revocation>();
         var logs = log.ToLookup(entry => entry.Subject);
@@ -33,8 +33,11 @@ internal static class MergeRevocations
                 LimitMembership(formerId, entry, members.GetValueOrDefault((entry.OrganizationId, merge.Subject)))));
             revocations.AddRange(logs[merge.Subject].Reverse().DistinctBy(entry => entry.Act)
                 .Where(entry => IsInEffect(entry.Act, kept))
-                .Select(entry => RepeatAction(formerId, entry, teams)));
-            revocations.Add(WarnIfSeparate(formerId, merge.Subject));
+                .Select(entry => RepeatAction(formerId, entry)));
+            if (kept is not null)
+            {
+                revocations.Add(WarnIfSeparate(formerId, merge.Subject));
+            }
         }
 
         // Earlier releases logged a merge without the former ID.
@@ -46,18 +49,15 @@ internal static class MergeRevocations
 
     private static bool IsInEffect(UserAct act, Account? kept) => act switch
     {
-        UserAct.Delete => true,
         UserAct.Block => kept is { BlockedAt: not null },
         UserAct.RemoveOperator => kept is { IsOperator: false },
         _ => false,
     };
 
-    private static Revocation RepeatAction(Guid formerId, UserActRow entry, HashSet<Guid> teams) =>
+    private static Revocation RepeatAction(Guid formerId, UserActRow entry) =>
         new($"the {entry.Act} action for user {formerId}, who was merged into {entry.Subject}", async db =>
         {
-            // A visitor can be deleted, but has no account to block.
-            var ids = entry.Act == UserAct.Delete ? db.Users.Select(row => row.Id) : db.Accounts.Select(row => row.Id);
-            if (!await ids.ContainsAsync(formerId))
+            if (!await db.Accounts.AnyAsync(row => row.Id == formerId))
             {
                 return false;
             }
@@ -70,7 +70,7 @@ internal static class MergeRevocations
                 Subject = formerId,
                 Act = entry.Act,
             };
-            return await AccountRevocations.Apply(db, receipt, teams);
+            return await AccountRevocations.Apply(db, receipt);
         });
 
     /// <summary>Limits a user's team access to the merged account's most recent access.</summary>

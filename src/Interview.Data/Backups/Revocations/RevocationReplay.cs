@@ -1,5 +1,6 @@
 using System.Data;
 using Interview.Data.Backups.Losses;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
@@ -17,7 +18,12 @@ internal sealed class RevocationReplay
     private readonly List<Revocation> _revocations = [new("ending all sessions", TryEndSessions)];
     private readonly List<string> _reapplied = [];
     private readonly List<string> _warnings = [];
+    private readonly List<string> _subjects = [];
+    private readonly HashSet<string> _unreadSubjects = new(StringComparer.Ordinal);
     private Dictionary<Guid, TeamSnapshot> _oldTeams = [];
+    private DeletionReplay _deletions = DeletionReplay.Empty;
+    private DatabaseOriginRow? _oldOrigin;
+    private bool _wasUnused;
 
     private RevocationReplay(BackupProvider database)
     {
@@ -27,14 +33,20 @@ internal sealed class RevocationReplay
     /// <summary>Reads as much as possible. Call it before the restore.</summary>
     public static async Task<RevocationReplay> Read(BackupProvider database)
     {
-        // Teams come first, because deleting an account also deletes a team that has no other member.
         var replay = new RevocationReplay(database);
-        await replay.Read("teams' members, keys, links, and deleted candidates", TeamRevocations.Read);
-        await replay.Read("candidates who deleted their data", ApplicationRevocations.Read);
+        await replay.Read("teams' members and links", TeamRevocations.Read);
         await replay.Read("passwords and other sign-in methods", CredentialRevocations.Read);
         await replay.Read("links to calendars and mock interviews", LinkRevocations.Read);
-        await replay.Read("blocked and deleted users, and operators", AccountRevocations.Read);
-        await replay.ReadOrWarn("candidates' attempts", async db => replay._oldTeams = await TeamSnapshot.ReadAll(db));
+        await replay.Read("blocked users and operators", AccountRevocations.Read);
+        await replay.ReadSubject(
+            "deleted users, candidates, keys, and other records",
+            async db => replay._deletions = await DeletionReplay.Read(db));
+        await replay.ReadSubject("candidates' attempts", async db => replay._oldTeams = await TeamSnapshot.ReadAll(db));
+        await replay.TryRead(async db =>
+        {
+            replay._oldOrigin = await DatabaseOrigin.Find(db);
+            replay._wasUnused = await DatabaseOrigin.IsUnused(db);
+        });
         return replay;
     }
 
@@ -42,16 +54,11 @@ internal sealed class RevocationReplay
     public async Task<RestoreResult> Apply(StoredData restored, TimeProvider time)
     {
         await using var db = _database.Open();
-        foreach (var revocation in _revocations)
-        {
-            var wasNecessary = false;
-            var isCommitted = await TryCommitOrWarn(
-                db, $"reapply {revocation.Description}", async () => wasNecessary = await revocation.Apply(db));
-            if (isCommitted && wasNecessary)
-            {
-                _reapplied.Add(revocation.Description);
-            }
-        }
+        await WarnAboutUnreadChanges(db);
+        await Reapply(db, _revocations);
+
+        // Deletions come after the changes of members, because deleting a team's only member deletes the team.
+        await ReapplyDeletions(db);
 
         var recorder = new LossRecorder(_oldTeams, time);
         await TryCommitOrWarn(
@@ -65,31 +72,94 @@ internal sealed class RevocationReplay
     private static async Task<bool> TryEndSessions(InterviewDb db) => await db.SignIns.ExecuteDeleteAsync() > 0;
 
     private Task Read(string subject, Func<InterviewDb, Task<List<Revocation>>> read) =>
-        ReadOrWarn(subject, async db => _revocations.AddRange(await read(db)));
+        ReadSubject(subject, async db => _revocations.AddRange(await read(db)));
 
-    private async Task ReadOrWarn(string subject, Func<InterviewDb, Task> read)
+    private async Task ReadSubject(string subject, Func<InterviewDb, Task> read)
+    {
+        _subjects.Add(subject);
+        if (!await TryRead(read))
+        {
+            _unreadSubjects.Add(subject);
+        }
+    }
+
+    private async Task<bool> TryRead(Func<InterviewDb, Task> read)
     {
         try
         {
             await using var db = _database.Open();
             await read(db);
+            return true;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
             // Damaged data can fail in any way, and must never prevent a restore.
+            return false;
+        }
+    }
+
+    private async Task WarnAboutUnreadChanges(InterviewDb restored)
+    {
+        if (await IsOldDatabaseUnrelated(restored))
+        {
+            _warnings.Add("The old database was new, and isn't the one that this backup was taken from.");
+            _unreadSubjects.UnionWith(_subjects);
+        }
+
+        foreach (var subject in _subjects.Where(_unreadSubjects.Contains))
+        {
             _warnings.Add($"Couldn't read {subject} from the old database. Repeat any changes since the backup.");
+        }
+    }
+
+    /// <summary>After a lost volume, the app creates a database that knows nothing about the site's past.</summary>
+    private async Task<bool> IsOldDatabaseUnrelated(InterviewDb restored)
+    {
+        if (_oldOrigin is null)
+        {
+            return _wasUnused;
+        }
+
+        var origin = await DatabaseOrigin.Find(restored);
+        return origin?.Id != _oldOrigin.Id;
+    }
+
+    private async Task ReapplyDeletions(InterviewDb db)
+    {
+        List<Revocation> missing = [];
+        await TryCommitOrWarn(db, "repeat the deletions", async () => missing = await _deletions.ListMissing(db));
+        await Reapply(db, missing);
+
+        if (_deletions.NeedsLog && !await db.HasDataFormat(DeletionLog.DataFormat))
+        {
+            _warnings.Add("The backup is from an earlier release, so it can't keep the deletion log. If you restore "
+                + "another backup later, deleted notes, questions, and mock interviews can come back.");
+        }
+    }
+
+    private async Task Reapply(InterviewDb db, List<Revocation> revocations)
+    {
+        foreach (var revocation in revocations)
+        {
+            var wasNecessary = false;
+            var isCommitted = await TryCommitOrWarn(
+                db, $"reapply {revocation.Description}", async () => wasNecessary = await revocation.Apply(db));
+            if (isCommitted && wasNecessary)
+            {
+                _reapplied.Add(revocation.Description);
+            }
         }
     }
 
     private async Task<bool> TryCommitOrWarn(InterviewDb db, string action, Func<Task> write)
     {
-        // Few writes need a newer column, and adding one is slow, so only the second try does.
+        // Few writes need a newer table or column, and adding one is slow, so only the second try does.
         if (await TryCommit(db, write) is not { } reason)
         {
             return true;
         }
 
-        if (await TryCommit(db, () => PendingColumns.AddTemporarily(db, write)) is null)
+        if (await TryCommit(db, () => PendingSchema.AddTemporarily(db, write)) is null)
         {
             return true;
         }

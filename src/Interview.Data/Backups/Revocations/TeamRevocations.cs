@@ -6,31 +6,23 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;
 
-/// <summary>Replays the audit entries about access and deletions that a backup lacks.</summary>
+/// <summary>Replays the audit entries about members and links that a backup lacks.</summary>
 /// <param name="members">The members in the old database, by team and user.</param>
 /// <param name="linkHashes">The links of its candidates and assessments, by their IDs.</param>
 internal sealed class TeamRevocations(
     Dictionary<(Guid Team, Guid User), MemberRow> members, Dictionary<Guid, string?> linkHashes)
 {
-    private static readonly Dictionary<TeamAction, Func<InterviewDb, Guid, Task>> Removals = new()
-    {
-        [TeamAction.WithdrewKey] = RevokeKey,
-        [TeamAction.DeletedCandidate] = DeleteCandidate,
-        [TeamAction.RemovedWebhook] = (db, id) => db.Webhooks.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAction.RemovedJoinRule] = (db, id) => db.JoinRules.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAction.WithdrewReport] = (db, id) => db.ReportLinks.Where(row => row.Id == id).ExecuteDeleteAsync(),
-        [TeamAction.WithdrewInvitation] = (db, id) =>
-            db.MemberInvitations.Where(row => row.Id == id).ExecuteDeleteAsync(),
-    };
-
     private static readonly List<TeamAction> ReplayedActions =
     [
-        .. Removals.Keys,
         TeamAction.Joined, TeamAction.ChangedRole, TeamAction.GaveAssessments, TeamAction.RemovedMember,
         TeamAction.WithdrewCandidate,
         TeamAction.RenewedInvitation,
         TeamAction.ChangedPublicLink,
         TeamAction.AskedForDeletion,
+
+        // These entries are only copied. The deletion log repeats what they did.
+        TeamAction.DeletedCandidate, TeamAction.WithdrewInvitation, TeamAction.RemovedJoinRule,
+        TeamAction.WithdrewReport, TeamAction.WithdrewKey, TeamAction.RemovedWebhook,
     ];
 
     public static async Task<List<Revocation>> Read(InterviewDb old)
@@ -52,21 +44,6 @@ internal sealed class TeamRevocations(
         ];
     }
 
-    private static async Task RevokeKey(InterviewDb db, Guid id)
-    {
-        await db.ApiKeys.Where(row => row.Id == id)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
-        await db.Webhooks.Where(row => row.Id == id).ExecuteDeleteAsync();
-    }
-
-    private static async Task DeleteCandidate(InterviewDb db, Guid id)
-    {
-        if (await db.Candidates.SingleOrDefaultAsync(row => row.Id == id) is { } candidate)
-        {
-            await CandidateData.Erase(db, candidate);
-        }
-    }
-
     private MemberRow? FindMember(AuditEntryRow entry) =>
         members.GetValueOrDefault((entry.OrganizationId, entry.Subject));
 
@@ -79,22 +56,32 @@ internal sealed class TeamRevocations(
             return false;
         }
 
-        var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
-        var linkHash = linkHashes.GetValueOrDefault(entry.Subject);
-        await (entry.Act switch
-        {
-            TeamAction.Joined or TeamAction.ChangedRole or TeamAction.GaveAssessments or TeamAction.RemovedMember =>
-                UpdateMember(db, entry),
-            TeamAction.WithdrewCandidate or TeamAction.RenewedInvitation or TeamAction.AskedForDeletion =>
-                InvitationStore.Apply(db, candidate, entry.At, invitation => invitation.Replay(entry, linkHash)),
-            TeamAction.ChangedPublicLink => db.Assessments.Where(row => row.Id == entry.Subject)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenKeyHash, linkHash)),
-            _ => Removals[entry.Act](db, entry.Subject),
-        });
+        var wasRepeated = await TryRepeat(db, entry);
 
         // The entry also keeps a removed member from rejoining through the company's sign-in.
         db.AuditEntries.Add(entry);
-        return true;
+        return wasRepeated;
+    }
+
+    private async Task<bool> TryRepeat(InterviewDb db, AuditEntryRow entry)
+    {
+        var linkHash = linkHashes.GetValueOrDefault(entry.Subject);
+        switch (entry.Act)
+        {
+            case TeamAction.Joined or TeamAction.ChangedRole or TeamAction.GaveAssessments or TeamAction.RemovedMember:
+                await UpdateMember(db, entry);
+                return true;
+            case TeamAction.WithdrewCandidate or TeamAction.RenewedInvitation or TeamAction.AskedForDeletion:
+                var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
+                await InvitationStore.Apply(db, candidate, entry.At, invitation => invitation.Replay(entry, linkHash));
+                return true;
+            case TeamAction.ChangedPublicLink:
+                await db.Assessments.Where(row => row.Id == entry.Subject)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenKeyHash, linkHash));
+                return true;
+            default:
+                return false;
+        }
     }
 
     /// <summary>Restores a user's most recent membership, or removes the user if they had none.</summary>

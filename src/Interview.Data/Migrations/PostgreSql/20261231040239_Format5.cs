@@ -113,38 +113,5 @@ namespace Interview.Data.Migrations.PostgreSql
                 column: "key",
                 unique: true);
         }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "heartbeats");
-
-            migrationBuilder.DropTable(
-                name: "scorecards");
-
-            migrationBuilder.DropTable(
-                name: "live_interviews");
-
-            migrationBuilder.DropIndex(
-                name: "ix_candidates_published_status_assessment_id",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "paused_seconds",
-                table: "sessions");
-
-            migrationBuilder.DropColumn(
-                name: "lacks_reserved_questions",
-                table: "organizations");
-
-            migrationBuilder.DropColumn(
-                name: "reopened_minutes",
-                table: "candidates");
-
-            migrationBuilder.DropColumn(
-                name: "is_interview_only",
-                table: "assessments");
-        }
     }
 }

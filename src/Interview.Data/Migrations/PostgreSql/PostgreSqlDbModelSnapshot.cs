@@ -748,6 +748,23 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("corrections");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("CreatedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("created_at");
+
+                    b.HasKey("Id")
+                        .HasName("pk_database_origins");
+
+                    b.ToTable("database_origins");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
                 {
                     b.Property<Guid>("CandidateId")
@@ -780,6 +797,39 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasName("pk_decisions");
 
                     b.ToTable("decisions");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("At")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("at");
+
+                    b.Property<string>("Item")
+                        .HasColumnType("text")
+                        .HasColumnName("item");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("kind");
+
+                    b.Property<Guid>("Subject")
+                        .HasColumnType("uuid")
+                        .HasColumnName("subject");
+
+                    b.HasKey("Id")
+                        .HasName("pk_deletions");
+
+                    b.HasIndex("Subject")
+                        .HasDatabaseName("ix_deletions_subject");
+
+                    b.ToTable("deletions");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
@@ -2378,6 +2428,56 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("settings");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Answers")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("answers");
+
+                    b.Property<DateTimeOffset>("ChangedAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("changed_at");
+
+                    b.Property<string>("Curveball")
+                        .HasColumnType("text")
+                        .HasColumnName("curveball");
+
+                    b.Property<DateOnly?>("FinishedOn")
+                        .HasColumnType("date")
+                        .HasColumnName("finished_on");
+
+                    b.Property<int>("Number")
+                        .HasColumnType("integer")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Topic")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("topic");
+
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("user_id");
+
+                    b.Property<int>("Version")
+                        .HasColumnType("integer")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id")
+                        .HasName("pk_short_interviews");
+
+                    b.HasIndex("UserId", "Topic", "Number")
+                        .HasDatabaseName("ix_short_interviews_user_id_topic_number");
+
+                    b.ToTable("short_interviews");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -3120,6 +3220,16 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Restrict)
                         .IsRequired()
                         .HasConstraintName("fk_settings_users_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_short_interviews_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>

@@ -743,6 +743,23 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("corrections");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.DatabaseOriginRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("CreatedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("created_at");
+
+                    b.HasKey("Id")
+                        .HasName("pk_database_origins");
+
+                    b.ToTable("database_origins");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.DecisionRow", b =>
                 {
                     b.Property<Guid>("CandidateId")
@@ -775,6 +792,39 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasName("pk_decisions");
 
                     b.ToTable("decisions");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.DeletionRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.Property<string>("Item")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("item");
+
+                    b.Property<string>("Kind")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("kind");
+
+                    b.Property<Guid>("Subject")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("subject");
+
+                    b.HasKey("Id")
+                        .HasName("pk_deletions");
+
+                    b.HasIndex("Subject")
+                        .HasDatabaseName("ix_deletions_subject");
+
+                    b.ToTable("deletions");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.DeliveryRow", b =>
@@ -2373,6 +2423,56 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("settings");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<string>("Answers")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("answers");
+
+                    b.Property<long>("ChangedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("changed_at");
+
+                    b.Property<string>("Curveball")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("curveball");
+
+                    b.Property<DateOnly?>("FinishedOn")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("finished_on");
+
+                    b.Property<int>("Number")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("number");
+
+                    b.Property<string>("Topic")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("topic");
+
+                    b.Property<Guid>("UserId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("user_id");
+
+                    b.Property<int>("Version")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("version");
+
+                    b.HasKey("Id")
+                        .HasName("pk_short_interviews");
+
+                    b.HasIndex("UserId", "Topic", "Number")
+                        .HasDatabaseName("ix_short_interviews_user_id_topic_number");
+
+                    b.ToTable("short_interviews");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -3113,6 +3213,16 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Restrict)
                         .IsRequired()
                         .HasConstraintName("fk_settings_users_user_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.ShortInterviewRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.UserRow", null)
+                        .WithMany()
+                        .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_short_interviews_users_user_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.SignInRow", b =>

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
@@ -27,6 +28,8 @@ public sealed class CandidateApplications
         await db.LockUser(user);
         await EmailQueue.DeleteForBrowser(db, user);
         var rows = db.Candidates.Where(row => row.BrowserId == user);
+        var candidates = await rows.Select(row => row.Id).ToListAsync();
+        await DeletionLog.AddRange(db, DeletionKind.CandidateIdentity, candidates, now);
         await InvitationStore.Apply(db, rows, now, invitation => invitation.Anonymize());
     }
 

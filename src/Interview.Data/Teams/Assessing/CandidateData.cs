@@ -1,5 +1,6 @@
 using Interview.Data.Accounts;
 using Interview.Data.Code;
+using Interview.Data.Deletions;
 using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
@@ -123,6 +124,7 @@ public sealed class CandidateData
         }
 
         await Erase(db, row);
+        await DeletionLog.Add(db, DeletionKind.Candidate, row.Id, now);
     }
 
     /// <summary>Deletes a candidate without keeping anything for statistics.</summary>

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
@@ -110,6 +111,7 @@ public sealed class ApiKeys
 
         await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
+        await DeletionLog.Add(work.Db, DeletionKind.ApiKey, key, work.Now);
         await work.WriteAuditEntry(TeamAction.WithdrewKey, key, name);
         return TeamOutcome.Succeeded;
     }

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -19,12 +20,13 @@ internal static class SuspendedKeys
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));
 
     /// <summary>Revokes the suspended keys of a user who's being deleted, which would otherwise reactivate.</summary>
-    public static async Task Withdraw(InterviewDb db, Guid maker)
+    public static async Task Withdraw(InterviewDb db, Guid maker, DateTimeOffset now)
     {
         var keys =
             await QueryCreationEntries(db).Where(made => made.By == maker).Select(made => made.Subject).ToListAsync();
         await db.ApiKeys.Where(row => keys.Contains(row.Id))
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await db.Webhooks.Where(row => keys.Contains(row.Id)).ExecuteDeleteAsync();
+        await DeletionLog.AddRange(db, DeletionKind.ApiKey, keys, now);
     }
 }

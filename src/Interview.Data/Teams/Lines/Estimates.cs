@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
@@ -84,6 +85,7 @@ public sealed class Estimates
             await work.Db.Estimates.Where(
                 estimateRow => estimateRow.AssessmentId == assessment && estimateRow.MemberId == user)
                 .ExecuteDeleteAsync();
+            await DeletionLog.Add(work.Db, DeletionKind.Estimates, assessment, work.Now, item: user.ToString());
             return TeamOutcome.Succeeded;
         }, cancel);
 

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Microsoft.AspNetCore.Identity;
@@ -69,9 +70,10 @@ public sealed class JoinRules
             }
 
             await work.Lock();
-            await QueryForTeam(work)
-                .Where(row => row.Provider == provider && row.Domain == domain)
-                .ExecuteDeleteAsync();
+            var replaced = QueryForTeam(work).Where(row => row.Provider == provider && row.Domain == domain);
+            var replacedIds = await replaced.Select(row => row.Id).ToListAsync();
+            await replaced.ExecuteDeleteAsync();
+            await DeletionLog.AddRange(work.Db, DeletionKind.JoinRule, replacedIds, work.Now);
             var rule = new JoinRuleRow
             {
                 Id = Guid.CreateVersion7(work.Now),
@@ -163,6 +165,7 @@ public sealed class JoinRules
             return TeamOutcome.NotFound;
         }
 
+        await DeletionLog.Add(work.Db, DeletionKind.JoinRule, rule, work.Now);
         await work.WriteAuditEntry(TeamAction.RemovedJoinRule, rule, domain);
         return TeamOutcome.Succeeded;
     }

@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Writing;
@@ -226,6 +227,7 @@ public sealed class Organizations
                 return TeamOutcome.NotFound;
             }
 
+            await DeletionLog.Add(work.Db, DeletionKind.MemberInvitation, invitation, work.Now);
             await work.WriteAuditEntry(TeamAction.WithdrewInvitation, invitation);
             return TeamOutcome.Succeeded;
         }, cancel);

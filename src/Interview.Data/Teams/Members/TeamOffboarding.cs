@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Data.Deletions;
 using Interview.Data.Drafts;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
@@ -86,7 +87,7 @@ internal static class TeamOffboarding
     /// Removes a user from all organizations. If one loses its last owner, its highest-ranking member is promoted. If
     /// it loses its last member, it's deleted, because no one could reach its candidate data.
     /// </summary>
-    public static async Task LeaveAll(InterviewDb db, Guid member)
+    public static async Task LeaveAll(InterviewDb db, Guid member, DateTimeOffset now)
     {
         var left = await db.Members
             .Where(row => row.UserId == member).Select(row => row.OrganizationId).ToListAsync();
@@ -98,6 +99,7 @@ internal static class TeamOffboarding
             if (others.Count == 0)
             {
                 await DeleteOrganization(db, organization);
+                await DeletionLog.Add(db, DeletionKind.Team, organization, now);
             }
             else if (!others.Exists(row => row.Role == TeamRole.Owner))
             {
@@ -107,27 +109,8 @@ internal static class TeamOffboarding
         }
     }
 
-    /// <summary>Deletes invitations so that a later role can't revive them, and notifies open rooms.</summary>
-    private static async Task RevokeLostAccess(InterviewDb db, Guid organization, Guid member)
-    {
-        var backed = QueryAuthorizedInvitations(db);
-        await db.MemberInvitations
-            .Where(
-                row => row.OrganizationId == organization && !backed.Any(invitationRow => invitationRow.Id == row.Id))
-            .ExecuteDeleteAsync();
-        await MockSeats.NotifyRooms(db, db.MockSessions.Where(
-            row => row.InterviewerId == member
-                && db.CandidateInterviews.Any(interviewRow => interviewRow.SessionId == row.Id)));
-    }
-
-    private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid organization, Guid member) =>
-        db.Members.Where(row => row.OrganizationId == organization && row.UserId == member);
-
-    private static List<TeamRole> ListRolesWith(TeamRight right) =>
-        [.. Enum.GetValues<TeamRole>().Where(role => role.Allows(right))];
-
     /// <summary>Deletes an organization with its candidates, questions, and all other data.</summary>
-    private static async Task DeleteOrganization(InterviewDb db, Guid organization)
+    public static async Task DeleteOrganization(InterviewDb db, Guid organization)
     {
         await FirstTeamCreator.Preserve(db);
         var assessments = db.Assessments.Where(row => row.OrganizationId == organization);
@@ -154,4 +137,23 @@ internal static class TeamOffboarding
         await assessments.ExecuteDeleteAsync();
         await db.Organizations.Where(row => row.Id == organization).ExecuteDeleteAsync();
     }
+
+    /// <summary>Deletes invitations so that a later role can't revive them, and notifies open rooms.</summary>
+    private static async Task RevokeLostAccess(InterviewDb db, Guid organization, Guid member)
+    {
+        var backed = QueryAuthorizedInvitations(db);
+        await db.MemberInvitations
+            .Where(
+                row => row.OrganizationId == organization && !backed.Any(invitationRow => invitationRow.Id == row.Id))
+            .ExecuteDeleteAsync();
+        await MockSeats.NotifyRooms(db, db.MockSessions.Where(
+            row => row.InterviewerId == member
+                && db.CandidateInterviews.Any(interviewRow => interviewRow.SessionId == row.Id)));
+    }
+
+    private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid organization, Guid member) =>
+        db.Members.Where(row => row.OrganizationId == organization && row.UserId == member);
+
+    private static List<TeamRole> ListRolesWith(TeamRight right) =>
+        [.. Enum.GetValues<TeamRole>().Where(role => role.Allows(right))];
 }

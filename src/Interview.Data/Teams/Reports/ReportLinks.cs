@@ -1,3 +1,4 @@
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
@@ -126,6 +127,7 @@ public sealed class ReportLinks
             return TeamOutcome.NotFound;
         }
 
+        await DeletionLog.Add(work.Db, DeletionKind.ReportLink, link, work.Now);
         await work.WriteAuditEntry(
             TeamAction.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
         return TeamOutcome.Succeeded;

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -135,6 +136,7 @@ public sealed class WebhookEndpoints
             return TeamOutcome.NotFound;
         }
 
+        await DeletionLog.Add(work.Db, DeletionKind.Webhook, webhook, work.Now);
         await work.WriteAuditEntry(TeamAction.RemovedWebhook, webhook, new Uri(found.Address).Host);
         return TeamOutcome.Succeeded;
     }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Interview.Data;
 
 namespace Interview.Web.Site.Hosting;
@@ -17,12 +16,25 @@ internal sealed partial class DailyBackupService(
     /// <summary>Writes today's backup unless it exists. If that fails, all older backups stay.</summary>
     public async Task BackUpIfDue(CancellationToken cancel)
     {
-        var name = string.Create(CultureInfo.InvariantCulture, $"daily-{Time.GetUtcNow():yyyy-MM-dd}.{Extension}");
+        var name = $"{DailyBackupFiles.GetName(Time.GetUtcNow())}.{Extension}";
         var path = Path.Combine(settings.Folder, name);
         try
         {
             var folder = Directory.CreateDirectory(settings.Folder);
             DeleteAbandonedFiles(folder);
+            var creation = await DatabaseBackup.FindCreation(database);
+            var earlierBackups = creation is null ? [] : DailyBackupFiles.ListBefore(settings.Folder, creation.At);
+            if (earlierBackups.Count > 0)
+            {
+                DatabaseIsNew(earlierBackups[0].FullName);
+
+                // The newest backup is the one that an operator restores, so it must not be an empty one.
+                if (creation!.IsUnused)
+                {
+                    return;
+                }
+            }
+
             if (!File.Exists(path))
             {
                 // Nodes that share the folder can get here at the same time, so each writes its own file.
@@ -31,7 +43,7 @@ internal sealed partial class DailyBackupService(
                 BackupWritten(path);
             }
 
-            DeleteOldBackups(folder, name);
+            DeleteOldBackups(name, earlierBackups);
         }
         catch (Exception reason) when (
             reason is DatabaseUnavailableException or IOException or UnauthorizedAccessException)
@@ -47,12 +59,13 @@ internal sealed partial class DailyBackupService(
     /// <inheritdoc/>
     protected override void LogFailure(Exception reason) => BackupFailed(reason.Message);
 
-    private void DeleteOldBackups(DirectoryInfo folder, string todaysName)
+    private void DeleteOldBackups(string todaysName, List<FileInfo> earlierBackups)
     {
         // Today's file always stays, even if a wrong clock has left files with later dates.
-        var expired = folder.GetFiles($"daily-????-??-??.{Extension}")
-            .Where(file => file.Name != todaysName)
-            .OrderByDescending(file => file.Name, StringComparer.Ordinal)
+        // So do an earlier database's backups, which may be all that's left of it.
+        var expired = DailyBackupFiles.List(settings.Folder)
+            .Where(file => file.Extension == $".{Extension}" && file.Name != todaysName)
+            .ExceptBy(earlierBackups.Select(file => file.Name), file => file.Name, StringComparer.Ordinal)
             .Skip(settings.Keep - 1);
         foreach (var file in expired)
         {
@@ -72,6 +85,12 @@ internal sealed partial class DailyBackupService(
 
     [LoggerMessage(LogLevel.Information, "The daily backup is in {Path}.")]
     private partial void BackupWritten(string path);
+
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The database is newer than the backup {Path}, so it may have replaced a lost one. Older backups are kept.",
+        EventName = "DatabaseIsNew")]
+    private partial void DatabaseIsNew(string path);
 
     [LoggerMessage(LogLevel.Error, "The daily backup failed; retrying in an hour. {Reason}")]
     private partial void BackupFailed(string reason);

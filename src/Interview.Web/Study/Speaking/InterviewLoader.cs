@@ -25,7 +25,6 @@ internal sealed class InterviewLoader(
         var history = day is null ? [] : await interviews.ListForUser(day.User);
         var latest = history.Where(item => item.Topic == slug).MaxBy(item => item.Number) ?? new(slug, 0);
         var saved = latest.FinishedOn < day?.Date ? new ShortInterview(slug, latest.Number + 1) : latest;
-        var followUps = guide.Passages.SelectMany(passage => passage.FollowUps).ToList();
         var state = new InterviewState(bank.FindTopic(slug)!, guide, day, saved)
         {
             Opening = saved.Find(InterviewStep.Opening) is { } opening
@@ -34,7 +33,7 @@ internal sealed class InterviewLoader(
             Check = saved.Find(InterviewStep.Check) is { } check
                 ? bank.Questions.FirstOrDefault(question => question.ContentHash == check.Subject)
                 : PickCheck(slug, day),
-            FollowUp = followUps.Count == 0 ? null : followUps[saved.Number % followUps.Count],
+            FollowUp = PickFollowUp(guide, saved),
             Curveball = saved.Curveball is null ? null : picker.Find(saved.Curveball),
         };
 
@@ -56,6 +55,19 @@ internal sealed class InterviewLoader(
     private static int CountAnswers(DailyPlan? day, Question question) =>
         day?.Learner.Answers.Questions.GetValueOrDefault(question.Id) is { } history ? history.Reviews + 1 : 0;
 
+    private static GuidePassage? PickFollowUp(Guide guide, ShortInterview interview)
+    {
+        var followUps = guide.Passages.SelectMany(passage => passage.FollowUps).ToList();
+        if (followUps.Count == 0)
+        {
+            return null;
+        }
+
+        // Signing in can change an interview's number, but not a question that it has already asked.
+        var asked = interview.Find(InterviewStep.FollowUp)?.Subject;
+        return followUps.Find(followUp => followUp.Heading == asked) ?? followUps[interview.Number % followUps.Count];
+    }
+
     private Question? PickCheck(string topic, DailyPlan? day) => bank.Questions
         .Where(item => item.Topic == topic && item is ChoiceQuestion or NumericQuestion or TrueFalseQuestion)
         .MinBy(item => (CountAnswers(day, item), item.IsBackground, item.Run is null, item.Prompt.Plain.Length));
@@ -72,6 +84,6 @@ internal sealed class InterviewLoader(
             }
         }
 
-        await interviews.Save(day.User, interview with { FinishedOn = day.Date });
+        await interviews.TrySave(day.User, interview with { FinishedOn = day.Date });
     }
 }

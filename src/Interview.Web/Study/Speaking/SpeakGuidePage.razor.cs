@@ -97,9 +97,9 @@ public sealed partial class SpeakGuidePage(
 
     private async Task Save(ShortInterview interview)
     {
-        if (!await interviews.Save(await Context.EnsureVisitor(visitors), interview))
+        if (!await interviews.TrySave(await Context.EnsureVisitor(visitors), interview))
         {
-            _error = "We couldn't save your answer, because you've reached the storage limit for drafts.";
+            await Reload();
             return;
         }
 

@@ -2,6 +2,7 @@ using Interview.Data;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Site.Hosting;
 using Interview.Web.Tests.Hosting;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
@@ -17,6 +18,7 @@ public sealed class DailyBackupTests : IDisposable
     public DailyBackupTests()
     {
         File.WriteAllBytes(DatabaseFile, App.NewDatabase);
+        SetCreationTime(_time.GetUtcNow().AddYears(-1));
     }
 
     private string DatabaseFile => Path.Combine(_folder.FullName, "interview.db");
@@ -70,6 +72,36 @@ public sealed class DailyBackupTests : IDisposable
         Assert.StartsWith("The daily backup failed", _log.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_new_empty_database_is_not_backed_up_and_pushes_out_no_backup()
+    {
+        AddFile("daily-2020-02-28.db", daysOld: 2);
+        AddFile("daily-2020-02-29.db", daysOld: 1);
+        SetCreationTime(_time.GetUtcNow());
+
+        await BackUp(keep: 2);
+
+        Assert.Equal(["daily-2020-02-28.db", "daily-2020-02-29.db"], ListFiles());
+        Assert.StartsWith("The database is newer than the backup", _log.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_new_database_in_use_pushes_out_only_its_own_backups()
+    {
+        AddFile("daily-2020-02-29.db", daysOld: 0); // copied here today
+        AddFile("daily-2020-03-01.db", daysOld: 0);
+        SetCreationTime(_time.GetUtcNow().AddHours(1));
+        Execute("INSERT INTO users (id, created_at) VALUES ('a visitor', 0)");
+
+        for (var day = 0; day < 3; day++)
+        {
+            _time.Advance(TimeSpan.FromDays(1));
+            await BackUp(keep: 1);
+        }
+
+        Assert.Equal(["daily-2020-02-29.db", "daily-2020-03-01.db", "daily-2020-03-04.db"], ListFiles());
+    }
+
     [Theory]
     [InlineData("0")]
     [InlineData("two weeks")]
@@ -89,6 +121,18 @@ public sealed class DailyBackupTests : IDisposable
             _time,
             logging.CreateLogger<DailyBackupService>());
         await service.BackUpIfDue(TestContext.Current.CancellationToken);
+    }
+
+    private void SetCreationTime(DateTimeOffset time) =>
+        Execute($"UPDATE database_origins SET created_at = {time.ToUnixTimeMilliseconds()}");
+
+    private void Execute(string sql)
+    {
+        using var connection = new SqliteConnection($"Data Source={DatabaseFile};Pooling=false");
+        connection.Open();
+        using var command = connection.CreateCommand();
+        command.CommandText = sql;
+        command.ExecuteNonQuery();
     }
 
     private void AddFile(string name, int daysOld)

@@ -72,6 +72,26 @@ public sealed class OperatingPageTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_database_that_is_newer_than_its_backups_is_announced_until_they_are_moved()
+    {
+        var folder = Directory.CreateTempSubdirectory("interview-backups-");
+        var backup = Path.Combine(folder.FullName, "daily-2020-03-01.db");
+        await File.WriteAllTextAsync(backup, "", Cancel);
+        _app.Settings["Backups:Folder"] = folder.FullName;
+        var browser = await _app.OperatorsBrowser();
+
+        var before = await browser.Page(Page);
+        File.Delete(backup);
+        var after = await browser.Page(Page);
+        folder.Delete(recursive: true);
+
+        const string Warning = "The database is newer than its backups";
+        Assert.Equal(Warning, Texts(before, ".troubles strong")[0]);
+        Assert.Contains("daily-2020-03-01.db", Texts(before, ".troubles span")[0], StringComparison.Ordinal);
+        Assert.DoesNotContain(Warning, Texts(after, ".troubles strong"));
+    }
+
+    [Fact]
     public async Task Without_the_database_only_an_operator_gets_the_page()
     {
         var (browser, other) = (await _app.OperatorsBrowser(), _app.CreateClient());

@@ -9,6 +9,7 @@ using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Web.Study.Speaking;
 using Interview.Web.Study.Today;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -113,6 +114,24 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("You've seen the next one.", remark.Text, StringComparison.Ordinal);
         var announced = round.Session.Events.Add(new MockEvent(99, App.Now, remark.By, remark.Kind, remark.Text));
         Assert.False(RoundHistory.IsRepeated(Round.Of(Bank, round.Session with { Events = announced })!));
+    }
+
+    [Fact]
+    public async Task Signing_in_keeps_a_finished_interview_and_continues_the_visitors()
+    {
+        var email = await Browser.Register();
+        await Browser.CompleteInterview(Url, Bank, isCorrect: true);
+        App.Pass(days: 1);
+        using var visitor = App.CreateClient();
+        var before = await visitor.CompleteInterview(Url, Bank, isCorrect: false, until: "FollowUpRating");
+
+        using var signedIn = await visitor.SignIn(email);
+
+        var download = await visitor.GetStringAsync(new Uri("/account/data.json", UriKind.Relative), Cancel);
+        Assert.Equal(2, download.AsSpan().Count("FollowUp\\"));
+        var after = await visitor.Page(Url);
+        Assert.Equal("FollowUpRating", after.GetStep());
+        Assert.Equal(Text(before.QuerySelector("#follow-up")), Text(after.QuerySelector("#follow-up")));
     }
 
     [Fact]

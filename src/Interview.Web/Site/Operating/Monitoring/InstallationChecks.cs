@@ -1,5 +1,6 @@
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Site.Hosting;
 
 namespace Interview.Web.Site.Operating.Monitoring;
 
@@ -45,6 +46,25 @@ internal static class InstallationChecks
             yield return CreateWarning(
                 "PostgreSQL can run out of connections",
                 $"The nodes can open {connections}, but it accepts only {connectionLimit}.");
+        }
+    }
+
+    /// <summary>Reports a database that was created after some of the daily backups, as after a lost volume.</summary>
+    public static IEnumerable<SiteProblem> CheckBackups(BackupSettings? settings, DateTimeOffset? databaseCreatedAt)
+    {
+        if (settings is null || databaseCreatedAt is null)
+        {
+            yield break;
+        }
+
+        var earlierBackups = DailyBackupFiles.ListBefore(settings.Folder, databaseCreatedAt.Value);
+        if (earlierBackups.Count > 0)
+        {
+            yield return new(
+                "The database is newer than its backups",
+                $"It was created empty, after {earlierBackups[0].Name} was written. The site's data may be missing.",
+                "The database is new",
+                IsUrgent: true);
         }
     }
 

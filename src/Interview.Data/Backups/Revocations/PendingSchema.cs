@@ -8,17 +8,19 @@ using Microsoft.EntityFrameworkCore.Storage;
 namespace Interview.Data.Backups.Revocations;
 
 /// <summary>Lets this release's queries run on an earlier release's backup, without upgrading it.</summary>
-internal static class PendingColumns
+internal static class PendingSchema
 {
-    /// <summary>Adds the columns of pending migrations for the length of a write. Call it in a transaction.</summary>
+    /// <summary>
+    /// Adds the tables and columns of pending migrations for the length of a write. Call it in a transaction.
+    /// </summary>
     public static async Task AddTemporarily(InterviewDb db, Func<Task> write)
     {
         var assembly = db.GetService<IMigrationsAssembly>();
-        var columns = (await db.Database.GetPendingMigrationsAsync())
+        var additions = (await db.Database.GetPendingMigrationsAsync())
             .SelectMany(id => assembly.CreateMigration(assembly.Migrations[id], db.Database.ProviderName!).UpOperations)
-            .OfType<AddColumnOperation>()
+            .Where(operation => operation is CreateTableOperation or AddColumnOperation)
             .ToList();
-        foreach (var command in db.GetService<IMigrationsSqlGenerator>().Generate(columns))
+        foreach (var command in db.GetService<IMigrationsSqlGenerator>().Generate(additions))
         {
             await command.ExecuteNonQueryAsync(db.GetService<IRelationalConnection>());
         }
@@ -26,10 +28,21 @@ internal static class PendingColumns
         await write();
         await db.SaveChangesAsync();
 
-        // EF Core would rebuild a SQLite table, which it can't do in a transaction.
-        foreach (var sql in columns.Select(column => $"ALTER TABLE \"{column.Table}\" DROP COLUMN \"{column.Name}\""))
+        additions.Reverse();
+        foreach (var sql in additions.Select(GetDropSql))
         {
             await db.Database.ExecuteSqlRawAsync(sql);
         }
+    }
+
+    /// <summary>EF Core's own SQL would rebuild a SQLite table, which it can't do in a transaction.</summary>
+    private static string GetDropSql(MigrationOperation addition)
+    {
+        if (addition is AddColumnOperation column)
+        {
+            return $"ALTER TABLE \"{column.Table}\" DROP COLUMN \"{column.Name}\"";
+        }
+
+        return $"DROP TABLE \"{((CreateTableOperation)addition).Name}\"";
     }
 }

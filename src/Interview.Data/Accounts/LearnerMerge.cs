@@ -1,0 +1,64 @@
+using Interview.Data.Bookmarks;
+using Interview.Data.Drafts;
+using Interview.Data.Learning;
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Interview.Data.Partners;
+using Interview.Data.Plans;
+using Interview.Data.Teams.Assessing;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Accounts;
+
+/// <summary>Combines two learners' data when a visitor signs in, or when two accounts are merged.</summary>
+internal static class LearnerMerge
+{
+    /// <summary>
+    /// Moves a visitor's data into an account and deletes the visitor. Does nothing if the visitor has an account.
+    /// </summary>
+    public static async Task MergeVisitor(InterviewDb db, Guid visitor, Guid account, DateTimeOffset now)
+    {
+        await db.LockUser(visitor);
+        if (await db.Accounts.AnyAsync(other => other.Id == visitor))
+        {
+            return;
+        }
+
+        await MoveRows(db, visitor, account);
+        await db.Users.Where(user => user.Id == visitor).ExecuteDeleteAsync();
+        await MergeLog.AddFormerId(db, account, visitor, now);
+    }
+
+    /// <summary>Reassigns all of a learner's rows to an account.</summary>
+    public static async Task MoveRows(InterviewDb db, Guid visitor, Guid account)
+    {
+        await AnswerRevision.Update(db, account);
+        await PlanMerge.Combine(db, visitor, account);
+        await CopyUpcomingInterview(db, visitor, account);
+        await SavedItemStore.Merge(db, visitor, account);
+        await FormDrafts.Merge(db, visitor, account);
+        await InvitationStore.ReplaceVisitor(db, visitor, account);
+        await LearnerMatches.DeleteMatchesBetween(db, visitor, account);
+        await LearnerMocks.ReassignInterviewer(db, visitor, account);
+        foreach (var table in LearnerTables.All)
+        {
+            await table.Move(db, visitor, account);
+        }
+
+        await ShortInterviews.Renumber(db, account);
+    }
+
+    /// <summary>Copies the visitor's upcoming interview to an account that has none.</summary>
+    private static async Task CopyUpcomingInterview(InterviewDb db, Guid visitor, Guid account)
+    {
+        if (await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor)
+            is { Settings: { InterviewOn: { } date } named })
+        {
+            await db.Settings
+                .Where(row => row.UserId == account && row.Settings.InterviewOn == null)
+                .ExecuteUpdateAsync(rows => rows
+                    .SetProperty(row => row.Settings.InterviewOn, date)
+                    .SetProperty(row => row.Settings.Level, named.Level));
+        }
+    }
+}

@@ -1,0 +1,152 @@
+using Interview.Data.Accounts;
+using Interview.Data.Bookmarks;
+using Interview.Data.Deletions;
+using Interview.Data.Model;
+using Interview.Data.Questions;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Members;
+using Interview.Mocks.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Backups.Revocations;
+
+/// <summary>Deletes what an entry of the deletion log refers to.</summary>
+internal static class DeletedRows
+{
+    /// <summary>Repeats a deletion. Returns false if the database has nothing to delete.</summary>
+    /// <param name="survivingTeams">The teams that deleting a user must not take along.</param>
+    public static Task<bool> Delete(InterviewDb db, DeletionRow deletion, HashSet<Guid> survivingTeams)
+    {
+        var id = deletion.Subject;
+        return deletion.Kind switch
+        {
+            DeletionKind.User or DeletionKind.IdleVisitor => DeleteUser(db, deletion, survivingTeams),
+            DeletionKind.Note or DeletionKind.Bookmark => ClearSavedItem(db, deletion),
+            DeletionKind.Draft => Delete(db.Drafts.Where(row => row.UserId == id && row.Name == deletion.Item)),
+            DeletionKind.OwnQuestion => Delete(db.OwnQuestions.Where(row => row.Id == id)),
+            DeletionKind.UnusedPictures => OwnPictures.TryDeleteUnused(db, id),
+            DeletionKind.MockInterview => Delete(db.MockSessions.Where(row => row.Id == id)),
+            DeletionKind.InterviewerNotes =>
+                Delete(db.MockPapers.Where(row => row.SessionId == id && row.Paper == MockDocument.Private)),
+            DeletionKind.Team => DeleteTeam(db, id),
+            DeletionKind.Candidate => DeleteCandidate(db, id),
+            DeletionKind.CandidateIdentity => AnonymizeCandidate(db, deletion),
+            DeletionKind.Estimates => DeleteEstimates(db, id, Guid.Parse(deletion.Item!)),
+            DeletionKind.MemberInvitation => Delete(db.MemberInvitations.Where(row => row.Id == id)),
+            DeletionKind.JoinRule => Delete(db.JoinRules.Where(row => row.Id == id)),
+            DeletionKind.ReportLink => Delete(db.ReportLinks.Where(row => row.Id == id)),
+            DeletionKind.ApiKey => RevokeApiKey(db, id),
+            DeletionKind.Webhook => Delete(db.Webhooks.Where(row => row.Id == id)),
+            DeletionKind.Announcement => Delete(db.Announcements.Where(row => row.Id == id)),
+            _ => throw new ArgumentOutOfRangeException(nameof(deletion), deletion.Kind, "Unknown kind of deletion."),
+        };
+    }
+
+    private static async Task<bool> Delete<TRow>(IQueryable<TRow> rows) => await rows.ExecuteDeleteAsync() > 0;
+
+    private static async Task<bool> DeleteUser(InterviewDb db, DeletionRow deletion, HashSet<Guid> survivingTeams)
+    {
+        var user = deletion.Subject;
+        if (!await db.Users.AnyAsync(row => row.Id == user))
+        {
+            return false;
+        }
+
+        // A team may have passed to a member whose account is newer than the backup.
+        var teamsWithoutOthers = await db.Members
+            .Where(member => member.UserId == user)
+            .Select(member => member.OrganizationId)
+            .Where(team => !db.Members.Any(other => other.OrganizationId == team && other.UserId != user))
+            .ToListAsync();
+        if (survivingTeams.Overlaps(teamsWithoutOthers))
+        {
+            throw new InvalidOperationException("In the backup, they're the only member of a team that's in use.");
+        }
+
+        if (deletion.Kind == DeletionKind.User)
+        {
+            await UserActs.WithdrawAndDelete(db, user, deletion.At);
+        }
+        else
+        {
+            await LearnerTables.Delete(db, user, deletion.At);
+        }
+
+        return true;
+    }
+
+    private static async Task<bool> ClearSavedItem(InterviewDb db, DeletionRow deletion)
+    {
+        var item = db.KeptItems.Where(row => row.UserId == deletion.Subject && row.Item == deletion.Item);
+        int cleared;
+        if (deletion.Kind == DeletionKind.Note)
+        {
+            cleared = await item.Where(row => row.Note != null)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Note, (string?)null));
+        }
+        else
+        {
+            cleared = await item.Where(row => row.IsBookmarked)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsBookmarked, false));
+        }
+
+        await SavedItemStore.DeleteEmpty(item);
+        return cleared > 0;
+    }
+
+    private static async Task<bool> DeleteTeam(InterviewDb db, Guid team)
+    {
+        if (!await db.Organizations.AnyAsync(row => row.Id == team))
+        {
+            return false;
+        }
+
+        // The entries about members who left went with the team's audit log.
+        var members = await db.Members.Where(row => row.OrganizationId == team).Select(row => row.UserId).ToListAsync();
+        foreach (var member in members)
+        {
+            await TeamOffboarding.TryLeave(db, team, member);
+        }
+
+        await TeamOffboarding.DeleteOrganization(db, team);
+        return true;
+    }
+
+    private static async Task<bool> DeleteCandidate(InterviewDb db, Guid id)
+    {
+        var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.Id == id);
+        if (candidate is null)
+        {
+            return false;
+        }
+
+        await CandidateData.Erase(db, candidate);
+        return true;
+    }
+
+    /// <summary>Deleting their user isn't enough: a backup from before they started doesn't link the two.</summary>
+    private static async Task<bool> AnonymizeCandidate(InterviewDb db, DeletionRow deletion)
+    {
+        var candidate = db.Candidates.Where(row => row.Id == deletion.Subject);
+        if (!await candidate.AnyAsync(row => row.Name != null))
+        {
+            return false;
+        }
+
+        await db.Emails.Where(row => row.CandidateId == deletion.Subject).ExecuteDeleteAsync();
+        await InvitationStore.Apply(db, candidate, deletion.At, invitation => invitation.Anonymize());
+        return true;
+    }
+
+    private static Task<bool> DeleteEstimates(InterviewDb db, Guid assessment, Guid member) =>
+        Delete(db.Estimates.Where(row => row.AssessmentId == assessment && row.MemberId == member));
+
+    private static async Task<bool> RevokeApiKey(InterviewDb db, Guid id)
+    {
+        // A tracking system's connection shares its key's ID.
+        await db.Webhooks.Where(row => row.Id == id).ExecuteDeleteAsync();
+        var revoked = await db.ApiKeys.Where(row => row.Id == id && row.KeyHash != null)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
+        return revoked > 0;
+    }
+}

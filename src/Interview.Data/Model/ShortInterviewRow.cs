@@ -1,0 +1,28 @@
+namespace Interview.Data.Model;
+
+/// <summary>A ten-minute interview, finished or not.</summary>
+internal sealed record ShortInterviewRow
+{
+    public required Guid Id { get; init; }
+
+    public required Guid UserId { get; init; }
+
+    /// <summary>The topic's slug.</summary>
+    public required string Topic { get; init; }
+
+    /// <summary>How many of the user's interviews on the topic come before it.</summary>
+    public required int Number { get; init; }
+
+    /// <summary>The answers, as a JSON array.</summary>
+    public required string Answers { get; init; }
+
+    /// <summary>The curveball as JSON, or null until its result has been shown.</summary>
+    public required string? Curveball { get; init; }
+
+    public required DateOnly? FinishedOn { get; init; }
+
+    /// <summary>Incremented on each write, to detect a stale one.</summary>
+    public required int Version { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+}

@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Interview.Data.Drafts;
+using Interview.Data.Mocks;
+using Interview.Data.Model;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Startup;
+
+/// <summary>Moves the ten-minute interviews that data format 5 stored as drafts to their own table.</summary>
+/// <remarks>It runs at every startup, because an old node still writes such drafts during a rolling upgrade.</remarks>
+internal static class ShortInterviewDrafts
+{
+    public static async Task Move(InterviewDb db, CancellationToken cancel)
+    {
+        var drafts = db.Drafts.Where(row => EF.Functions.Like(row.Name, FormDrafts.InterviewPrefix + "%"));
+        foreach (var user in await drafts.Select(row => row.UserId).Distinct().ToListAsync(cancel))
+        {
+            await using var transaction = await db.Database.BeginTransactionAsync(cancel);
+            await db.LockUser(user);
+            await MoveForUser(db, user, drafts.Where(row => row.UserId == user), cancel);
+            await transaction.CommitAsync(cancel);
+            db.ChangeTracker.Clear();
+        }
+    }
+
+    private static async Task MoveForUser(
+        InterviewDb db, Guid user, IQueryable<DraftRow> drafts, CancellationToken cancel)
+    {
+        var moved = new List<string>();
+        foreach (var draft in await drafts.ToListAsync(cancel))
+        {
+            if (Parse(draft.Text) is { } interview)
+            {
+                db.ShortInterviews.Add(ShortInterviews.CreateRow(user, interview, draft.ChangedAt));
+                moved.Add(draft.Name);
+            }
+        }
+
+        await db.SaveChangesAsync(cancel);
+        await drafts.Where(row => moved.Contains(row.Name)).ExecuteDeleteAsync(cancel);
+        await ShortInterviews.Renumber(db, user);
+    }
+
+    /// <summary>Returns null for an ordinary draft. Before format 5, a form could have any name.</summary>
+    private static ShortInterview? Parse(string text)
+    {
+        try
+        {
+            var interview = JsonSerializer.Deserialize<ShortInterview>(text, ShortInterviews.JsonOptions);
+            return interview?.Topic is null ? null : interview;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,42 @@
+using System.Globalization;
+
+namespace Interview.Web.Site.Hosting;
+
+/// <summary>Names and finds the files of daily backups.</summary>
+internal static class DailyBackupFiles
+{
+    /// <summary>Returns the name of a day's backup, without an extension. Names sort by date.</summary>
+    public static string GetName(DateTimeOffset time) =>
+        string.Create(CultureInfo.InvariantCulture, $"daily-{time.UtcDateTime:yyyy-MM-dd}");
+
+    /// <summary>Lists the backups of either kind of database, newest first.</summary>
+    public static List<FileInfo> List(string folder)
+    {
+        var directory = new DirectoryInfo(folder);
+        if (!directory.Exists)
+        {
+            return [];
+        }
+
+        return directory.EnumerateFiles("daily-????-??-??.*", new EnumerationOptions { IgnoreInaccessible = true })
+            .Where(file => file.Extension is ".db" or ".dump")
+            .OrderByDescending(file => file.Name, StringComparer.Ordinal)
+            .ToList();
+    }
+
+    /// <summary>Lists the backups from before a database was created, newest first. They hold another one.</summary>
+    public static List<FileInfo> ListBefore(string folder, DateTimeOffset createdAt) =>
+        List(folder).FindAll(file => IsBefore(file, createdAt));
+
+    private static bool IsBefore(FileInfo file, DateTimeOffset time)
+    {
+        // Copying a file can change its timestamp, so that only decides within the day.
+        var order = string.CompareOrdinal(Path.GetFileNameWithoutExtension(file.Name), GetName(time));
+        if (order == 0)
+        {
+            return file.LastWriteTimeUtc < time.UtcDateTime;
+        }
+
+        return order < 0;
+    }
+}

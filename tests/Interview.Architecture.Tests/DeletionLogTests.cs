@@ -1,0 +1,34 @@
+namespace Interview.Architecture.Tests;
+
+/// <summary>A restore repeats only logged deletions, so code that deletes rows logs them, or says why not.</summary>
+public sealed class DeletionLogTests
+{
+    private static readonly string[] FilesWithoutLog =
+    [
+        // These move rows, or replace them with newer ones.
+        "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessages.cs", "DocumentVersions.cs",
+        "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
+        "NumericAnswerRepair.cs", "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
+        "ShortInterviewDrafts.cs", "TypedAnswers.cs",
+
+        // These delete rows along with a user, a member, or a candidate.
+        "CandidateInterviews.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
+        "LearnerTable.cs", "TrialRuns.cs",
+
+        // These delete rows that expire, or that were queued and are done.
+        "EmailQueue.cs", "IdempotentInvitations.cs", "MatchUpkeep.cs", "NotificationDigests.cs", "SignIns.cs",
+        "SiteStates.cs", "VisitorAccounts.cs", "WebhookEvents.cs",
+
+        // These are part of a restore.
+        "CredentialRevocations.cs", "RevocationReplay.cs", "TeamRevocations.cs",
+    ];
+
+    [Fact]
+    public void Code_that_deletes_rows_logs_the_deletion() => Repository.AssertNone(
+        from file in Repository.Files("src/Interview.Data", "*.cs")
+        let code = File.ReadAllText(file)
+        where code.Contains("ExecuteDeleteAsync", StringComparison.Ordinal)
+        where !code.Contains("DeletionKind", StringComparison.Ordinal)
+        where !FilesWithoutLog.Contains(Path.GetFileName(file), StringComparer.Ordinal)
+        select $"{Repository.Relative(file)}: call DeletionLog.Add, or list the file in {nameof(DeletionLogTests)}");
+}

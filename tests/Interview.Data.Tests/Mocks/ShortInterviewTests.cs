@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Interview.Data.Mocks;
+using Interview.Data.Tests.Accounts;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Mocks;
+
+public abstract class ShortInterviewTests(Database database)
+{
+    private const string Topic = "replication/quorum";
+
+    private ShortInterviews Interviews => database.Services.GetRequiredService<ShortInterviews>();
+
+    [Fact]
+    public async Task A_tab_cannot_overwrite_what_another_tab_saved()
+    {
+        var user = await database.Visitors.Create(Learner.Cancel);
+        Assert.True(await Interviews.TrySave(user, Create("First tab")));
+        Assert.False(await Interviews.TrySave(user, Create("Second tab")));
+        var loaded = Assert.Single(await List(user));
+
+        Assert.True(await Interviews.TrySave(user, loaded with { FinishedOn = new(2026, 3, 1) }));
+        Assert.False(await Interviews.TrySave(user, loaded with { Answers = [] }));
+
+        Assert.Equal("First tab", Assert.Single(Assert.Single(await List(user)).Answers).Text);
+    }
+
+    [Fact]
+    public async Task After_signing_in_an_unfinished_interview_comes_last()
+    {
+        var account = await Team.Account(database);
+        var visitor = await database.Visitors.Create(Learner.Cancel);
+        await Interviews.TrySave(account, Create("Unfinished"));
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        await Interviews.TrySave(visitor, Create("Finished") with { FinishedOn = new(2026, 3, 1) });
+
+        await database.SignIn(account, visitor);
+
+        Assert.Equal([(0, "Finished"), (1, "Unfinished")], await ListNumbered(account));
+    }
+
+    [Fact]
+    public async Task An_interview_that_an_old_node_stored_as_a_draft_is_added_at_the_next_startup()
+    {
+        var user = await database.Visitors.Create(Learner.Cancel);
+        await Interviews.TrySave(user, Create("New node"));
+        database.Clock.Advance(TimeSpan.FromMinutes(1));
+        const string Json = $$"""{"Topic":"{{Topic}}","Number":0,"Answers":[{"Step":"Opening","Text":"Old node"}]}""";
+        await database.Drafts.Write(user, $"interview:{Topic}:0", new(Json, 0), Learner.Cancel);
+        await database.Drafts.Write(user, "interview:form", new("""{"note":["A form"]}""", 0), Learner.Cancel);
+
+        await database.Services.PrepareInterviewDatabase(Learner.Cancel);
+        await database.Services.PrepareInterviewDatabase(Learner.Cancel);
+
+        Assert.Equal([(0, "New node"), (1, "Old node")], await ListNumbered(user));
+        Assert.NotEmpty((await database.Drafts.Find(user, "interview:form", Learner.Cancel)).Text);
+    }
+
+    private static ShortInterview Create(string text) =>
+        new(Topic, Number: 0) { Answers = [new(InterviewStep.Opening, Topic, text, IsMissed: false)] };
+
+    private Task<ImmutableArray<ShortInterview>> List(Guid user) => Interviews.ListForUser(user, Learner.Cancel);
+
+    private async Task<IEnumerable<(int, string)>> ListNumbered(Guid user) =>
+        (await List(user)).Select(interview => (interview.Number, interview.Answers[0].Text));
+}
+
+public sealed class ShortInterviewsOnSqlite(SqliteDatabase database)
+    : ShortInterviewTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class ShortInterviewsOnPostgreSql(PostgreSqlDatabase database)
+    : ShortInterviewTests(database), IClassFixture<PostgreSqlDatabase>;
