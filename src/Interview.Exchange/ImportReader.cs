@@ -53,7 +53,7 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
         var id = $"{module}/{name}";
         var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
         _files.Add(new ImportedFile(name, text) { Line = item.Line });
-        if (FileNames.IsIdentified(item))
+        if (FileNames.IsIdentified(item, module, name))
         {
             _identified.Add(name);
         }

@@ -94,6 +94,23 @@ public sealed class ExchangeTests : IDisposable
     }
 
     [Theory]
+    [InlineData("caching/basics", "queues/basics")]
+    [InlineData("租约-intro", "锁-intro")]
+    [InlineData(
+        "clocks/what-happens-to-a-lease-when-the-clock-of-its-holder-stops",
+        "clocks/what-happens-to-a-lease-when-the-clock-of-its-holder-jumps")]
+    public Task Different_ids_that_give_the_same_file_name_replace_nothing(string first, string second) =>
+        AssertBothAreKept(
+            $"---\nid: {first}\nkind: open\n---\n\nWhy renew?\n", $"---\nid: {second}\nkind: open\n---\n\nWhy wait?\n");
+
+    [Theory]
+    [InlineData("What failed?\n\n> lease expired", "What failed?\n\n> disk full")]
+    [InlineData("Steps:\n\n1. Read\n2. Write\n\nIs it safe?", "Steps:\n\n1. Read\n2. Write\n\nIs it fast?")]
+    [InlineData("Is it safe?\n\n1. Lock\n2. Write", "Is it safe?\n\n1. Lock\n2. Sleep")]
+    public Task Prompts_that_only_start_alike_replace_nothing(string first, string second) => AssertBothAreKept(
+        $"---\ntitle: Review\nkind: open\n---\n\n{first}\n", $"---\ntitle: Review\nkind: open\n---\n\n{second}\n");
+
+    [Theory]
     [InlineData("::Question 1::What ends? {=A lease ~A lock}", "::Question 1::What grows? {=A token ~A lock}")]
     [InlineData("Which is true? {=Leases end ~Locks end}", "Which is true? {=Tokens grow ~Tokens shrink}")]
     [InlineData("什么是租约? {}", "什么是锁? {}")]
@@ -159,5 +176,18 @@ public sealed class ExchangeTests : IDisposable
     {
         using var archive = ZipFile.OpenRead(Path.Combine(_folder.Path, file));
         return [.. archive.Entries.Select(entry => entry.FullName)];
+    }
+
+    private async Task AssertBothAreKept(string first, string second)
+    {
+        _folder.Write("first.md", first).Write("second.md", second);
+        var module = Path.Combine(_folder.Path, "questions", "clocks");
+
+        await Cli.Run(_folder.Path, "import", "first.md", "--to", module);
+        await Cli.Run(_folder.Path, "import", "second.md", "--to", module, "--replace");
+        Assert.Equal(2, Directory.GetFiles(module).Length);
+
+        await Cli.Run(_folder.Path, "import", "second.md", "--to", module, "--replace");
+        Assert.Equal(2, Directory.GetFiles(module).Length);
     }
 }

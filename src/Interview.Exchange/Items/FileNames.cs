@@ -18,9 +18,21 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         : Slugify(BankText.GetTitle(item)) is { Length: > 0 } title ? title
         : "question");
 
-    /// <summary>Determines whether an ID is stable across files, unlike a counter such as <c>q1</c>.</summary>
-    public static bool IsIdentified(Item item) => FromId(item).Length > 0
-        && (item.File is not null || item.Id.Contains('/', StringComparison.Ordinal) || !item.Id.Any(char.IsDigit));
+    /// <summary>Determines whether a question's ID alone says that it's the module's file of that name.</summary>
+    /// <remarks>Different IDs can give the same name: it drops the module, most symbols, and a long ID's end.</remarks>
+    public static bool IsIdentified(Item item, string module, string name)
+    {
+        // The site's exports have random IDs, which are unique without their module.
+        var isRandom = Guid.TryParse(name, out _);
+        if (item.Id == $"{module}/{name}" || isRandom)
+        {
+            return true;
+        }
+
+        // Other programs count from q1 in every file.
+        var isCounter = item.File is null && item.Id.Any(char.IsDigit);
+        return !isCounter && item.Id.Replace('_', '-').Equals(name, StringComparison.OrdinalIgnoreCase);
+    }
 
     /// <summary>Reserves a name, appending a number if it's taken.</summary>
     public string Reserve(string name)

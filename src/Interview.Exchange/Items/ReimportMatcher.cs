@@ -20,7 +20,7 @@ internal sealed partial class ReimportMatcher
         (_existing, _identified, _names) = (existing, identified, new FileNames(existing.Keys.Concat(coming)));
         _unclaimed = existing.Where(file => !identified.Contains(file.Key))
             .OrderBy(file => file.Key.Length).ThenBy(file => file.Key, StringComparer.Ordinal)
-            .Select(file => (Name: file.Key, Asked: Asked(file.Value)))
+            .Select(file => (Name: file.Key, Asked: AskedText.Parse(file.Value)))
             .GroupBy(file => (Stem(file.Name), file.Asked.Prompt), file => (file.Name, file.Asked.Answers))
             .ToDictionary(files => files.Key, files => files.ToList());
     }
@@ -33,7 +33,7 @@ internal sealed partial class ReimportMatcher
             return file.Name;
         }
 
-        var (prompt, answers) = Asked(file.Text);
+        var (prompt, answers) = AskedText.Parse(file.Text);
         var similar = _unclaimed.GetValueOrDefault((Stem(file.Name), prompt), []);
         var same = similar.FindIndex(other => answers.Count(other.Answers.Contains) * 2 >= answers.Count);
         if (same < 0)
@@ -48,22 +48,6 @@ internal sealed partial class ReimportMatcher
 
     private static string Stem(string name) => NumbersRegex().Replace(name, "");
 
-    // What authors add after an import doesn't count: keys, feedback, and sections.
-    private static (string Prompt, HashSet<string> Answers) Asked(string file)
-    {
-        var lines = file.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Skip(1).SkipWhile(line => line != "---").Skip(1)
-            .TakeWhile(line => !line.StartsWith("## ", StringComparison.Ordinal))
-            .ToList();
-        var prompt = lines.TakeWhile(line => !AnswerRegex().IsMatch(line)).Where(line => line[0] != '>');
-        var answers = lines.Where(line => AnswerRegex().IsMatch(line) && line.Any(char.IsLetterOrDigit))
-            .Select(line => AnswerRegex().Replace(line, ""));
-        return (string.Join(' ', prompt), answers.ToHashSet(StringComparer.Ordinal));
-    }
-
     [GeneratedRegex("(-[0-9]+)+$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex NumbersRegex();
-
-    [GeneratedRegex(@"^(- \[.\] |[0-9]+\. |\|)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex AnswerRegex();
 }
