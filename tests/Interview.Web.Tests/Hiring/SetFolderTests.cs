@@ -68,6 +68,21 @@ public sealed class SetFolderTests(SmallApp app)
     }
 
     [Fact]
+    public async Task A_copied_file_that_kept_the_id_does_not_replace_its_original()
+    {
+        var (member, team, own, set) = await Team();
+        var files = MarkdownFolder.Read(
+            new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), SetMarkdown.FileName).Files;
+        var copy = files[SetMarkdown.GetPath(own)].Replace("arrives twice", "is lost", StringComparison.Ordinal);
+
+        await Folders.Import(member.Id, team, Zip(files.Add("questions/copy.md", copy)), Cancel);
+
+        var questions = (await Items.ListForTeam(member.Id, team, Cancel))!.Select(item => item.Question).ToList();
+        Assert.Equal(2, questions.Count);
+        Assert.Equal("A refund arrives twice", questions.Single(question => question.Id == own).Title);
+    }
+
+    [Fact]
     public async Task What_cannot_be_read_is_named_with_its_file_and_nothing_is_saved()
     {
         var member = await Member.Register(app);

@@ -125,7 +125,9 @@ internal sealed class SetFolders(
 
         var (set, problem) = SetMarkdownParser.Parse(files[SetMarkdown.FileName]);
         var questions = new FolderQuestionReader(own, known);
-        foreach (var (path, text) in texts)
+
+        // The first file with an ID gets it, so a question's own file goes before any copy of it.
+        foreach (var (path, text) in texts.OrderByDescending(file => IsOriginal(file.Key, file.Value)))
         {
             cancel.ThrowIfCancellationRequested();
             questions.ReadFile(path, text);
@@ -137,5 +139,11 @@ internal sealed class SetFolders(
             ? null
             : new ImportedSet(set.Id, set.Title, draft, questions.Questions);
         return (read, problems);
+
+        bool IsOriginal(string path, string text)
+        {
+            var id = QuestionFileText.GetId(text.TrimStart());
+            return known.Contains(id) && path == SetMarkdown.GetPath(id);
+        }
     }
 }
