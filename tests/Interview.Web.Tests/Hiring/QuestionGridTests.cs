@@ -20,6 +20,7 @@ public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, I
 {
     private const string Header = "Question,A,B,Answer\n";
     private const string Lease = "Which of these locks expires?,A mutex,A lease,";
+    private const string Sibling = "Which of these locks renews?,A mutex,A lease,B";
     private const string Sheet = $"{Header}{Lease}B\nHow many nodes?,,,3";
 
     private readonly List<BunitContext> _tabs = [];
@@ -47,12 +48,46 @@ public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, I
     [InlineData($"{Lease}B\nWhy?,,,Because", "Unchanged New")]
     [InlineData($"{Lease}A", "Changed")]
     [InlineData($"{Lease}A\n{Lease}B", "New Unchanged")]
-    [InlineData("Which of those locks expires?,A mutex,A lease,B", "Changed")]
+    [InlineData("Which of those locks expires?,A mutex,A lease,B", "New")]
     [InlineData("Which of these locks blocks?,A mutex,A lease,A", "New")]
     [InlineData("Which of these locks expires?,Redlock,flock,A", "New")]
     [InlineData("How many zones?,,,3", "New")]
     public async Task A_row_updates_only_the_same_question(string rows, string statuses) => Assert.Equal(
         statuses, string.Join(' ', FindPreview(await Upload(Header + rows)).Rows.Select(row => row.Status)));
+
+    [Fact]
+    public async Task A_similar_question_is_added_by_default()
+    {
+        await Save(await Upload($"{Header}{Sibling}"));
+
+        Assert.Equal(
+            ["Which of these locks expires?", "How many nodes?", "Which of these locks renews?"],
+            await ListPrompts());
+    }
+
+    [Fact]
+    public async Task A_similar_question_is_replaced_on_request()
+    {
+        var url = await Upload($"{Header}{Sibling}");
+        var review = OpenReview(url);
+
+        await review.FindAll("button").Single(button => button.TextContent.Trim() == "Replace that question instead")
+            .ClickAsync(new());
+        await Save(url);
+
+        Assert.Equal(["Which of these locks renews?", "How many nodes?"], await ListPrompts());
+    }
+
+    [Fact]
+    public async Task A_file_with_the_id_of_a_question_updates_it_whatever_its_prompt()
+    {
+        var source = (await ListItems())[0].Question.Source
+            .Replace("Which of these locks expires?", "What ends by itself?", StringComparison.Ordinal);
+
+        await Save(await Upload(source, "edited.md"));
+
+        Assert.Equal(["What ends by itself?", "How many nodes?"], await ListPrompts());
+    }
 
     [Fact]
     public async Task Importing_again_updates_in_place_and_keeps_grid_edits()
@@ -138,7 +173,7 @@ public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, I
             .StartsWith(label, StringComparison.Ordinal))
         .ChangeAsync(new ChangeEventArgs { Value = value });
 
-    private IRenderedComponent<ItemList> OpenList()
+    private BunitContext OpenTab()
     {
         var context = new BunitContext();
         _tabs.Add(context);
@@ -146,16 +181,27 @@ public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, I
         context.Services.AddFallbackServiceProvider(app.Services);
         context.JSInterop.Mode = JSRuntimeMode.Loose;
         context.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-        var rendered = context.Render<ItemList>(
+        return context;
+    }
+
+    private IRenderedComponent<ImportReview> OpenReview(string url) => OpenTab().Render<ImportReview>(
+        parameters => parameters
+            .Add(review => review.Owner, _member.Id)
+            .Add(review => review.PreviewId, Guid.Parse(url.Split('/')[^1]))
+            .Add(review => review.Url, url));
+
+    private IRenderedComponent<ItemList> OpenList()
+    {
+        var rendered = OpenTab().Render<ItemList>(
             parameters => parameters.Add(list => list.TeamId, _team).Add(list => list.User, _member.Id));
         rendered.WaitForElement("tbody input");
         return rendered;
     }
 
-    private async Task<string> Upload(string sheet)
+    private async Task<string> Upload(string sheet, string fileName = "backend.csv")
     {
         using var upload =
-            await _member.Browser.Upload("backend.csv", Encoding.UTF8.GetBytes(sheet), $"/teams/{_team}/import");
+            await _member.Browser.Upload(fileName, Encoding.UTF8.GetBytes(sheet), $"/teams/{_team}/import");
         return upload.Target()!;
     }
 
@@ -163,6 +209,9 @@ public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, I
 
     private ImportPreview FindPreview(string url) =>
         app.Services.GetRequiredService<OwnQuestionImporter>().FindPreview(_member.Id, Guid.Parse(url.Split('/')[^1]))!;
+
+    private async Task<IEnumerable<string>> ListPrompts() =>
+        (await ListItems()).Select(item => item.Question.Prompt.Plain);
 
     private async Task<IReadOnlyList<TeamItem>> ListItems() =>
         (await app.Services.GetRequiredService<TeamItems>().ListForTeam(_member.Id, _team, Cancel))!;

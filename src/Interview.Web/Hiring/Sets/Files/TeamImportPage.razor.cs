@@ -114,8 +114,9 @@ public sealed partial class TeamImportPage
         var current = await Importer.QueueRead($"{User}", preview.File, Context.RequestAborted);
         foreach (var (row, fresh) in preview.Rows.Zip(current.Rows))
         {
-            if (row.Existing is { } existing && existing.ContentHash != fresh.Existing?.ContentHash)
+            if (row.Existing is { } existing && existing.ContentHash != fresh.Match?.Existing.ContentHash)
             {
+                row.Match = fresh.Match;
                 row.Existing = fresh.Existing;
                 row.Question = fresh.Question;
             }

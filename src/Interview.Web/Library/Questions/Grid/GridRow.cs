@@ -27,10 +27,19 @@ public sealed class GridRow(Question question)
     /// <summary>The team's question that importing this row updates, if any.</summary>
     internal Question? Existing { get; set; }
 
+    /// <summary>The ID that the imported file gives the question. Only an export has one that a team has.</summary>
+    internal string? IdInFile { get; init; }
+
+    /// <summary>The team's question that's the same or similar, whether or not this row updates it.</summary>
+    internal ImportMatch? Match { get; set; }
+
     /// <summary>The state of a saved question, or null in a preview.</summary>
     internal ItemState? State { get; set; }
 
     internal bool IsSelected { get; set; }
+
+    /// <summary>Whether the row adds a question, but could replace one instead.</summary>
+    internal bool IsSuggestion => Match is not null && Existing is null;
 
     internal bool IsChanged => Existing is not null && Existing.ContentHash != Question.ContentHash;
 
@@ -49,6 +58,13 @@ public sealed class GridRow(Question question)
 
     /// <summary>The status as it's written in a URL.</summary>
     internal string StatusKey => State?.ToString() ?? Status;
+
+    /// <summary>Makes the row update the question that it matched.</summary>
+    internal void AcceptMatch()
+    {
+        Existing = Match?.Existing;
+        Question = Match?.Updated ?? Original;
+    }
 
     /// <summary>Makes the row add a question instead of updating the one that it matched.</summary>
     internal void Unmatch()

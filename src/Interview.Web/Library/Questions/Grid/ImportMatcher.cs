@@ -8,27 +8,27 @@ using Interview.Web.Library.Questions.Own;
 
 namespace Interview.Web.Library.Questions.Grid;
 
-/// <summary>Pairs a file's rows with the team's questions that they update. The closest matches go first.</summary>
+/// <summary>
+/// Pairs a file's rows with the team's questions. A row updates one only if it has the same ID or the same prompt.
+/// </summary>
 internal sealed class ImportMatcher(OwnQuestions parser, IReadOnlyList<Question> existing, SheetLayout? layout)
 {
-    /// <summary>Unrelated questions share shorter answers, such as "True".</summary>
-    private const int MinDistinctiveLength = 12;
-
     private readonly HashSet<string> _matched = new(StringComparer.Ordinal);
     private readonly Dictionary<GridRow, Question?[]> _conversions = [];
 
     public void Match(IReadOnlyList<GridRow> rows, CancellationToken cancel)
     {
+        // Exact copies go first, so that a row that was copied with its ID can't take the place of its original.
         MatchBy(OwnQuestions.GetTextWithoutId, (_, _) => true);
         MatchBy(question => question.Prompt.Html + GetAnswers(question), (_, _) => true);
-        MatchBy(question => question.Prompt.Html, (a, b) => Overlap(ListOptions(a), ListOptions(b), 0.5));
-        MatchBy(GetAnswers, (a, b) => GetAnswers(a).Length >= MinDistinctiveLength && IsReworded(a, b));
-        MatchBy(question => question.Title, (a, b) => !IsUntitled(a) && IsReworded(a, b));
+        MatchById(rows, cancel);
+        MatchBy(question => question.Prompt.Html, ShareOptions);
+        SuggestSimilar(rows, cancel);
 
         void MatchBy(Func<Question, string> key, Func<Question, Question, bool> isSame)
         {
             var candidates = existing.ToLookup(key, StringComparer.Ordinal);
-            foreach (var row in rows.Where(row => row.Existing is null && _matched.Count < existing.Count))
+            foreach (var row in ListUnmatched(rows))
             {
                 cancel.ThrowIfCancellationRequested();
                 var matches = ListVersions(row).SelectMany(version => candidates[key(version)]
@@ -36,9 +36,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IReadOnlyList<Question>
                         && (version.Kind == row.Original.Kind || version.Kind == other.Kind)));
                 if (matches.FirstOrDefault() is { } match)
                 {
-                    _matched.Add(match.Id);
-                    row.Question = Merge(row, match);
-                    row.Existing = match;
+                    Update(row, match);
                 }
             }
         }
@@ -53,12 +51,55 @@ internal sealed class ImportMatcher(OwnQuestions parser, IReadOnlyList<Question>
     private static bool IsUntitled(Question question) =>
         question.Prompt.Plain.StartsWith(question.Title, StringComparison.Ordinal);
 
-    private static bool IsReworded(Question a, Question b) =>
-        Overlap(a.Prompt.Plain.Split(' '), b.Prompt.Plain.Split(' '), 0.75)
-        && (a is not ChoiceQuestion || b is not ChoiceQuestion || a.RightAnswer.Plain == b.RightAnswer.Plain);
+    /// <summary>Tells apart questions with a generic prompt, such as "Which of these is true?"</summary>
+    private static bool ShareOptions(Question a, Question b)
+    {
+        var first = ListOptions(a);
+        var second = ListOptions(b);
+        if (first.Length == 0 || second.Length == 0)
+        {
+            return true;
+        }
 
-    private static bool Overlap(string[] a, string[] b, double share) => a.Length == 0 || b.Length == 0
-        || a.Count(b.ToHashSet(StringComparer.OrdinalIgnoreCase).Contains) >= share * Math.Max(a.Length, b.Length);
+        var shared = first.Count(second.ToHashSet(StringComparer.OrdinalIgnoreCase).Contains);
+        return 2 * shared >= Math.Max(first.Length, second.Length);
+    }
+
+    private IEnumerable<GridRow> ListUnmatched(IReadOnlyList<GridRow> rows) =>
+        rows.Where(row => row.Match is null && _matched.Count < existing.Count);
+
+    private void MatchById(IReadOnlyList<GridRow> rows, CancellationToken cancel)
+    {
+        var byId = existing.ToDictionary(question => question.Id, StringComparer.Ordinal);
+        foreach (var row in ListUnmatched(rows))
+        {
+            cancel.ThrowIfCancellationRequested();
+            if (row.IdInFile is { } id && !_matched.Contains(id) && byId.TryGetValue(id, out var match))
+            {
+                Update(row, match);
+            }
+        }
+    }
+
+    private void SuggestSimilar(IReadOnlyList<GridRow> rows, CancellationToken cancel)
+    {
+        var finder = new SimilarQuestionFinder(existing.Where(question => !_matched.Contains(question.Id)));
+        foreach (var row in ListUnmatched(rows))
+        {
+            cancel.ThrowIfCancellationRequested();
+            if (finder.TakeClosest(row.Original) is { } similar)
+            {
+                row.Match = new ImportMatch(similar, Merge(row, similar));
+            }
+        }
+    }
+
+    private void Update(GridRow row, Question match)
+    {
+        _matched.Add(match.Id);
+        row.Match = new ImportMatch(match, Merge(row, match));
+        row.AcceptMatch();
+    }
 
     /// <summary>Lists the row as each kind, because the team may have changed its kind since the last import.</summary>
     private IEnumerable<Question> ListVersions(GridRow row)

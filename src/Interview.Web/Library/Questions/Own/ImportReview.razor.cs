@@ -60,6 +60,13 @@ public sealed partial class ImportReview
         }
     }
 
+    private string? Suggestions => _rows.Count(row => row.IsSuggestion) switch
+    {
+        0 => null,
+        1 => "1 is similar to a question that you have, and won't replace it unless you choose that.",
+        var count => $"{count} are similar to questions that you have, and won't replace them unless you choose that.",
+    };
+
     /// <inheritdoc/>
     protected override void OnInitialized()
     {
@@ -80,11 +87,24 @@ public sealed partial class ImportReview
         _ => role.ToString(),
     };
 
-    // Changed questions come first, because they overwrite something.
+    private static void ToggleMatch(GridRow row)
+    {
+        if (row.IsSuggestion)
+        {
+            row.AcceptMatch();
+        }
+        else
+        {
+            row.Unmatch();
+        }
+    }
+
+    // Changed questions come first, because they overwrite something. Suggestions are next, because they could.
     private void Show(ImportPreview? preview)
     {
         _preview = preview;
-        _rows = [.. (preview?.Rows ?? []).OrderBy(row => (!row.IsChanged, row.Existing is not null))];
+        var rows = preview?.Rows ?? [];
+        _rows = [.. rows.OrderBy(row => (!row.IsChanged, !row.IsSuggestion, row.Existing is not null))];
     }
 
     // The click goes through the circuit, so that the post can't overtake the last edit.

@@ -120,7 +120,8 @@ internal sealed class OwnQuestionImporter(
             read = file.Team is null ? AdaptForLearner(read, id, notes) : read;
             if (read.Question is { } question && seen.Add(ComputeHash(question)))
             {
-                questions.Add(new GridRow(question) { IsSelected = true });
+                var idInFile = $"{OwnQuestions.Module}/{imported.Name}";
+                questions.Add(new GridRow(question) { IsSelected = true, IdInFile = idInFile });
             }
             else
             {
