@@ -10,6 +10,9 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>Writes tables with no formula cells, so a spreadsheet can't execute a candidate's input.</summary>
 internal static class ExportTableWriter
 {
+    /// <summary>An Excel cell holds 32,767 characters.</summary>
+    private const int MaxCellLength = 32_000;
+
     private static readonly CsvWriterOptions Csv = new()
     {
         // Spreadsheets detect UTF-8 by its byte order mark.
@@ -54,14 +57,7 @@ internal static class ExportTableWriter
             sheet.ColumnWidth = Width;
             sheet.Row(1).Style.Font.Bold = true;
             sheet.SheetView.FreezeRows(1);
-            foreach (var (column, named) in table.Columns.Index())
-            {
-                sheet.Cell(1, column + 1).Value = named.Title;
-                foreach (var (row, cells) in table.Rows.Index())
-                {
-                    sheet.Cell(row + 2, column + 1).Value = ToCellValue(cells[column]);
-                }
-            }
+            WriteCells(sheet, table);
         }
 
         using var stream = new MemoryStream();
@@ -78,6 +74,45 @@ internal static class ExportTableWriter
                 .ToDictionary(StringComparer.Ordinal)),
             StringComparer.Ordinal),
         Json);
+
+    /// <summary>Text that's too long for a cell continues in columns after the table's own.</summary>
+    private static void WriteCells(IXLWorksheet sheet, ExportTable table)
+    {
+        var lastColumn = table.Columns.Length;
+        foreach (var (column, named) in table.Columns.Index())
+        {
+            sheet.Cell(1, column + 1).Value = named.Title;
+            var addedColumns = 0;
+            foreach (var (row, cells) in table.Rows.Index())
+            {
+                var parts = SplitCell(cells[column]).ToList();
+                sheet.Cell(row + 2, column + 1).Value = ToCellValue(parts[0]);
+                for (var part = 1; part < parts.Count; part++)
+                {
+                    sheet.Cell(1, lastColumn + part).Value = $"{named.Title} (continued)";
+                    sheet.Cell(row + 2, lastColumn + part).Value = ToCellValue(parts[part]);
+                }
+
+                addedColumns = Math.Max(addedColumns, parts.Count - 1);
+            }
+
+            lastColumn += addedColumns;
+        }
+    }
+
+    private static IEnumerable<object?> SplitCell(object? cell)
+    {
+        var rest = cell;
+        while (rest is string { Length: > MaxCellLength } text)
+        {
+            // Half of a surrogate pair isn't valid XML.
+            var end = char.IsLowSurrogate(text[MaxCellLength]) ? MaxCellLength - 1 : MaxCellLength;
+            yield return text[..end];
+            rest = text[end..];
+        }
+
+        yield return rest;
+    }
 
     /// <summary>A leading quote keeps a cell as text even after editing. It isn't part of the value.</summary>
     private static XLCellValue ToCellValue(object? cell) =>
