@@ -33,7 +33,7 @@ public enum SessionOutcome
     /// <summary>There are no more questions to ask or retry.</summary>
     NoQuestionsLeft,
 
-    /// <summary>The text exceeds <see cref="TypedAnswers.MaxTextLength"/>.</summary>
+    /// <summary>The text is longer than its kind of question allows.</summary>
     TextTooLong,
 }
 

@@ -24,6 +24,9 @@ public sealed class TypedAnswers
     /// <summary>The maximum length of a typed answer's draft, in characters.</summary>
     public const int MaxTextLength = 2 * OpenQuestion.MaxLength;
 
+    /// <summary>The maximum length of a typed number with its unit, in characters.</summary>
+    public const int MaxNumberLength = 40;
+
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _questions;
     private readonly SiteHeartbeat _heartbeat;
@@ -84,6 +87,12 @@ public sealed class TypedAnswers
                 return new(SessionOutcome.NotFound);
             }
 
+            // In an exam, saving it would replace the last answer that fit with one that can't count.
+            if (IsTooLong(asked.Question, draft.Text))
+            {
+                return new(SessionOutcome.TextTooLong);
+            }
+
             return new(SessionOutcome.Succeeded, await SaveDraft(db, asked, draft, submission, arrival));
         }, cancel);
     }
@@ -125,6 +134,15 @@ public sealed class TypedAnswers
             });
             return SessionOutcome.Succeeded;
         }, cancel);
+
+    private static bool IsTooLong(Question question, string text) => question switch
+    {
+        OpenQuestion => text.Length > OpenQuestion.MaxLength,
+        NumericQuestion => text.Length > MaxNumberLength,
+        PredictQuestion => text.Length > PredictQuestion.MaxLength,
+        ClozeQuestion => text.Split(ClozeQuestion.Separator).Any(gap => gap.Length > Gap.MaxLength),
+        _ => false,
+    };
 
     /// <summary>
     /// Saves text as the answer. Invalid text leaves the item unanswered, because the previous text was only partly

@@ -5,6 +5,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Interview.Practice;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Drafts;
@@ -40,6 +41,19 @@ public abstract class DraftTests(Database database)
 
         Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Certainty));
         Assert.Equal((null, new UncountedText("no idea", Late: null)), (unreadable.Answer, unreadable.Uncounted));
+    }
+
+    [Fact]
+    public async Task An_answer_that_is_too_long_is_refused_and_the_last_one_that_fit_counts()
+    {
+        var learner = await Start(QuizMode.Exam, Bank().Questions.OfType<OpenQuestion>().First());
+        var longest = new string('é', OpenQuestion.MaxLength);
+        await Type(learner, longest, basedOn: 0);
+
+        var refused = await Type(learner, longest + "!", basedOn: 1);
+
+        Assert.Equal(SessionOutcome.TextTooLong, refused.Outcome);
+        Assert.Equal(OpenQuestion.Submission("", longest), (await learner.GetSession()).Items[0].Answer?.Response);
     }
 
     [Fact]
@@ -125,16 +139,19 @@ public abstract class DraftTests(Database database)
     private static QuestionBank Bank([CallerFilePath] string thisFile = "") =>
         QuestionBank.Load(Path.GetFullPath("../../../Interview.Questions.Tests/Promises/Content", thisFile));
 
-    private Task<SessionCommandResult<Draft>> Type(Learner learner, string text, int basedOn) =>
-        Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), (_, typed) => typed, cancel: Cancel);
+    private static string ToSubmission(Question question, string typed) =>
+        question is OpenQuestion ? OpenQuestion.Submission("", typed) : typed;
 
-    private async Task<Learner> Start(QuizMode mode)
+    private Task<SessionCommandResult<Draft>> Type(Learner learner, string text, int basedOn) =>
+        Answers.Write(learner.User, learner.Session, 0, new Draft(text, basedOn), ToSubmission, cancel: Cancel);
+
+    private async Task<Learner> Start(QuizMode mode, Question? question = null)
     {
         var learner = await Learner.StartPractice(database);
         var quiz = Learner.FourQuestions(database) with
         {
             TimeLimit = Limit,
-            Sections = [new QuizSection("A", "Numbers", [database.Bank.Put(Number.Value)])],
+            Sections = [new QuizSection("A", "Numbers", [database.Bank.Put(question ?? Number.Value)])],
         };
         return learner.With(await database.Sessions.Start(learner.User, quiz, mode, asksCertainty: true, Cancel));
     }

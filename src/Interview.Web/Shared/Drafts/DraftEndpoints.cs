@@ -16,8 +16,11 @@ namespace Interview.Web.Shared.Drafts;
 /// <summary>The endpoints that save drafts of forms and answers.</summary>
 internal static class DraftEndpoints
 {
-    /// <summary>Fits the longest draft at up to six bytes per character in JSON.</summary>
-    public static readonly RequestSizeLimitAttribute SizeLimit = new(6L * FormDrafts.MaxTextLength);
+    /// <summary>Fits the longest answer or document at up to six bytes per character in JSON.</summary>
+    public static readonly RequestSizeLimitAttribute SizeLimit = new(3_000_000);
+
+    /// <summary>Fits the longest draft of a form in UTF-8, which is how browsers send it.</summary>
+    private static readonly RequestSizeLimitAttribute FormSizeLimit = new(3L * FormDrafts.MaxTextLength);
 
     // The text is only ever written into a page as an attribute, which the renderer encodes.
     private static readonly JsonSerializerOptions RelaxedJsonOptions =
@@ -29,7 +32,7 @@ internal static class DraftEndpoints
 
     public static void MapDrafts(this IEndpointRouteBuilder routes)
     {
-        routes.MapPut("/drafts/form", WriteForm).WithMetadata(SizeLimit);
+        routes.MapPut("/drafts/form", WriteForm).WithMetadata(FormSizeLimit);
         routes.MapPut("/drafts/answers/{session:guid}/{place:int}", WriteAnswer).WithMetadata(SizeLimit);
     }
 
@@ -97,6 +100,7 @@ internal static class DraftEndpoints
 
         var draft = new Draft(text, change.Number);
         var reader = CreateReader(text);
+        var isTooLong = false;
         var standing = await pending.Save((user, session, place), text, async receivedAt =>
         {
             if (!await check.IsValid())
@@ -105,8 +109,14 @@ internal static class DraftEndpoints
             }
 
             var result = await answers.Write(user, session, place, draft, reader, receivedAt);
+            isTooLong = result.Outcome == SessionOutcome.TextTooLong;
             return result.Value;
         });
+        if (isTooLong)
+        {
+            return DraftChange.TooLarge;
+        }
+
         return standing is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, standing, ToFields);
 
         object ToFields(string other) =>
