@@ -12,13 +12,14 @@ public sealed class FormDrafts
     public const int MaxNameLength = 300;
 
     /// <summary>The maximum length of a draft, in characters.</summary>
-    public const int MaxTextLength = 500_000;
+    /// <remarks>The largest form is a scorecard with the longest notes on each of 100 questions.</remarks>
+    public const int MaxTextLength = 6_000_000;
 
     /// <summary>A reserved name prefix: drafts that have it become ten-minute interviews at startup.</summary>
     public const string InterviewPrefix = "interview:";
 
     private const int MaxDrafts = 2_000;
-    private const int MaxTotalLength = 5_000_000;
+    private const int MaxTotalLength = 10_000_000;
 
     private static readonly TimeSpan RetentionPeriod = TimeSpan.FromDays(30);
 

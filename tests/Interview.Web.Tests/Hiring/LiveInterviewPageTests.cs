@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Http.Json;
 using Interview.Data.Teams;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
@@ -10,6 +12,9 @@ namespace Interview.Web.Tests.Hiring;
 
 public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<AppWithClock>
 {
+    private static readonly string LongestNotes =
+        string.Concat(Enumerable.Repeat("候选人解释了法定人数的重叠 é \"x\"\n", 2499)) + "The end".PadLeft(20, '.');
+
     private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
 
     private OpenQuestion Written => Bank.Questions.OfType<OpenQuestion>().First(open => open.Rubric.Length == 4);
@@ -36,6 +41,45 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         Assert.Contains("<b>Lost", await Read(owner.Browser, report), StringComparison.Ordinal);
         Assert.Contains("'=1+1", await Download(owner, $"{set}/scorecards.csv"), StringComparison.Ordinal);
         Assert.Matches("(?s)&lt;b&gt;Lost.*scores were downloaded", await Download(owner, $"{report}/file.html"));
+    }
+
+    [Fact]
+    public async Task Notes_of_fifty_thousand_characters_reach_the_report_and_every_export()
+    {
+        var owner = await Member.Register(app);
+        var set = await owner.Publishes(await owner.CreatesTeam(), Written.Id);
+        var interview = await Start(owner, set);
+        var posted = LongestNotes.ReplaceLineEndings("\r\n");
+
+        using var refused = await owner.Sends(
+            interview, "scorecard", ("Form.Notes[0]", posted + "!"), ("Form.Recommendation", "No"));
+        using var accepted = await owner.Sends(
+            interview, "scorecard", ("Form.Notes[0]", posted), ("Form.Recommendation", "No"));
+
+        Assert.Equal(posted + "!", (await refused.Page()).QuerySelector("#scorecard textarea")!.TextContent);
+        Assert.Equal(HttpStatusCode.Redirect, accepted.StatusCode);
+        var report = accepted.Target()!.Split('#')[0];
+        Assert.Contains(LongestNotes, await Read(owner.Browser, report), StringComparison.Ordinal);
+        string[] exports = [$"{set}/scorecards.json", $"{report}/file.html"];
+        foreach (var export in exports)
+        {
+            Assert.Contains("The end", await Download(owner, export), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task A_draft_holds_the_longest_notes_on_a_hundred_questions()
+    {
+        var owner = await Member.Register(app);
+        var fields = Enumerable.Range(0, 100)
+            .ToDictionary(place => $"Form.Notes[{place}]", _ => new[] { LongestNotes }, StringComparer.Ordinal);
+
+        using var saved = await owner.Browser.PutAsJsonAsync(
+            new Uri("/drafts/form?name=scorecard", UriKind.Relative),
+            new { fields, number = 0 },
+            TestContext.Current.CancellationToken);
+
+        Assert.Equal(HttpStatusCode.OK, saved.StatusCode);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Reports;
 public sealed class CandidateInterviews
 {
     /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
-    public const int MaxNotesLength = 4000;
+    public const int MaxNotesLength = 50_000;
 
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
