@@ -2,6 +2,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Errors;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Grading;
@@ -22,6 +23,11 @@ internal static class GradingEndpoints
         if (!Guid.TryParse(sent.Attempt, out var attempt) || sent.ToGrade() is not { } mark)
         {
             return TypedResults.NotFound();
+        }
+
+        if (mark.Comment?.Length > CandidateReviews.MaxCommentLength)
+        {
+            return new RefusalResult(TeamRefusals.DescribeForTeam(TeamOutcome.CommentTooLong), mark.Comment);
         }
 
         var next =

@@ -38,7 +38,7 @@ internal static class AssessmentReportEndpoints
         var outcome = await reviews.Submit(
             context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
         return outcome.RedirectOrNotFound(
-            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
+            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report", comment);
     }
 
     /// <summary>Handles the form from earlier releases. <see cref="DecisionCard"/> now handles its own posts.</summary>
@@ -59,7 +59,7 @@ internal static class AssessmentReportEndpoints
         var outcome = await decisions.Decide(
             context.GetMemberId(), organization, candidate, chosen, FormText.NormalizeLines(reason));
         return outcome.RedirectOrNotFound(
-            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report");
+            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report", reason);
     }
 
     private static async Task<IResult> DeleteCandidate(

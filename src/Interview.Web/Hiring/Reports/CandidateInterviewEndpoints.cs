@@ -88,7 +88,7 @@ internal static class CandidateInterviewEndpoints
     {
         var outcome = await interviews.Annotate(
             context.GetMemberId(), organization, candidate, session, FormText.NormalizeLines(notes));
-        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
+        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate), notes);
     }
 
     /// <summary>

@@ -9,6 +9,7 @@ using Interview.Web.Interviews.Coding;
 using Interview.Web.Interviews.Partners.Meeting;
 using Interview.Web.Interviews.Report;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Interviews.Room;
@@ -47,6 +48,12 @@ internal static class RoomCommandEndpoints
         var outcome = await sessions.Add(user, id, handler);
         if (outcome != MockOutcome.Succeeded)
         {
+            // Without the page's script, the browser has left the field that held the message.
+            if (move.Act == "say" && context.Request.Headers["Sec-Fetch-Mode"] == "navigate")
+            {
+                return new RefusalResult(MockRefusals.Describe(outcome), move.Text);
+            }
+
             return MockRefusals.ToConflict(outcome);
         }
 

@@ -1,7 +1,10 @@
 using Interview.Data.Mocks;
+using Interview.Mocks.Prompts;
+using Interview.Playback.Formatting;
 using Interview.Web.Interviews.Report;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Primitives;
@@ -39,6 +42,13 @@ internal static class RoundReviewEndpoints
             return TypedResults.NotFound();
         }
 
+        var reply = FormText.NormalizeLines(value);
+        if (act == "reply" && reply.Length > AiReviewParser.MaxLength)
+        {
+            return new RefusalResult(
+                $"A reply can have up to {Numbers.FormatCount(AiReviewParser.MaxLength)} characters.", reply);
+        }
+
         var mark = about ?? "";
         var isDone = await (act switch
         {
@@ -48,7 +58,7 @@ internal static class RoundReviewEndpoints
             "remove" => Save((mark, StringValues.Empty)),
             "undo" => reviews.Undo(user, id, mark),
             "plan" => reviews.SetPlanned(user, id, value == "on"),
-            "reply" => reviews.SaveReply(user, id, value ?? ""),
+            "reply" => reviews.SaveReply(user, id, reply),
             null => reviews.RequestAiReview(user, id, FormText.ParseInt(value) ?? 0, context),
             _ => Task.FromResult(false),
         });

@@ -24,9 +24,6 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
             .Distinct(StringComparer.Ordinal),
     ];
 
-    public static bool ExceedsLimits(List<string> lines) =>
-        lines.Count > MaxLines || lines.Sum(line => line.Length) > MaxTextLength;
-
     /// <summary>Describes a line's closest match in the bank.</summary>
     public string DescribeNearest(string line) => FindNearest(line) switch
     {

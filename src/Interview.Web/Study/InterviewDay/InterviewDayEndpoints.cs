@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
 using Interview.Data.Visitors;
+using Interview.Playback.Formatting;
 using Interview.Practice.Choosing;
+using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.Plans;
 using Interview.Web.Study.Today;
@@ -50,12 +53,16 @@ internal static class InterviewDayEndpoints
             return null;
         });
 
-    private static RazorComponentResult Preview([FromForm] string? asked, DebriefQuestions questions) =>
-        new(typeof(DebriefQuestionPreview), new
+    private static RazorComponentResult Preview([FromForm] string? asked, DebriefQuestions questions)
+    {
+        var text = FormText.NormalizeLines(asked);
+        var lines = text.Length > DebriefQuestions.MaxTextLength ? [] : DebriefQuestions.ParseLines(text);
+        return new(typeof(DebriefQuestionPreview), new
         {
-            Lines = DebriefQuestions.ParseLines(asked?[..Math.Min(asked.Length, DebriefQuestions.MaxTextLength)])
-                .Take(DebriefQuestions.MaxLines).Select(line => (line, questions.DescribeNearest(line))).ToList(),
+            Lines = lines.Take(DebriefQuestions.MaxLines)
+                .Select(line => (line, questions.DescribeNearest(line))).ToList(),
         });
+    }
 
     /// <summary>Saves the debrief. Invalid input gets a 303 redirect, which keeps the form's draft.</summary>
     private static async Task<IResult> Save(
@@ -70,13 +77,21 @@ internal static class InterviewDayEndpoints
         VisitorAccounts visitors,
         HttpContext context)
     {
+        // Only a browser without scripts sends this much, and it has no draft to come back to.
+        if (FormText.NormalizeLines(asked).Length > DebriefQuestions.MaxTextLength)
+        {
+            return new RefusalResult(
+                $"Your questions can have up to {Numbers.FormatCount(DebriefQuestions.MaxTextLength)} characters.",
+                asked);
+        }
+
         var (lines, next) = (DebriefQuestions.ParseLines(asked), plan.ParseInterviewDate(date));
         if (then == "plan" && next is null)
         {
             return RedirectToDebrief(context, "date");
         }
 
-        if (DebriefQuestions.ExceedsLimits(lines))
+        if (lines.Count > DebriefQuestions.MaxLines)
         {
             return RedirectToDebrief(context, "lines");
         }

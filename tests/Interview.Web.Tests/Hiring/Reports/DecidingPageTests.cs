@@ -179,6 +179,22 @@ public sealed class DecidingPageTests(TeamApp app)
     }
 
     [Fact]
+    public async Task A_comment_that_is_too_long_is_refused_and_given_back()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses(TeamApp.Written);
+        await team.AddAttempt(assessment, "Some Name", Answer);
+        var comment = new string('x', 4001);
+
+        using var sent = await team.Browser.Submit(
+            $"{assessment}/mark", "form[action$='/marks']", ("found", "0"), ("comment", comment));
+
+        var page = await sent.Page();
+        Assert.Equal(["A comment can have up to 4,000 characters."], Texts(page, "main [role=alert]"));
+        Assert.Equal([comment], Texts(page, "main textarea"));
+    }
+
+    [Fact]
     public async Task A_worn_question_gets_a_successor_of_its_topic_in_the_next_version()
     {
         var team = await HiringTeam.Create(app);

@@ -52,6 +52,18 @@ public sealed class InputTests(App app)
     }
 
     [Fact]
+    public async Task Without_scripts_a_message_that_is_too_long_is_given_back()
+    {
+        var room = await _browser.StartMock();
+        var text = new string('x', MockSessions.MaxMessageLength + 1);
+        _browser.DefaultRequestHeaders.Add("Sec-Fetch-Mode", "navigate");
+
+        using var answer = await _browser.Send($"{room}/act", ("act", "say"), ("text", text));
+
+        Assert.Equal(text, (await answer.Page()).QuerySelector("main textarea")?.TextContent);
+    }
+
+    [Fact]
     public async Task A_prediction_can_be_as_long_as_anything_that_is_said()
     {
         var room = await _browser.StartMock();
