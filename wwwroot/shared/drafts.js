@@ -204,6 +204,10 @@ class SavedDraft extends HTMLElement {
     const draft = this.draft = this.#find();
     const { form } = this;
     form.addEventListener("input", (event) => this.#type(event), { signal });
+    form.addEventListener("textlimit", () => {
+      draft.save(); // It comes before the input event, so this sends the last version that fit.
+      this.#show();
+    }, { signal });
     form.addEventListener("focusout", () => draft.save(), { signal });
     form.addEventListener("submit", (sent) => this.#keeper === "Tab" && !sent.defaultPrevented && this.#drop(), { signal });
     draft.addEventListener("state", () => this.#show(), { signal });
@@ -289,7 +293,9 @@ class SavedDraft extends HTMLElement {
   }
 
   #show() {
-    const { state, number } = this.draft;
+    const { number } = this.draft;
+    const isTooLong = this.form.querySelector("[data-too-long]") !== null;
+    const state = isTooLong && this.draft.state !== "conflict" ? "large" : this.draft.state;
     const [note, alert] = this.querySelectorAll(":scope > span");
     const isDraft = this.#isDraft;
     const sent = this.querySelector("input");
@@ -304,7 +310,7 @@ class SavedDraft extends HTMLElement {
     if (state === "conflict") {
       this.#ask(alert);
     } else if (alert.textContent !== (troubles[state] ?? "")) {
-      alert.textContent = state === "large" && this.form.dataset.full || (troubles[state] ?? "");
+      alert.textContent = state === "large" && !isTooLong && this.form.dataset.full || (troubles[state] ?? "");
     }
   }
 
@@ -374,10 +380,36 @@ class AllSaved extends HTMLElement {
     const hasChoice = Object.keys(sessionStorage).some((key) => key.startsWith(`${this.getAttribute("session")}/`));
     if (typed.length > 0 && typed.every((draft) => draft.state === "saved" && !draft.isStored)) {
       location.reload(); // only the server knows whether the text was in time
+    } else if (typed.some((draft) => draft.state === "large")) {
+      this.textContent = "Your last change was too long, so it wasn't saved. The last version that fit counts.";
     } else if (hasChoice || typed.some((draft) => draft.isUnsaved)) {
       this.textContent = "Your last change wasn't confirmed before the end, so it may not count. Let the team know.";
     } else {
       this.textContent = "You can close this page.";
+    }
+  }
+}
+
+// <long-answers of="address">: keeps an exam from being submitted while any of its answers is too long to be saved.
+class LongAnswers extends HTMLElement {
+  #left = new AbortController();
+
+  connectedCallback() {
+    this.#left = new AbortController();
+    const typed = draftsAt(this.getAttribute("of"));
+    typed.forEach((draft) => draft.addEventListener("state", () => this.#show(typed), { signal: this.#left.signal }));
+    queueMicrotask(() => this.#show(typed)); // The button comes into the page after this element.
+  }
+
+  disconnectedCallback() { this.#left.abort(); }
+
+  #show(typed) {
+    const draft = typed.find(({ state }) => state === "large");
+    this.closest(".actions")?.querySelector("[data-awaits-drafts]").toggleAttribute("disabled", draft !== undefined);
+    this.textContent = "";
+    if (draft) {
+      const number = Number(draft.address.split("/").at(-1)) + 1;
+      this.textContent = `Your answer to question ${number} is too long. Shorten it before you submit.`;
     }
   }
 }
@@ -391,6 +423,7 @@ for (const key of Object.keys(localStorage).filter((name) => name.startsWith(pre
 
 customElements.define("saved-draft", SavedDraft);
 customElements.define("all-saved", AllSaved);
+customElements.define("long-answers", LongAnswers);
 queueMicrotask(saveAll);
 window.Blazor.addEventListener("enhancedload", () => shown().forEach((element) => element.begin()));
 window.addEventListener("online", saveAll);

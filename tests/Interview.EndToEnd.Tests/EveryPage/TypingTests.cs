@@ -31,6 +31,36 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
     }
 
     [Fact]
+    public async Task An_answer_that_is_too_long_stays_in_its_field_and_the_last_one_that_fit_counts()
+    {
+        var (quiz, candidate) = await StartAttempt(Page, App.Address, TimeSpan.FromHours(1));
+        var session = Guid.Parse((await Page.Locator("saved-draft").GetAttributeAsync("href"))!.Split('/')[^2]);
+        var field = quiz.Answer.Locator("textarea");
+        var pasted = new string('界', 60_000); // More than a circuit accepts in one message.
+        Visitor.ExpectStatus(413);
+
+        await field.FillAsync("Fits.");
+        await Page.Keyboard.InsertTextAsync(pasted);
+
+        await Expect(field).ToHaveValueAsync($"Fits.{pasted}");
+        await Expect(field).ToHaveAttributeAsync("aria-invalid", "true");
+        await Expect(Page.Locator("#text-limit-status")).ToContainTextAsync("50,005 characters too long");
+        await Expect(Page.Locator("saved-draft")).ToContainTextAsync("Not saved");
+        await quiz.Press("Next");
+        await Expect(field).ToBeFocusedAsync();
+        await quiz.Press("Submit");
+        await Expect(Page.Locator("long-answers")).ToContainTextAsync("question 1 is too long");
+        await Expect(Page.Locator("[data-awaits-drafts]")).ToBeDisabledAsync();
+
+        App.Database.EndIn(session, TimeSpan.FromMinutes(-1));
+        await Page.ReloadAsync();
+
+        await Expect(Page.Locator("all-saved")).ToContainTextAsync("was too long");
+        var item = (await Tour.Report(candidate)).Items[0];
+        Assert.Equal("Fits.", item.Question.Describe(item.Response!).Plain);
+    }
+
+    [Fact]
     public async Task What_was_typed_offline_when_time_ran_out_stands_beside_the_answer_as_late()
     {
         using var line = new CutLine(App.Address);

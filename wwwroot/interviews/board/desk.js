@@ -1,5 +1,5 @@
 import {
-  cutMessage, describe, find, hasRoomFor, isArrow, isBox, keyOf, label, newId, put, serialize,
+  describe, find, hasRoomFor, isArrow, isBox, keyOf, label, newId, put, serialize,
 } from "./drawing.js";
 import { Editor } from "./editor.js";
 import { fitted } from "./figures.js";
@@ -36,14 +36,7 @@ export class Desk {
     this.#canvas = canvas;
     this.#page = page;
     this.view = new View(canvas);
-    this.#editor = new Editor(canvas, () => page.changed(), (text, room) => {
-      const isDiagram = pasteDiagram(this, text);
-      if (!isDiagram && text.replaceAll("\r\n", "\n").length > room) {
-        this.ask(cutMessage);
-      }
-
-      return isDiagram;
-    });
+    this.#editor = new Editor(canvas, () => page.changed(), (text) => pasteDiagram(this, text));
   }
 
   get drawing() { return this.sketch.drawing; }
@@ -226,7 +219,7 @@ export class Desk {
 
   // The drawing as it is saved, with a label that is still being typed.
   get value() {
-    const shape = this.#editor.isOpen && find(this.drawing, this.#edited);
+    const shape = this.#editor.isOpen && !this.#editor.isTooLong && find(this.drawing, this.#edited);
     const text = label(this.#editor.text).trimEnd();
     return shape && text ? serialize(put(this.drawing, labeled(shape, text))) : this.sketch.value;
   }
@@ -234,6 +227,11 @@ export class Desk {
   edit(key) {
     const shape = find(this.drawing, key);
     if (!shape || this.isReadOnly) {
+      return;
+    }
+
+    if (this.#editor.isTooLong) {
+      this.#editor.focus();
       return;
     }
 

@@ -7,10 +7,11 @@ export class Editor {
   #field = document.createElement("textarea");
   #done = null;
 
-  // Typed is called after each letter. Inserting gets new text and the room for it, and returns true to keep it out.
+  // Typed is called after each letter. Inserting gets new text, and returns true to keep it out.
   constructor(canvas, typed, inserting) {
     this.#canvas = canvas;
-    Object.assign(this.#field, { rows: 1, maxLength: lettersMax, enterKeyHint: "done" });
+    Object.assign(this.#field, { rows: 1, enterKeyHint: "done" });
+    this.#field.dataset.maxLength = lettersMax;
     this.#field.addEventListener("keydown", (event) => this.#press(event));
     this.#field.addEventListener("blur", () => {
       if (document.activeElement !== this.#field) { // else the whole window has lost the focus
@@ -19,9 +20,8 @@ export class Editor {
     });
     for (const name of ["paste", "beforeinput"]) { // a phone's keyboard can paste without a paste event
       this.#field.addEventListener(name, (event) => {
-        const { value, selectionStart, selectionEnd } = this.#field;
         const text = event.clipboardData?.getData("text/plain") ?? event.data ?? "";
-        if (!event.isComposing && inserting(text, lettersMax - value.length + selectionEnd - selectionStart)) {
+        if (!event.isComposing && inserting(text)) {
           event.preventDefault();
           event.stopPropagation();
         }
@@ -37,6 +37,7 @@ export class Editor {
   }
 
   get isOpen() { return this.#done !== null; }
+  get isTooLong() { return this.isOpen && this.text.length > lettersMax; }
   get text() { return this.#field.value; }
 
   // Done gets the text, and whether the focus stays on the board.
@@ -64,8 +65,9 @@ export class Editor {
     this.#grow();
   }
 
+  // It stays open while its text is too long for a label.
   close(staysHere = false) {
-    if (this.#done) {
+    if (this.#done && !this.isTooLong) {
       const done = this.#done;
       this.#done = null;
       this.#field.remove();

@@ -118,7 +118,7 @@ class RoomSpeech extends HTMLElement {
     const field = this.#field;
     if (field) {
       const kept = field.value.endsWith(this.#guess) ? field.value.length - this.#guess.length : undefined;
-      field.value = [field.value.slice(0, kept).trimEnd(), words].filter(Boolean).join(" ").slice(0, field.maxLength);
+      field.value = [field.value.slice(0, kept).trimEnd(), words].filter(Boolean).join(" ");
       field.scrollTop = field.scrollHeight;
       field.dispatchEvent(new Event("input", { bubbles: true }));
       this.#guess = guess;

@@ -60,7 +60,7 @@ internal static class SpeechEndpoints
         return !limits.TryAcquire(context, (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration))
             ? CreateErrorResult(StatusCodes.Status429TooManyRequests)
             : await endpoint.Transcribe(utterance.Wav, cancel) is { } text
-                ? TypedResults.Ok(new { Text = text[..Math.Min(text.Length, MockSessions.MaxMessageLength)] })
+                ? TypedResults.Ok(new { Text = text })
                 : CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 

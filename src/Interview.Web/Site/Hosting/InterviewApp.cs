@@ -32,7 +32,7 @@ namespace Interview.Web.Site.Hosting;
 /// <summary>Configures the app's services and middleware pipeline.</summary>
 internal static class InterviewApp
 {
-    /// <summary>A change includes the new text twice, and the longest text is 10,000 three-byte characters.</summary>
+    /// <summary>A change includes the new text twice, and the longest text is 20,000 three-byte characters.</summary>
     private const int MaxMessageBytes = 128 * 1024;
 
     private const int MaxDisconnectedCircuits = 200;
