@@ -48,10 +48,13 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     protected override Task NotifyOtherServers(Guid id) => Task.CompletedTask;
 
     /// <inheritdoc/>
-    public override Task<long> GetSizeBytes(CancellationToken cancel) => Database
-        .SqlQueryRaw<long>(
-            """SELECT page_count * page_size AS "Value" FROM pragma_page_count(), pragma_page_size()""")
-        .SingleAsync(cancel);
+    /// <remarks>It includes the write-ahead log, which can be larger than the database's own file.</remarks>
+    public override Task<long> GetSizeBytes(CancellationToken cancel)
+    {
+        var path = Database.GetDbConnection().DataSource;
+        FileInfo[] files = [new(path), new($"{path}-wal")];
+        return Task.FromResult(files.Where(file => file.Exists).Sum(file => file.Length));
+    }
 
     /// <inheritdoc/>
     /// <remarks>Stored in a file next to the database, because a restore replaces the database itself.</remarks>

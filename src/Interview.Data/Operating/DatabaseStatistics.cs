@@ -3,7 +3,7 @@ namespace Interview.Data.Operating;
 /// <summary>Database size and recent activity statistics.</summary>
 public sealed record DatabaseStatistics
 {
-    /// <summary>The size of the database, excluding its log files.</summary>
+    /// <summary>The size of the database. With SQLite, it includes the write-ahead log.</summary>
     public required long Bytes { get; init; }
 
     /// <summary>The number of applied migrations.</summary>

@@ -8,9 +8,14 @@ namespace Interview.Data.Startup;
 /// </summary>
 internal sealed class SqlitePragmaInterceptor : DbConnectionInterceptor
 {
-    // Let the WAL grow to 40 MB (10,000 pages): fewer, larger checkpoints mean shorter waits.
-    private const string Pragmas =
-        "PRAGMA synchronous = FULL; PRAGMA busy_timeout = 5000; PRAGMA wal_autocheckpoint = 10000;";
+    // Let the WAL grow to 40 MB (10,000 pages): fewer, larger checkpoints mean shorter waits. A long read lets it
+    // grow further, so cut it back to that size afterward.
+    private const string Pragmas = """
+        PRAGMA synchronous = FULL;
+        PRAGMA busy_timeout = 5000;
+        PRAGMA wal_autocheckpoint = 10000;
+        PRAGMA journal_size_limit = 41943040;
+        """;
 
     /// <summary>The shared instance, because EF Core builds its services once per set of interceptors.</summary>
     public static readonly SqlitePragmaInterceptor Instance = new();
