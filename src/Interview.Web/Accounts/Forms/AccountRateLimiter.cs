@@ -1,3 +1,4 @@
+using Interview.Web.Accounts.Registering;
 using Interview.Web.Shared;
 
 namespace Interview.Web.Accounts.Forms;
@@ -9,6 +10,9 @@ internal sealed class AccountRateLimiter : IDisposable
 {
     /// <summary>High, because a school or company may share one IP address.</summary>
     private const int MaxPerIpAddress = 100;
+
+    /// <summary>A whole class or company signs up at once, and successful attempts count, too.</summary>
+    private const int MaxSignUpsPerIpAddress = 600;
 
     private const int MaxPerEmail = 10;
 
@@ -37,7 +41,8 @@ internal sealed class AccountRateLimiter : IDisposable
     {
         if (from is not null)
         {
-            yield return ($"{form} from {from}", MaxPerIpAddress);
+            var max = form == nameof(RegisterPage) ? MaxSignUpsPerIpAddress : MaxPerIpAddress;
+            yield return ($"{form} from {from}", max);
         }
 
         if (email is not null)
