@@ -74,6 +74,45 @@ public sealed class ProxyTests : IAsyncLifetime
         Assert.Equal("127.0.0.1 https", await client.GetStringAsync(caddy.HttpsAddress, Cancel));
     }
 
+    [Fact]
+    public async Task Caddy_shows_a_page_while_the_app_is_stopped()
+    {
+        await using var caddy = new Caddy();
+        await caddy.Start(EchoAddress, (await SingleNodeTests.ReadEnvironments())["proxy"]);
+
+        await AssertPageWhileStopped(caddy.HttpsAddress, caddy.Thumbprint);
+    }
+
+    [Fact]
+    public async Task Nginx_shows_a_page_while_every_node_is_stopped()
+    {
+        await using var nginx = new Nginx();
+        await nginx.Start(EchoAddress, EchoAddress);
+
+        await AssertPageWhileStopped(nginx.HttpsAddress, nginx.Thumbprint);
+    }
+
+    /// <summary>Scripts still see a failure, and only the page for a GET reloads.</summary>
+    private async Task AssertPageWhileStopped(Uri proxy, string thumbprint)
+    {
+        await _echo.StopAsync(Cancel);
+        using var client = ServerProcess.CreateClient(thumbprint);
+
+        using var page = await client.GetAsync(new Uri(proxy, "/guides"), Cancel);
+        using var form = await client.PostAsync(new Uri(proxy, "/settings"), content: null, Cancel);
+
+        Assert.All([page, form], response =>
+        {
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+            Assert.Equal("text/html", response.Content.Headers.ContentType?.MediaType);
+            Assert.True(response.Headers.CacheControl?.NoStore);
+        });
+        Assert.Contains("location.reload", await page.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        var formPage = await form.Content.ReadAsStringAsync(Cancel);
+        Assert.Contains("may not have been saved", formPage, StringComparison.Ordinal);
+        Assert.DoesNotMatch("<script|http-equiv", formPage);
+    }
+
     private static HttpClient CreateClient(string thumbprint, string forwardedFor, string forwardedProto)
     {
         var client = ServerProcess.CreateClient(thumbprint);
