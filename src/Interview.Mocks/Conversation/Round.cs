@@ -39,6 +39,9 @@ internal sealed class Round
 
     public Listener Listener => field ??= Listener.ForMock(Bank, Mock);
 
+    /// <summary>What the rules detect. It's kept, because that compares every sentence with every point.</summary>
+    public RuleFindings Findings => field ??= RuleFindings.Collect(this);
+
     /// <summary>Whether it was started in data format 3 or earlier, and so keeps that release's grading.</summary>
     public bool IsLegacy => GradingVersion == "";
 

@@ -25,6 +25,8 @@ public sealed record InterviewReport(
 
     internal Round Round { get; init; } = null!;
 
+    internal RoundAnalysis Analysis { get; init; } = null!;
+
     internal ReviewLog Log => field ??= new(Session.Events);
 
     /// <summary>Whether the bank still has the mock, so that the report can link to it.</summary>

@@ -25,7 +25,7 @@ internal sealed class RoundGrader
     private RoundGrader(Round round, ReviewLog log)
     {
         _round = round;
-        _findings = RuleFindings.Collect(round);
+        _findings = round.Findings;
         _log = log;
         _hasPassages = !CandidatePassage.ListForRound(round).IsEmpty;
         _curveballTests = log.Verdict?.Review.Tests.RemoveAll(test => test.Kind == TestKind.Estimate)

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Listening;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
@@ -14,7 +13,7 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockDocuments documents, QuestionBank bank, LegacyFixRuns runs, TimeProvider time)
+    MockDocuments documents, QuestionBank bank, LegacyFixRuns runs, RoundAnalysisCache analyses, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
@@ -30,12 +29,12 @@ internal sealed class MockReportBuilder(
         var turns = round.Lines.Where(line => line.Cue is { Move: not (CueKind.Open or CueKind.Stage) })
             .GroupBy(line => line.Event.At)
             .ToList();
-        return BuildGradedReport(round, papers!) with
+        var analysis = analyses.Get(session, papers!);
+        return BuildGradedReport(round, analysis, papers!) with
         {
-            Verdict = session.IsStarted && RoundGrader.CanGrade(session)
-                ? RoundVerdict.Load(round, new ReviewLog(session.Events))
-                : null,
+            Verdict = session.IsStarted && RoundGrader.CanGrade(session) ? analysis.GetVerdict(round) : null,
             Round = round,
+            Analysis = analysis,
             IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
             MissingParts =
             [
@@ -48,11 +47,12 @@ internal sealed class MockReportBuilder(
         };
     }
 
-    private InterviewReport BuildGradedReport(Round round, IReadOnlyDictionary<MockDocument, DocumentText> documents)
+    private InterviewReport BuildGradedReport(
+        Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
         var (mock, session) = (round.Mock, round.Session);
         var times = MockTimes.Compute(session, time.GetUtcNow());
-        var suggestions = RoundGrader.CanGrade(session) ? null : SuggestPoints(round);
+        var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
         var events = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
         return new InterviewReport(
@@ -78,15 +78,6 @@ internal sealed class MockReportBuilder(
             marks.GetGrade(MockRole.Interviewer, place),
             marks.GetEvidence(MockRole.Interviewer, place),
             suggestions?[place.Stage][place.Number].Passage);
-    }
-
-    /// <summary>Suggests to the graders which rubric points were made in each stage.</summary>
-    private List<ImmutableArray<PointSuggestion>> SuggestPoints(Round round)
-    {
-        var texts = round.Written.Select(document => document.Text)
-            .Concat(round.Lines.Where(line => line.IsCandidates).Select(line => line.Words));
-        var listener = new AnswerListener(bank, string.Join('\n', texts));
-        return [.. round.Mock.Stages.Select((_, stage) => listener.Suggest(round.Mock, stage))];
     }
 
     private static ILookup<int, MockEvent> GroupByStage(ImmutableArray<MockEvent> events)

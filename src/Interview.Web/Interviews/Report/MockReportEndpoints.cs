@@ -15,7 +15,7 @@ namespace Interview.Web.Interviews.Report;
 internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>()
+        services.AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>().AddPerBank<RoundAnalysisCache>()
             .AddPerBank<InterviewerTurnRunner>().AddPerBank<RunWidgetFactory>()
             .AddPerBank<RoundReviewEditor>()
             .AddHostedService<SnapshotBackfillService>();

@@ -4,6 +4,7 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Tests;
+using Interview.Web.Interviews.Report;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Ai;
@@ -51,6 +52,27 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         await Review(room, "plan", value: "on");
         await Next(await Open("StillOpen:ordering/unique-ids"));
         Assert.Contains("done: Unique IDs", await List());
+    }
+
+    [Fact]
+    public async Task A_round_is_graded_again_only_after_it_has_changed()
+    {
+        var room = await Hold(Weak.Value, Browser);
+        var user = await FindUser(Browser);
+        var id = Guid.Parse(room.Split('/')[^1]);
+        var first = await LoadVerdict();
+
+        Assert.Same(first, await LoadVerdict());
+        await AcceptSuggestions(room);
+        Assert.NotSame(first, await LoadVerdict());
+
+        async Task<object?> LoadVerdict()
+        {
+            await using var scope = App.Services.CreateAsyncScope();
+            var session = await scope.ServiceProvider.GetRequiredService<MockSessions>().Find(user, id, Cancel);
+            var report = await scope.ServiceProvider.GetRequiredService<MockReportBuilder>().Build(session, Cancel);
+            return report!.Verdict;
+        }
     }
 
     [Fact]
