@@ -26,9 +26,10 @@ public sealed class DatabaseUnavailableException(string message, Exception inner
     /// </summary>
     public static bool IsOutage(Exception? reason) => reason switch
     {
-        null => false,
+        null or OperationCanceledException => false,
         DbException { IsTransient: true } => true,
         PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => true,
+        PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => true, // the server's statement_timeout
         SqliteException { SqliteErrorCode: SQLITE_BUSY or SQLITE_IOERR or SQLITE_FULL or SQLITE_CANTOPEN } => true,
         _ => IsOutage(reason.InnerException),
     };

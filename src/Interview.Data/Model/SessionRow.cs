@@ -1,4 +1,3 @@
-using Interview.Data.Outages;
 using Interview.Data.Sessions;
 using Interview.Practice.Choosing;
 
@@ -7,9 +6,6 @@ namespace Interview.Data.Model;
 /// <summary>A run through a quiz.</summary>
 internal sealed record SessionRow
 {
-    /// <summary>Added to the time lost in an outage, because a page needs a moment to reconnect.</summary>
-    private static readonly TimeSpan ReconnectAllowance = TimeSpan.FromSeconds(30);
-
     public required Guid Id { get; init; }
 
     public required Guid UserId { get; init; }
@@ -32,6 +28,9 @@ internal sealed record SessionRow
     /// <summary>How long the clock was stopped, by outages or until a reopened attempt continued.</summary>
     public int PausedSeconds { get; init; }
 
+    /// <summary>The time ranges that were given back after outages, as JSON, or null if there were none.</summary>
+    public string? CompensatedOutages { get; init; }
+
     public int Position { get; init; }
 
     /// <summary>The practice session's options as JSON, or null in a quiz.</summary>
@@ -51,20 +50,4 @@ internal sealed record SessionRow
     /// </summary>
     public bool AcceptsAnswer(DateTimeOffset receivedAt, DateTimeOffset now) =>
         EndedAt(now) is not { } end || (end == Deadline && receivedAt < end && now < end + Submission.MaxSaveDelay);
-
-    /// <summary>Moves the deadline by the length of an outage. Returns null if the clock wasn't running.</summary>
-    public SessionRow? CompensateForOutage(DateTimeOffset start, DateTimeOffset end)
-    {
-        var lost = end - (StartedAt > start ? StartedAt : start);
-        if (EndedAt(start) is not null || lost < SiteHeartbeat.MinOutage)
-        {
-            return null;
-        }
-
-        return this with
-        {
-            Deadline = Deadline + lost + ReconnectAllowance,
-            PausedSeconds = PausedSeconds + (int)lost.TotalSeconds,
-        };
-    }
 }

@@ -29,9 +29,10 @@ public sealed class DatabaseStatus(TimeProvider time)
     /// </summary>
     public bool IsOverload(Exception? error) => error switch
     {
-        null => false,
+        null or OperationCanceledException => false,
         NpgsqlException { InnerException: TimeoutException }
             or PostgresException { SqlState: PostgresErrorCodes.TooManyConnections }
+            or PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.QueryCanceled }
             or SqliteException { SqliteErrorCode: SQLITE_BUSY } => !WasRecentlyDown,
         _ => IsOverload(error.InnerException),
     };

@@ -1,7 +1,6 @@
 using Interview.Data.Backups;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
-using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -14,7 +13,10 @@ namespace Interview.Data.Outages;
 /// Browsers have no say in it, so going offline gains a candidate nothing.
 /// </remarks>
 internal sealed class SiteHeartbeat(
-    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    SaveDelayCompensator saveDelays,
+    TimeProvider time)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
@@ -26,7 +28,7 @@ internal sealed class SiteHeartbeat(
     /// <summary>Whether this process serves the site. A command's silence isn't an outage.</summary>
     public bool IsEnabled { get; set; }
 
-    /// <summary>Records that the site is up. Afterward, no outage can move a deadline that has passed.</summary>
+    /// <summary>Records that the site is up. Afterward, no gap can move a deadline that has passed.</summary>
     public async Task Beat(CancellationToken cancel)
     {
         if (IsEnabled)
@@ -40,6 +42,12 @@ internal sealed class SiteHeartbeat(
     /// <remarks>After an outage, requests can reach the database before the next regular heartbeat does.</remarks>
     public async Task ConfirmDeadline(Guid? session, CancellationToken cancel)
     {
+        if (session is null)
+        {
+            return;
+        }
+
+        await saveDelays.CompensateDue(session.Value, cancel);
         var lastBeat = _lastBeat?.At ?? DateTimeOffset.UnixEpoch;
         var now = time.GetNow();
         await using var db = await contexts.CreateDbContextAsync(cancel);
@@ -60,22 +68,18 @@ internal sealed class SiteHeartbeat(
 
     private static async Task Compensate(InterviewDb db, DateTimeOffset start, DateTimeOffset end)
     {
+        var outage = new TimeRange(start, end);
         var running = QueryRunning(db, start);
         var ids = running.Select(session => (Guid?)session.Id);
         var affected =
             db.Candidates.Where(row => ids.Contains(row.SessionId) || (row.Deadline > start && row.Deadline <= end));
-        await InvitationStore.Apply(db, affected, end, invitation => invitation.CompensateForOutage(start));
+        await InvitationStore.Apply(db, affected, end, invitation => invitation.CompensateForOutage(outage));
         await MockOutages.Compensate(db, start, end);
 
         var exams = running.Where(row => !db.Candidates.Any(candidate => candidate.SessionId == row.Id));
         foreach (var id in await exams.Select(row => row.Id).ToListAsync())
         {
-            await db.LockSession(id);
-            var exam = await db.Sessions.SingleOrDefaultAsync(row => row.Id == id);
-            if (exam?.CompensateForOutage(start, end) is { } compensated)
-            {
-                await db.SaveClock(compensated);
-            }
+            await OutageCompensation.ApplyToExam(db, id, outage);
         }
     }
 

@@ -20,7 +20,6 @@ internal sealed class AnswerRecorder(
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
     public async Task<AnswerResult> Record(Submission submission, CancellationToken cancel)
     {
-        submission = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };
         try
         {
             var result = await Save(submission, cancel);

@@ -21,6 +21,7 @@ public sealed class QuizSessions
     private readonly AnswerRecorder _recorder;
     private readonly SessionCode _code;
     private readonly SiteHeartbeat _heartbeat;
+    private readonly SaveMonitor _saves;
     private readonly TimeProvider _time;
 
     internal QuizSessions(
@@ -29,6 +30,7 @@ public sealed class QuizSessions
         IQuestionSource bank,
         SessionCode code,
         SiteHeartbeat heartbeat,
+        SaveMonitor saves,
         TimeProvider time)
     {
         var questions = new QuestionSnapshots(bank);
@@ -39,6 +41,7 @@ public sealed class QuizSessions
         _recorder = new AnswerRecorder(transactions, questions, heartbeat, time);
         _code = code;
         _heartbeat = heartbeat;
+        _saves = saves;
         _time = time;
     }
 
@@ -76,21 +79,25 @@ public sealed class QuizSessions
     /// <param name="submission">The unvalidated submission.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
-    public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default) =>
-        _recorder.Record(submission, cancel);
+    public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default)
+    {
+        // Date the answer before it waits for its turn.
+        var received = submission with { ReceivedAt = submission.ReceivedAt ?? _time.GetNow() };
+        return _saves.Run(submission.Session, SaveKind.Answer, () => _recorder.Record(received, cancel));
+    }
 
     /// <summary>Saves the learner's position in a running session.</summary>
     public Task<SessionOutcome> MoveTo(Guid user, Guid session, int index, CancellationToken cancel = default) =>
-        _transactions.Run(db => MoveTo(db, user, session, index), cancel);
+        SaveProgress(session, db => MoveTo(db, user, session, index), cancel);
 
     /// <summary>Flags or unflags an item of a running session for review.</summary>
     public Task<SessionOutcome> Flag(
         Guid user, Guid session, int index, bool flagged, CancellationToken cancel = default) =>
-        _transactions.Run(db => Flag(db, user, session, index, flagged), cancel);
+        SaveProgress(session, db => Flag(db, user, session, index, flagged), cancel);
 
     /// <summary>Deletes an item's answer in a running exam. Returns whether anything was deleted.</summary>
     public Task<bool> ClearAnswer(Guid user, Guid session, int index, CancellationToken cancel = default) =>
-        _transactions.Run(db => ClearAnswer(db, user, session, index), cancel);
+        SaveProgress(session, db => ClearAnswer(db, user, session, index), cancel);
 
     /// <summary>Ends a session, scoring unanswered questions as 0. The call is idempotent.</summary>
     public async Task<SessionOutcome> Finish(Guid user, Guid session, CancellationToken cancel = default)
@@ -121,6 +128,9 @@ public sealed class QuizSessions
     /// <summary>Returns the quizzes that a learner has taken, as a map from slug to the latest run's title.</summary>
     public Task<IReadOnlyDictionary<string, string>> ListQuizzesTaken(Guid user, CancellationToken cancel = default) =>
         _history.ListQuizzesTaken(user, cancel);
+
+    private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> work, CancellationToken cancel) =>
+        _saves.Run(session, SaveKind.Progress, () => _transactions.Run(work, cancel));
 
     private async Task<SessionOutcome> MoveTo(InterviewDb db, Guid user, Guid session, int index)
     {

@@ -27,6 +27,9 @@ public sealed record Session(
     /// <summary>The practice session's options, or null in a quiz.</summary>
     public PracticeOptions? Wishes { get; init; }
 
+    /// <summary>How long the clock was stopped, by outages or until a reopened attempt continued.</summary>
+    public TimeSpan Paused { get; init; }
+
     /// <summary>The items that count toward the total and the score. Retries follow them.</summary>
     public ImmutableArray<SessionItem> Questions => Items.RemoveAll(item => item.IsRetry);
 

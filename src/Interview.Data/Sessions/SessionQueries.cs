@@ -27,7 +27,8 @@ internal static class SessionQueries
         db.Sessions.Where(row => row.Id == session.Id).ExecuteUpdateAsync(set => set
             .SetProperty(row => row.Deadline, session.Deadline)
             .SetProperty(row => row.FinishedAt, session.FinishedAt)
-            .SetProperty(row => row.PausedSeconds, session.PausedSeconds));
+            .SetProperty(row => row.PausedSeconds, session.PausedSeconds)
+            .SetProperty(row => row.CompensatedOutages, session.CompensatedOutages));
 
     /// <summary>Queries the answers that count: each item's last attempt.</summary>
     public static IQueryable<AttemptRow> QueryLatestAttempts(this InterviewDb db) =>

@@ -42,6 +42,7 @@ internal sealed class SessionReader(
             [.. items.Select(item => ToSessionItem(row.Mode, item, asked[item.ContentHash], [.. tries[item.Place]]))])
         {
             Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
+            Paused = TimeSpan.FromSeconds(row.PausedSeconds),
         };
     }
 

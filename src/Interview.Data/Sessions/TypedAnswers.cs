@@ -30,14 +30,20 @@ public sealed class TypedAnswers
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _questions;
     private readonly SiteHeartbeat _heartbeat;
+    private readonly SaveMonitor _saves;
     private readonly TimeProvider _time;
 
     internal TypedAnswers(
-        ITransactionRunner transactions, IQuestionSource bank, SiteHeartbeat heartbeat, TimeProvider time)
+        ITransactionRunner transactions,
+        IQuestionSource bank,
+        SiteHeartbeat heartbeat,
+        SaveMonitor saves,
+        TimeProvider time)
     {
         _transactions = transactions;
         _questions = new QuestionSnapshots(bank);
         _heartbeat = heartbeat;
+        _saves = saves;
         _time = time;
     }
 
@@ -55,6 +61,7 @@ public sealed class TypedAnswers
     /// Saves an item's draft, unless it has changed since the client read it. Late text is stored separately from the
     /// answer, and counts only if it's saved again in time.
     /// </summary>
+    /// <remarks>Call it through <see cref="SaveMonitor"/>, together with any check that needs the database.</remarks>
     /// <param name="browser">
     /// The session's owner, or the learner ID of the browser running a candidate's attempt.
     /// </param>
@@ -104,7 +111,7 @@ public sealed class TypedAnswers
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<SessionOutcome> Annotate(
         Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        _saves.Run(session, SaveKind.Progress, () => _transactions.Run(async db =>
         {
             if (await Find(db, user, session, place) is not var (row, item, _))
             {
@@ -133,7 +140,7 @@ public sealed class TypedAnswers
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
             return SessionOutcome.Succeeded;
-        }, cancel);
+        }, cancel));
 
     private static bool IsTooLong(Question question, string text) => question switch
     {

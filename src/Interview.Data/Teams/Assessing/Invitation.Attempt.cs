@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Outages;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Reports;
 
@@ -107,24 +108,26 @@ internal sealed partial record Invitation
         return row == Row ? this : With(row).Audit(TeamAction.ReopenedAttempt, new() { Detail = $"{minutes}" });
     }
 
-    /// <summary>Gives back the time that was lost to an outage that has just ended.</summary>
-    public Invitation CompensateForOutage(DateTimeOffset outageStart)
+    /// <summary>Gives back the time that was lost to an outage. An attempt that timed out in it continues.</summary>
+    public Invitation CompensateForOutage(TimeRange outage)
     {
-        if (Status == InvitationStatus.Expired && Row.Deadline > outageStart && Now < Terms.ClosesAt)
+        if (Status == InvitationStatus.Expired && Row.Deadline > outage.Start && Now < Terms.ClosesAt)
         {
-            return SetDeadline(Row.Deadline + (Now - outageStart), TeamAction.CompensatedForOutage);
+            return SetDeadline(Row.Deadline + outage.Duration, TeamAction.CompensatedForOutage);
         }
 
-        var isClosed = Status == InvitationStatus.Withdrawn || Row.IsFinished;
-        if (isClosed || Session?.CompensateForOutage(outageStart, Now) is not { } session)
+        var hasTeamActed = Row.Decision != Decision.Open || Row.ReopenedMinutes is not null;
+        var isClosed = Status == InvitationStatus.Withdrawn || (Status == InvitationStatus.Finished && hasTeamActed);
+        if (isClosed || Session is null || OutageCompensation.Compute(Session, outage) is not { } compensation)
         {
             return this;
         }
 
-        var seconds = session.PausedSeconds - Session.PausedSeconds;
-        return (this with { Session = session })
-            .Record(EvidenceKind.Outage, Now.AddSeconds(-seconds), seconds)
-            .Audit(TeamAction.CompensatedForOutage, new() { Detail = $"{seconds}" });
+        var outageSeconds = (int)Math.Round(compensation.Outage.Duration.TotalSeconds);
+        return (this with { Session = compensation.Session })
+            .RetractEnd()
+            .Record(EvidenceKind.Outage, compensation.Outage.Start, outageSeconds)
+            .Audit(TeamAction.CompensatedForOutage, new() { Detail = $"{compensation.Seconds}" });
     }
 
     /// <summary>Marks the end of the attempt as published, and its result as due.</summary>

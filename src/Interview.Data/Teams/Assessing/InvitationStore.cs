@@ -47,6 +47,7 @@ internal static partial class InvitationStore
             {
                 var row = after.Row with { PublishedStatus = GetStatusToPublish(before, after) };
                 db.Attach(before.Row with { }).CurrentValues.SetValues(row);
+                await DeleteMergedOutages(db, after);
                 AddRecords(member ?? new TeamContext(db, row.Id, team, TeamRole.Viewer, now), after);
                 await UpdateSession(db, before, after);
                 await CancelOutdatedEmails(db, before.Row, row);
@@ -93,6 +94,21 @@ internal static partial class InvitationStore
         after.Status == before.Status || after.Status == InvitationStatus.Finished
             ? after.Row.PublishedStatus
             : after.Status;
+
+    /// <summary>An outage can be given back in parts. Its latest entry covers them all.</summary>
+    private static async Task DeleteMergedOutages(InterviewDb db, Invitation invitation)
+    {
+        if (invitation.Evidence is not { Kind: EvidenceKind.Outage } outage)
+        {
+            return;
+        }
+
+        var end = outage.At.AddSeconds(outage.Size - 1); // the size is rounded
+        await db.Evidence
+            .Where(row => row.CandidateId == invitation.Row.Id && row.Kind == EvidenceKind.Outage)
+            .Where(row => row.At >= outage.At && row.At < end)
+            .ExecuteDeleteAsync();
+    }
 
     private static void AddRecords(TeamContext actor, Invitation invitation)
     {

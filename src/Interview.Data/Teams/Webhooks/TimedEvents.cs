@@ -74,6 +74,7 @@ public sealed class TimedEvents
 
     private async Task FinishAttempt(Guid session, DateTimeOffset now, CancellationToken cancel)
     {
+        await _heartbeat.ConfirmDeadline(session, cancel);
         await _code.TryJudge(session, cancel);
         await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, now), cancel);
     }

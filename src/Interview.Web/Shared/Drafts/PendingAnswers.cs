@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using Interview.Data;
 using Interview.Data.Drafts;
+using Interview.Data.Outages;
 
 namespace Interview.Web.Shared.Drafts;
 
 /// <summary>Keeps typed answers that the database couldn't take, and saves them with their time of arrival.</summary>
 /// <remarks>The browser retries too, but its tab may be closed, or its retry may come after the deadline.</remarks>
-internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingAnswers> log)
+internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider time, ILogger<PendingAnswers> log)
     : PeriodicService(TimeSpan.FromSeconds(2), time)
 {
     /// <summary>Bounds the memory. Beyond it, only the browser retries.</summary>
@@ -31,7 +32,7 @@ internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingA
                 await Flush(new(item, earlier));
             }
 
-            return await write(entry.ReceivedAt);
+            return await Write(item.Session, entry);
         }
         catch (Exception error) when (DatabaseUnavailableException.IsOutage(error))
         {
@@ -49,7 +50,16 @@ internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingA
     {
         foreach (var pending in _entries)
         {
-            await Flush(pending);
+            try
+            {
+                await Flush(pending);
+            }
+            catch (Exception error) when (DatabaseUnavailableException.IsOutage(error))
+            {
+                // Try the others anyway: a session's lost time counts only while its answer is being retried.
+            }
+
+            cancel.ThrowIfCancellationRequested();
         }
     }
 
@@ -60,7 +70,7 @@ internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingA
     {
         try
         {
-            await pending.Value.Write(pending.Value.ReceivedAt);
+            await Write(pending.Key.Session, pending.Value);
         }
         catch (Exception error) when (!DatabaseUnavailableException.IsOutage(error))
         {
@@ -69,6 +79,9 @@ internal sealed partial class PendingAnswers(TimeProvider time, ILogger<PendingA
 
         _entries.TryRemove(pending);
     }
+
+    private Task<Draft?> Write(Guid session, Entry entry) =>
+        saves.Run(session, SaveKind.Answer, () => entry.Write(entry.ReceivedAt));
 
     private sealed record Entry(string Text, DateTimeOffset ReceivedAt, Func<DateTimeOffset, Task<Draft?>> Write);
 }

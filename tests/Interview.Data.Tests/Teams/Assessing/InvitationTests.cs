@@ -40,7 +40,7 @@ public sealed class InvitationTests
         Continue    =               !AlreadyFinished !AlreadyFinished Started          !AlreadyFinished !DataDeleted
         Extend      =               !AlreadyFinished !AlreadyFinished !AlreadyFinished !AlreadyFinished !DataDeleted
         Reopen      !StillRunning   =                =                =                !AlreadyDecided  !DataDeleted
-        Outage      =               Started          =                =                =                =
+        Outage      =               Started          Started          =                =                =
         Anonymize   Withdrawn       Withdrawn        Withdrawn        Withdrawn        Withdrawn        =
         Others      =               =                =                =                =                =
         """;
@@ -91,7 +91,7 @@ public sealed class InvitationTests
         "Continue" => it.Continue(Guid.NewGuid()),
         "Extend" => it.Extend(5),
         "Reopen" => it.Reopen(5),
-        "Outage" => it.CompensateForOutage(it.Now.AddMinutes(-2)),
+        "Outage" => it.CompensateForOutage(new(it.Now.AddMinutes(-2), it.Now)),
         "Anonymize" => it.Anonymize(),
         "Others" => it.Decide(Decision.Decline, "Why").RequestDeletion().PublishEnd().RetractEnd().ReleaseBrowser(),
         _ => throw new ArgumentOutOfRangeException(nameof(command)),

@@ -1,0 +1,132 @@
+namespace Interview.Data.Outages;
+
+/// <summary>This node's save delays, in memory: those that continue, and those whose time is still owed.</summary>
+/// <remarks>A session has at most one try at a time.</remarks>
+internal sealed class SaveDelayLog(TimeProvider time)
+{
+    /// <summary>Bounds the memory, at twice the open quizzes that a node is sized for.</summary>
+    private const int MaxCount = 20_000;
+
+    private readonly Lock _lock = new();
+    private readonly Dictionary<Guid, SaveStopwatch> _waiting = [];
+    private readonly List<SaveDelay> _ended = [];
+
+    /// <summary>Returns the error of a save that has been failing for long enough to be an outage, if any.</summary>
+    public SaveFailure? FindFailure()
+    {
+        lock (_lock)
+        {
+            var delayed = _waiting.Values.Where(wait => !wait.IsAbandoned && wait.FindDelay() is not null).ToList();
+            if (delayed.Count == 0)
+            {
+                return null;
+            }
+
+            return delayed.Find(wait => wait.Failure is not null)?.Failure ?? SaveFailure.NoResponse;
+        }
+    }
+
+    public void BeginTry(Guid session)
+    {
+        lock (_lock)
+        {
+            if (_waiting.GetValueOrDefault(session) is { IsAbandoned: true })
+            {
+                End(session);
+            }
+
+            _waiting.TryAdd(session, new SaveStopwatch(session, time));
+            _waiting[session].BeginTry();
+        }
+    }
+
+    public void RecordSuccess(Guid session, SaveKind kind)
+    {
+        lock (_lock)
+        {
+            if (kind == SaveKind.Answer || !_waiting[session].HasUnsavedAnswer)
+            {
+                End(session);
+            }
+        }
+    }
+
+    public void RecordFailure(Guid session, SaveKind kind, SaveFailure failure)
+    {
+        lock (_lock)
+        {
+            _waiting[session].RecordFailure(failure);
+            if (kind == SaveKind.Answer)
+            {
+                _waiting[session].HasUnsavedAnswer = true;
+            }
+        }
+    }
+
+    /// <summary>Ends a try, whatever its outcome. Only a session that has had a failure keeps waiting.</summary>
+    public void EndTry(Guid session)
+    {
+        lock (_lock)
+        {
+            if (!_waiting.TryGetValue(session, out var wait))
+            {
+                return;
+            }
+
+            wait.EndTry();
+            if (wait.Failure is null || _waiting.Count > MaxCount)
+            {
+                End(session);
+            }
+        }
+    }
+
+    /// <summary>Lists the sessions that have a delay.</summary>
+    public List<Guid> ListSessions()
+    {
+        lock (_lock)
+        {
+            foreach (var (session, _) in _waiting.Where(entry => entry.Value.IsAbandoned).ToList())
+            {
+                End(session);
+            }
+
+            var ongoing = _waiting.Where(entry => entry.Value.FindDelay() is not null).Select(entry => entry.Key);
+            return [.. _ended.Select(delay => delay.Session).Union(ongoing)];
+        }
+    }
+
+    public SaveDelay? FindOngoing(Guid session)
+    {
+        lock (_lock)
+        {
+            return _waiting.GetValueOrDefault(session)?.FindDelay();
+        }
+    }
+
+    /// <summary>Lists a session's delays that have ended, oldest first. Each stays until it's removed.</summary>
+    public List<SaveDelay> ListEnded(Guid session)
+    {
+        lock (_lock)
+        {
+            return _ended.FindAll(delay => delay.Session == session);
+        }
+    }
+
+    public void Remove(SaveDelay ended)
+    {
+        lock (_lock)
+        {
+            _ended.Remove(ended);
+        }
+    }
+
+    private void End(Guid session)
+    {
+        _waiting.Remove(session, out var wait);
+        if (wait!.FindDelay() is { } delay && _ended.Count < MaxCount)
+        {
+            _ended.Add(delay);
+        }
+    }
+}
