@@ -9,12 +9,14 @@ namespace Interview.Web.Site.Hosting;
 internal static class HealthEndpoints
 {
     private const string Store = "store";
+    private const string Saves = "saves";
 
     public static IServiceCollection AddHealth(this IServiceCollection services)
     {
         services.AddSingleton<DatabaseHealthCheck>();
         services.AddHealthChecks()
             .AddCheck<DatabaseHealthCheck>(Store)
+            .AddCheck<SaveHealthCheck>(Saves)
             .AddCheck<DrainHealthCheck>("drain")
             .AddCheck<SearchHealthCheck>("search");
         return services;
@@ -43,8 +45,15 @@ internal static class HealthEndpoints
     private static Task WriteReadiness(HttpContext context, HealthReport report)
     {
         context.Response.ContentType = "text/plain";
-        return context.Response.WriteAsync(
-            report.Status == HealthStatus.Healthy ? "Healthy" : "Unhealthy", context.RequestAborted);
+        var text = report.Status == HealthStatus.Healthy ? "Healthy" : "Unhealthy";
+
+        // Only this check's description is public. Another's can be an exception's message.
+        if (report.Entries[Saves] is { Exception: null, Description: { } reason })
+        {
+            text += $"\n{reason}";
+        }
+
+        return context.Response.WriteAsync(text, context.RequestAborted);
     }
 
     /// <summary>Degraded until search is ready, shortly after startup.</summary>

@@ -15,6 +15,9 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
     /// <summary>The label used instead of a route for errors caused by database overload.</summary>
     public const string Overload = "overload";
 
+    /// <summary>The label used instead of a route for errors caused by the database's disk being full.</summary>
+    public const string FullDisk = "full disk";
+
     /// <summary>Beyond this, the count only shows that something is very wrong.</summary>
     private const int MaxErrors = 10_000;
 
@@ -95,6 +98,11 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
 
     private string Classify(Exception? exception)
     {
+        if (SaveFailure.IsFullDisk(exception))
+        {
+            return FullDisk;
+        }
+
         if (database.IsOverload(exception))
         {
             return Overload;

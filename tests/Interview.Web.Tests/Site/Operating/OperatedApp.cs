@@ -17,6 +17,8 @@ internal sealed class OperatedApp : App
 
     public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
 
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
     /// <summary>Refreshes the site monitor, which normally runs every ten seconds.</summary>
     public Task RefreshMonitor() =>
         Services.GetRequiredService<SiteMonitor>().Refresh(TestContext.Current.CancellationToken);
@@ -47,6 +49,8 @@ internal sealed class OperatedApp : App
         {
             builder.UseSetting(key, value);
         }
+
+        builder.ConfigureTestServices(services => services.AddSingleton(Clock));
 
         // The test host removes all logging providers, so add this one back.
         builder.ConfigureTestServices(services =>

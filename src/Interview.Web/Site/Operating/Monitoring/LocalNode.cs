@@ -1,4 +1,5 @@
 using System.Reflection;
+using Interview.Data.Outages;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Accounts.Providers;
 using Interview.Web.Interviews.Ai;
@@ -14,6 +15,7 @@ internal sealed class LocalNode(
     ProcessMeter process,
     RecentRequests requests,
     RecentErrors errors,
+    SaveMonitor saves,
     EmailOutbox outbox,
     TempFolderCheck temp,
     AiClient model,
@@ -59,6 +61,7 @@ internal sealed class LocalNode(
             FailedEmails = outbox.FailedCount,
             EmailFailedAgo = outbox.TimeSinceFailure,
             Errors = errors.CountRecentByPage(),
+            SaveFailure = saves.Failure,
             RefusedContent = content.Refused is [var first, ..] ? first.ToString() : null,
             SignInFailure = signInFailures.Latest,
             MaxConnections = _maxConnections,

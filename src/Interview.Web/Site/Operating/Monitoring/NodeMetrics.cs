@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Interview.Data.Outages;
 using Interview.Web.Accounts.Providers;
 
 namespace Interview.Web.Site.Operating.Monitoring;
@@ -50,6 +51,9 @@ internal sealed record NodeMetrics
 
     /// <summary>Why its AI model can't lead a round, if anything is wrong.</summary>
     public string? AiProblem { get; init; }
+
+    /// <summary>Why it can't save answers, or null if it can.</summary>
+    public SaveFailure? SaveFailure { get; init; }
 
     /// <summary>Deserializes the metrics that a node stored.</summary>
     public static NodeMetrics FromJson(string json) =>

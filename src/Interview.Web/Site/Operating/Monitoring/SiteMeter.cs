@@ -54,7 +54,7 @@ internal sealed class SiteMeter(
             "1 if the latest content update was rejected.");
         meter.CreateObservableGauge(
             "interview.database.up",
-            () => watch.View.Failure is null ? 1 : 0,
+            () => watch.View.Failure is null && Metrics.SaveFailure is null ? 1 : 0,
             null,
             "1 if this node can read and write the database.");
     }

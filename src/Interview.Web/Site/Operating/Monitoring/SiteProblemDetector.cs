@@ -1,4 +1,5 @@
 using Interview.Data.Operating;
+using Interview.Data.Outages;
 using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
@@ -10,6 +11,7 @@ internal static class SiteProblemDetector
     private const double MaxMemoryUsage = 0.9;
     private const int MaxPagesShown = 5;
     private const string Overloaded = "The site is overloaded";
+    private const string FullDisk = "The disk is full";
 
     /// <summary>After this long, a daily backup is overdue.</summary>
     private static readonly TimeSpan MaxBackupAge = TimeSpan.FromDays(2);
@@ -38,7 +40,7 @@ internal static class SiteProblemDetector
         { IsOverloaded: true } =>
             [new(Overloaded, "The database is up, but requests time out waiting for it.", Overloaded, IsUrgent: true)],
         { IsUnreachable: true } => [new("The database is down", view.Failure, "The database is gone", IsUrgent: true)],
-        _ => [new("Nothing can be saved", view.Failure, "The disk is full", IsUrgent: true)],
+        _ => [new("Nothing can be saved", view.Failure, FullDisk, IsUrgent: true)],
     };
 
     private static IEnumerable<SiteProblem> CheckNode(SiteNodeStatus node)
@@ -50,6 +52,11 @@ internal static class SiteProblemDetector
                 $"No report for {TimeText.FormatDuration(node.Age)}. It has crashed, or can't write to the database.";
             yield return new($"{name} is silent", since, "Start and stop", IsUrgent: true);
             yield break;
+        }
+
+        if (figures.SaveFailure is { } failure)
+        {
+            yield return new($"{name} can't save answers", failure.Message, GetHelp(failure.Cause), IsUrgent: true);
         }
 
         if (IsClockSkewed(figures.ClockAhead))
@@ -78,6 +85,13 @@ internal static class SiteProblemDetector
         }
     }
 
+    private static string GetHelp(SaveFailureCause cause) => cause switch
+    {
+        SaveFailureCause.FullDisk => FullDisk,
+        SaveFailureCause.Overload => Overloaded,
+        _ => "The database is gone",
+    };
+
     private static IEnumerable<SiteProblem> CheckContent(IReadOnlyList<SiteNodeStatus> nodes) => nodes
         .Where(node => !node.IsSilent && node.Metrics.RefusedContent is not null)
         .GroupBy(node => node.Metrics.RefusedContent!, node => node.Name, StringComparer.Ordinal)
@@ -96,6 +110,7 @@ internal static class SiteProblemDetector
         var (circumstance, help) = page switch
         {
             RecentErrors.Outage => ("while the database was down", "The database is gone"),
+            RecentErrors.FullDisk => ("while the disk was full", FullDisk),
             RecentErrors.Overload => ("while the site was overloaded", Overloaded),
             _ => ($"in {page}", "A page fails"),
         };
