@@ -3,6 +3,9 @@ namespace Interview.Web.Study.Quizzes;
 /// <content>Runs events one at a time, because they can arrive while an earlier one waits for the database.</content>
 public sealed partial class QuizRun
 {
+    /// <summary>A save that takes this long gets its time back, which moves the deadline.</summary>
+    private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
+
     private Task _last = Task.CompletedTask;
 
     /// <summary>When the running event reached this node.</summary>
@@ -43,5 +46,10 @@ public sealed partial class QuizRun
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         _receivedAt = receivedAt;
         await work();
+        if (IsExam && time.GetUtcNow() - receivedAt >= MinOutage)
+        {
+            var current = await _retries.Run(() => sessions.Find(user, Session.Id));
+            ExtendDeadline(current?.Deadline);
+        }
     }
 }

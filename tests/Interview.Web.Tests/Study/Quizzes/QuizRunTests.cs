@@ -53,6 +53,26 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task After_a_slow_save_an_exam_s_clock_and_result_show_the_time_that_was_given_back()
+    {
+        var browser = app.CreateClient();
+        var address = await browser.StartQuiz("first", mode: "exam");
+        var id = Guid.Parse(address.Split('/')[^1]);
+        (string, object) session = ("$id", id);
+        var user = (string)(await app.Query("SELECT user_id FROM sessions WHERE id = $id", session))!;
+        var run = await Open(Guid.Parse(user), id, new SlowSaveClock());
+        var deadline = run.Session.Deadline!.Value;
+        await app.Query("UPDATE sessions SET deadline = deadline + 70000, paused_seconds = 40 WHERE id = $id", session);
+
+        await run.SetDraft(0, "1");
+
+        Assert.Equal(deadline.AddSeconds(70), run.Session.Deadline);
+        await run.Finish();
+        var result = (await browser.Page($"{address}/result")).QuerySelector(".result-head")!.TextContent;
+        Assert.Contains("The site was down for 40 s. You got that time back.", result, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_exam_that_ends_while_the_database_refuses_is_finished_once_it_is_back()
     {
         var run = await Start(QuizMode.Exam, new RepairClock(() => app.Query("DROP TRIGGER IF EXISTS refusal")));
@@ -211,6 +231,14 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         {
             AskNext = sofar => picker.AskNext(user, sofar),
         };
+    }
+
+    /// <summary>A clock on which 40 seconds pass between any two readings.</summary>
+    private sealed class SlowSaveClock : TimeProvider
+    {
+        private int _readings;
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(40 * _readings++);
     }
 
     /// <summary>A clock whose timers fire when the repair callback completes, regardless of their due time.</summary>
