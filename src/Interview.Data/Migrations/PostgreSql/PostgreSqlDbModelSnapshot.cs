@@ -2271,6 +2271,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("boolean")
                         .HasColumnName("asks_certainty");
 
+                    b.Property<string>("CompensatedOutages")
+                        .HasColumnType("text")
+                        .HasColumnName("compensated_outages");
+
                     b.Property<DateTimeOffset?>("Deadline")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("deadline");

@@ -2266,6 +2266,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("asks_certainty");
 
+                    b.Property<string>("CompensatedOutages")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("compensated_outages");
+
                     b.Property<long?>("Deadline")
                         .HasColumnType("INTEGER")
                         .HasColumnName("deadline");
