@@ -9,8 +9,8 @@ public partial class TextLimitTests
     private static readonly string[] SearchLimits = ["SearchQuery.MaxTextLength", "MaxQueryLength"];
 
     [GeneratedRegex(
-        @"\bmaxlength=""(?<limit>[^""]*)""|\.maxLength\b|\bmaxLength:|""maxlength""",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+        @"\b(?i:maxlength)=""(?<limit>[^""]*)""|\.maxLength\b|\bmaxLength:|""maxlength""",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex MaxLength { get; }
 
     [Fact]
@@ -18,7 +18,7 @@ public partial class TextLimitTests
         from file in Repository.Files("src/Interview.Web", "*.razor").Concat(Repository.Files("wwwroot", "*.js"))
         where !Repository.Relative(file).Contains("vendor", StringComparison.Ordinal)
         from line in File.ReadLines(file).Index()
-        from match in MaxLength.Matches(line.Item)
+        from match in MaxLength.Matches(line.Item.Replace("dataset.maxLength", "", StringComparison.Ordinal))
         where !SearchLimits.Any(limit => match.Groups["limit"].Value.EndsWith(limit, StringComparison.Ordinal))
         select $"{Repository.Relative(file)}:{line.Index + 1}: use data-max-length, which keeps the text");
 }

@@ -11,11 +11,11 @@ internal static class TeamEndpointExtensions
     public static Guid GetMemberId(this HttpContext context) => context.User.GetVisitorId()!.Value;
 
     /// <summary>Redirects to the page that shows the change, or returns 404 with the reason for a refusal.</summary>
-    public static IResult RedirectOrNotFound(
-        this TeamOutcome outcome, string address, string? typedText = null) => outcome switch
-    {
-        TeamOutcome.Succeeded => TypedResults.LocalRedirect(address),
-        TeamOutcome.NotFound => TypedResults.NotFound(),
-        _ => new RefusalResult(TeamRefusals.DescribeForTeam(outcome), typedText),
-    };
+    public static IResult RedirectOrNotFound(this TeamOutcome outcome, string address, string? typedText = null) =>
+        outcome switch
+        {
+            TeamOutcome.Succeeded => TypedResults.LocalRedirect(address),
+            TeamOutcome.NotFound => TypedResults.NotFound(),
+            _ => new RefusalResult(TeamRefusals.DescribeForTeam(outcome), typedText),
+        };
 }

@@ -111,16 +111,24 @@ internal static class InterviewDayEndpoints
 
         if (await days.Load(user) is { } day)
         {
-            var verdict = Verdicts.FirstOrDefault(entry => entry.Value == went)?.Value ?? "";
-            await notes.Write(day,
-            [
-                PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? day.Date, verdict),
-                .. ids.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, day.Date.AddDays(-1), id)),
-                .. then == "pause" ? [PlanLog.FormatEntry(PlanLog.Paused, day.Date)] : Array.Empty<string>(),
-            ]);
+            await notes.Write(day, ListLogEntries(day.Date, interviewDate, went, then, ids));
         }
 
         return TypedResults.LocalRedirect("/");
+    }
+
+    private static string[] ListLogEntries(
+        DateOnly today, DateOnly? interviewDate, string? went, string? then, List<string> questionIds)
+    {
+        var verdict = Verdicts.FirstOrDefault(entry => entry.Value == went)?.Value ?? "";
+        List<string> entries = [PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? today, verdict)];
+        entries.AddRange(questionIds.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, today.AddDays(-1), id)));
+        if (then == "pause")
+        {
+            entries.Add(PlanLog.FormatEntry(PlanLog.Paused, today));
+        }
+
+        return [.. entries];
     }
 
     private static StatusCodeHttpResult RedirectToDebrief(HttpContext context, string problem)
