@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 
 namespace Interview.Practice.Statistics;
 
@@ -94,8 +95,10 @@ public sealed record TestStatistics
         {
             if (mark is not (>= 0 and < double.PositiveInfinity))
             {
-                throw new ArgumentException(
-                    $"The maximum score for question {item + 1} must be at least 0, not {mark}.", nameof(highest));
+                var message = string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"The maximum score for question {item + 1} must be at least 0, not {mark}.");
+                throw new ArgumentException(message, nameof(highest));
             }
         }
 
@@ -111,9 +114,10 @@ public sealed record TestStatistics
             {
                 if (!(mark >= 0 && mark <= highest[item]))
                 {
-                    throw new ArgumentException(
-                        $"Score {item + 1} of person {person + 1} must be from 0 to {highest[item]}, not {mark}.",
-                        nameof(people));
+                    var message = string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"Score {item + 1} of person {person + 1} must be from 0 to {highest[item]}, not {mark}.");
+                    throw new ArgumentException(message, nameof(people));
                 }
             }
         }
