@@ -258,40 +258,48 @@ public static class DataServices
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseOrigin>(provider, options));
         if (options.Provider == DatabaseProvider.Sqlite)
         {
-            var file = SqliteFile.Of(options);
-            services.AddPooledDbContextFactory<SqliteDb>(database => ContextOptions.Use(database, file));
-            services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<SqliteDb>>();
-            services.AddSingleton(
-                provider => new GroupCommitTransactionRunner(() => SqliteDb.OpenForWriting(file, provider)));
-            services.AddSingleton<ITransactionRunner>(provider =>
-                DecorateTransactions(provider.GetRequiredService<GroupCommitTransactionRunner>(), provider));
-            services.AddHostedService(provider => provider.GetRequiredService<GroupCommitTransactionRunner>());
-            services.AddSingleton<DatabaseInitializer>(
-                all => ActivatorUtilities.CreateInstance<SqliteInitializer>(all, file));
+            AddSqlite(services, SqliteFile.Of(options));
         }
         else
         {
-            var server = PostgreSqlServer.Of(options.ConnectionString);
-            services.AddSingleton(new PoolSwitchInterceptor(server));
-            services.AddPooledDbContextFactory<PostgreSqlDb>((provider, database) =>
-            {
-                ContextOptions.Use(database, server);
-                database.AddInterceptors(
-                    new FailFastInterceptor(provider.GetRequiredService<DatabaseStatus>()),
-                    provider.GetRequiredService<PoolSwitchInterceptor>(),
-                    new ReadOnlyErrorInterceptor());
-            });
-            services.AddHostedService(all => ActivatorUtilities.CreateInstance<PostgreSqlMonitor>(all, server));
-            services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<PostgreSqlDb>>();
-            services.AddSingleton<ITransactionRunner>(provider => DecorateTransactions(
-                new RetryingTransactionRunner(provider.GetRequiredService<IDbContextFactory<InterviewDb>>()),
-                provider));
-            services.AddSingleton<DatabaseInitializer>(provider =>
-                ActivatorUtilities.CreateInstance<PostgreSqlInitializer>(provider, server));
-            services.AddHostedService(provider => new PostgreSqlChangeListener(
-                server,
-                provider.GetRequiredService<ChangeNotifier>(),
-                provider.GetRequiredService<ILogger<PostgreSqlChangeListener>>()));
+            AddPostgreSql(services, PostgreSqlServer.Of(options.ConnectionString));
         }
+    }
+
+    private static void AddSqlite(IServiceCollection services, SqliteFile file)
+    {
+        services.AddPooledDbContextFactory<SqliteDb>(database => ContextOptions.Use(database, file));
+        services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<SqliteDb>>();
+        services.AddSingleton(
+            provider => new GroupCommitTransactionRunner(() => SqliteDb.OpenForWriting(file, provider)));
+        services.AddSingleton<ITransactionRunner>(provider =>
+            DecorateTransactions(provider.GetRequiredService<GroupCommitTransactionRunner>(), provider));
+        services.AddHostedService(provider => provider.GetRequiredService<GroupCommitTransactionRunner>());
+        services.AddSingleton<DatabaseInitializer>(
+            all => ActivatorUtilities.CreateInstance<SqliteInitializer>(all, file));
+    }
+
+    private static void AddPostgreSql(IServiceCollection services, PostgreSqlServer server)
+    {
+        services.AddSingleton(new PoolSwitchInterceptor(server));
+        services.AddPooledDbContextFactory<PostgreSqlDb>((provider, database) =>
+        {
+            ContextOptions.Use(database, server);
+            database.AddInterceptors(
+                new FailFastInterceptor(provider.GetRequiredService<DatabaseStatus>()),
+                provider.GetRequiredService<PoolSwitchInterceptor>(),
+                new ReadOnlyErrorInterceptor());
+        });
+        services.AddHostedService(all => ActivatorUtilities.CreateInstance<PostgreSqlMonitor>(all, server));
+        services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<PostgreSqlDb>>();
+        services.AddSingleton<ITransactionRunner>(provider => DecorateTransactions(
+            new RetryingTransactionRunner(provider.GetRequiredService<IDbContextFactory<InterviewDb>>()),
+            provider));
+        services.AddSingleton<DatabaseInitializer>(provider =>
+            ActivatorUtilities.CreateInstance<PostgreSqlInitializer>(provider, server));
+        services.AddHostedService(provider => new PostgreSqlChangeListener(
+            server,
+            provider.GetRequiredService<ChangeNotifier>(),
+            provider.GetRequiredService<ILogger<PostgreSqlChangeListener>>()));
     }
 }

@@ -5,11 +5,12 @@ namespace Interview.Architecture.Tests;
 public sealed class ReleaseVersionTests
 {
     /// <summary>The cells of the table of releases: version, commit, and data format.</summary>
-    private static readonly List<string[]> Releases = File
-        .ReadLines(Path.Combine(Repository.Root, "src", "docs", "releases.md"))
-        .Select(line => line.Split('|', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
-        .Where(cells => cells.Length == 3 && Version.TryParse(cells[0], out _))
-        .ToList();
+    private static readonly List<string[]> Releases =
+    [
+        .. File.ReadLines(Path.Combine(Repository.Root, "src", "docs", "releases.md"))
+            .Select(line => line.Split('|', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            .Where(cells => cells.Length == 3 && Version.TryParse(cells[0], out _)),
+    ];
 
     [Fact]
     public void The_next_release_has_a_higher_version_than_every_earlier_one()

@@ -21,7 +21,7 @@ namespace Interview.Data.Tests.Accounts;
 /// <remarks>They all use the same items, forms, and topics, so that their rows collide in a merge.</remarks>
 internal sealed class FilledTables(Database database)
 {
-    /// <param name="text">What the learner writes.</param>
+    /// <summary>Creates a visitor whose notes, drafts, and answers have the given text.</summary>
     public async Task<Learner> CreateVisitor(string text)
     {
         var owner = await Learner.StartPractice(database);
@@ -55,7 +55,7 @@ internal sealed class FilledTables(Database database)
         return owner;
     }
 
-    /// <param name="text">What the learner writes.</param>
+    /// <summary>Creates a visitor, and adds an account with all that only accounts can have.</summary>
     public async Task<Learner> CreateAccount(string text = "A note")
     {
         var owner = await CreateVisitor(text);

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
-using Interview.Data.Crash;
 using Interview.Data.Partners;
 using Interview.Data.Preferences;
 using Interview.Data.Teams;
@@ -8,11 +7,8 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Sessions;
-using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
-using Interview.Practice.Planning;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,7 +27,8 @@ public abstract class LearnerDataTests(Database database)
 
         await database.Data.Delete(owner.User, Learner.Cancel);
 
-        Assert.All(await _tables.Export(owner.User), table => Assert.Equal((table.Key, 0), (table.Key, table.Value.Count)));
+        Assert.All(
+            await _tables.Export(owner.User), table => Assert.Equal((table.Key, 0), (table.Key, table.Value.Count)));
         Assert.All(await _tables.Export(other.User), table => Assert.True(table.Value.Count > 0, table.Key));
         await using var db = database.Context();
         Assert.False(await db.Users.AnyAsync(user => user.Id == owner.User, Learner.Cancel));

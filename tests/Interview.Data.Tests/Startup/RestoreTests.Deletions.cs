@@ -166,7 +166,7 @@ public abstract partial class RestoreTests
         var again = await Restore(backup);
 
         Assert.StartsWith("The old database was new", result.Warnings[0], StringComparison.Ordinal);
-        Assert.Equal(6, result.Warnings.Count(warning => warning.StartsWith("Couldn't read", StringComparison.Ordinal)));
+        Assert.Equal(6, result.Warnings.Count(line => line.StartsWith("Couldn't read", StringComparison.Ordinal)));
         Assert.Empty(again.Warnings);
     }
 

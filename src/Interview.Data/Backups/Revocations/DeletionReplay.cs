@@ -35,7 +35,7 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
     public async Task<List<Revocation>> ListMissing(InterviewDb restored)
     {
         var hasLog = await restored.HasDataFormat(DeletionLog.DataFormat);
-        HashSet<Guid> known = hasLog ? await restored.Deletions.Select(row => row.Id).ToHashSetAsync() : [];
+        var known = hasLog ? await restored.Deletions.Select(row => row.Id).ToHashSetAsync() : [];
 
         var revocations = new List<Revocation>();
         foreach (var deletion in log.Where(deletion => !known.Contains(deletion.Id)))

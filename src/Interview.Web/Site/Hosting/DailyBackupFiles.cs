@@ -18,10 +18,10 @@ internal static class DailyBackupFiles
             return [];
         }
 
-        return directory.EnumerateFiles("daily-????-??-??.*", new EnumerationOptions { IgnoreInaccessible = true })
-            .Where(file => file.Extension is ".db" or ".dump")
-            .OrderByDescending(file => file.Name, StringComparer.Ordinal)
-            .ToList();
+        var files = directory
+            .EnumerateFiles("daily-????-??-??.*", new EnumerationOptions { IgnoreInaccessible = true })
+            .Where(file => file.Extension is ".db" or ".dump");
+        return [.. files.OrderByDescending(file => file.Name, StringComparer.Ordinal)];
     }
 
     /// <summary>Lists the backups from before a database was created, newest first. They hold another one.</summary>

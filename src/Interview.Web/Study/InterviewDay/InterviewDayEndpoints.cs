@@ -4,6 +4,7 @@ using Interview.Playback.Formatting;
 using Interview.Practice.Choosing;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
+using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.Plans;
@@ -64,7 +65,7 @@ internal static class InterviewDayEndpoints
         });
     }
 
-    /// <summary>Saves the debrief. Invalid input gets a 303 redirect, which keeps the form's draft.</summary>
+    /// <summary>Saves the debrief.</summary>
     private static async Task<IResult> Save(
         [FromForm] string? went,
         [FromForm] string? asked,
@@ -88,19 +89,19 @@ internal static class InterviewDayEndpoints
         var (lines, next) = (DebriefQuestions.ParseLines(asked), plan.ParseInterviewDate(date));
         if (then == "plan" && next is null)
         {
-            return RedirectToDebrief(context, "date");
+            return Refuse(context, "date", asked);
         }
 
         if (lines.Count > DebriefQuestions.MaxLines)
         {
-            return RedirectToDebrief(context, "lines");
+            return Refuse(context, "lines", asked);
         }
 
         var user = await context.EnsureVisitor(visitors);
         var ids = await questions.Save(user, lines);
         if (ids is null)
         {
-            return RedirectToDebrief(context, "full");
+            return Refuse(context, "full", asked);
         }
 
         var interviewDate = (await days.Load(user))?.RecentInterview;
@@ -131,8 +132,15 @@ internal static class InterviewDayEndpoints
         return [.. entries];
     }
 
-    private static StatusCodeHttpResult RedirectToDebrief(HttpContext context, string problem)
+    /// <summary>Returns to the form with a 303, which keeps its draft. Without a draft, shows the text.</summary>
+    private static IResult Refuse(HttpContext context, string problem, string? asked)
     {
+        var hasDraft = DraftCleanupMiddleware.FindSubmitted(context)?.Number > 0;
+        if (!hasDraft && !string.IsNullOrWhiteSpace(asked))
+        {
+            return new RefusalResult(InterviewPlanEndpoints.DescribeProblem(problem), asked);
+        }
+
         context.Response.Headers.Location = $"{CheatSheet.DebriefUrl}?problem={problem}";
         return TypedResults.StatusCode(StatusCodes.Status303SeeOther);
     }

@@ -1,3 +1,5 @@
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
 using Interview.Practice.Choosing;
 using Interview.Web.Library.Search;
 using Interview.Web.Tests.Hosting;
@@ -75,10 +77,21 @@ public sealed class InterviewDayTests(AppWithClock app) : PlanTest(app)
         var before = await App.Count("own_questions");
         var asked = string.Join('\n', Enumerable.Range(0, lines).Select(line => $"Why {line}?"));
 
-        var page = await Browser.Page(await Send("/interview-day/after", Debrief, ("asked", asked), ("then", then)));
+        var page = await Browser.Page(await Send(
+            "/interview-day/after", Debrief, ("asked", asked), ("then", then), ("draft", "1 /interview-day/after#")));
 
         Assert.Contains(allowed, Text(page.QuerySelector(".callout")), StringComparison.Ordinal);
         Assert.Equal(before, await App.Count("own_questions"));
+    }
+
+    [Fact]
+    public async Task A_refused_debrief_without_a_draft_gets_its_text_back()
+    {
+        using var response = await Browser.Submit("/interview-day/after", Debrief, ("asked", "Why?"), ("then", "plan"));
+
+        var page = await response.Page();
+        Assert.Contains("from tomorrow on", Text(page.QuerySelector("main")), StringComparison.Ordinal);
+        Assert.Equal("Why?", page.QuerySelector<IHtmlTextAreaElement>("#typed-text")!.Value);
     }
 
     [Theory]
