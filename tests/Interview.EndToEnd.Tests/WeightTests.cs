@@ -13,7 +13,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     [Theory]
     [InlineData("/", 150)]
     [InlineData("/guides/replication", 150)]
-    [InlineData("/guides/replication/quorum", 150, MaxRequests + 2)] // It has a widget, which also asks for a sweep.
+    [InlineData("/guides/replication/quorum", 150, MaxRequests + 1)] // The last request is the widget's sweep.
     [InlineData("/questions/replication/quorum-overlap", 150)]
     [InlineData("/docs/operating", 150)]
     [InlineData("/questions", 150)]

@@ -449,9 +449,17 @@ window.Blazor.addEventListener("enhancedload", () => {
 // [data-loads="file"]: an element with a script of its own, which comes with the first page that has one.
 function loadScripts() {
   document.querySelectorAll("[data-loads]").forEach((element) => import(new URL(element.dataset.loads, document.baseURI)));
+  loadTextLimits();
+}
+
+function loadTextLimits() {
+  if (document.querySelector("[data-max-length], .live")) {
+    import(new URL(document.getElementById("text-limit-status").dataset.src, document.baseURI));
+  }
 }
 
 loadScripts();
+document.addEventListener("focusin", loadTextLimits);
 window.Blazor.addEventListener("enhancedload", loadScripts);
 
 // After a link, the framework shows the next page before its own stylesheets have loaded. It stays blank until they

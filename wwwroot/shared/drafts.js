@@ -354,8 +354,9 @@ const draftsAt = (start) => [...Draft.all.values()].filter(({ address }) => addr
 const save = async (drafts) => (await Promise.all(drafts.map((draft) => draft.save()))).every(Boolean);
 const saveAll = () => save(draftsAt(""));
 
-// For pages that act on what was typed: both resolve to whether all of it is saved.
+// For pages that act on what was typed: save and lock resolve to whether all of it is saved.
 window.drafts = {
+  at: draftsAt,
   save: () => save(shown().map(({ draft }) => draft)),
   lock(address = "") {
     for (const field of shown().flatMap((element) => element.inputs).filter(({ readOnly }) => !readOnly)) {
@@ -390,30 +391,6 @@ class AllSaved extends HTMLElement {
   }
 }
 
-// <long-answers of="address">: keeps an exam from being submitted while any of its answers is too long to be saved.
-class LongAnswers extends HTMLElement {
-  #left = new AbortController();
-
-  connectedCallback() {
-    this.#left = new AbortController();
-    const typed = draftsAt(this.getAttribute("of"));
-    typed.forEach((draft) => draft.addEventListener("state", () => this.#show(typed), { signal: this.#left.signal }));
-    queueMicrotask(() => this.#show(typed)); // The button comes into the page after this element.
-  }
-
-  disconnectedCallback() { this.#left.abort(); }
-
-  #show(typed) {
-    const draft = typed.find(({ state }) => state === "large");
-    this.closest(".actions")?.querySelector("[data-awaits-drafts]").toggleAttribute("disabled", draft !== undefined);
-    this.textContent = "";
-    if (draft) {
-      const number = Number(draft.address.split("/").at(-1)) + 1;
-      this.textContent = `Your answer to question ${number} is too long. Shorten it before you submit.`;
-    }
-  }
-}
-
 // What an earlier page couldn't send goes now, wherever it was typed.
 for (const key of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
   if (!JSON.parse(localStorage.getItem(key)).isLive) {
@@ -423,7 +400,6 @@ for (const key of Object.keys(localStorage).filter((name) => name.startsWith(pre
 
 customElements.define("saved-draft", SavedDraft);
 customElements.define("all-saved", AllSaved);
-customElements.define("long-answers", LongAnswers);
 queueMicrotask(saveAll);
 window.Blazor.addEventListener("enhancedload", () => shown().forEach((element) => element.begin()));
 window.addEventListener("online", saveAll);

@@ -3,6 +3,7 @@
 // it is, and its form isn't sent until it fits. drafts.js relies on [data-too-long] and the "textlimit" event.
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
+/** @typedef {EventTarget & { state: string, address: string }} Draft */
 
 const limitedFields = ":is(input, textarea)[data-max-length]";
 
@@ -131,6 +132,39 @@ function keepFromCircuit(event) {
 function checkPage() {
   listTooLong(document.querySelectorAll(limitedFields));
 }
+
+/** <long-answers of="address">: keeps an exam from being submitted while an answer is too long to be saved. */
+class LongAnswers extends HTMLElement {
+  #disconnected = new AbortController();
+
+  connectedCallback() {
+    this.#disconnected = new AbortController();
+    /** @type {Draft[]} */
+    const answers = Reflect.get(window, "drafts").at(this.getAttribute("of"));
+    for (const answer of answers) {
+      answer.addEventListener("state", () => this.#show(answers), { signal: this.#disconnected.signal });
+    }
+
+    queueMicrotask(() => this.#show(answers)); // The button comes into the page after this element.
+  }
+
+  disconnectedCallback() {
+    this.#disconnected.abort();
+  }
+
+  /** @param {Draft[]} answers */
+  #show(answers) {
+    const tooLong = answers.find(({ state }) => state === "large");
+    this.closest(".actions")?.querySelector("[data-awaits-drafts]")?.toggleAttribute("disabled", tooLong !== undefined);
+    this.textContent = "";
+    if (tooLong) {
+      const number = Number(tooLong.address.split("/").at(-1)) + 1;
+      this.textContent = `Your answer to question ${number} is too long. Shorten it before you submit.`;
+    }
+  }
+}
+
+customElements.define("long-answers", LongAnswers);
 
 for (const type of ["input", "change", "focusin"]) {
   addEventListener(type, ({ target }) => isLimited(target) && check(target), true);
