@@ -1,3 +1,4 @@
+using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Data.Teams.Members;
 using Interview.Mocks.Rounds;
@@ -62,6 +63,20 @@ internal static class LearnerMocks
         await QueryAsCandidate(db, learner)
             .Where(row => row.IsAssessed)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
+    }
+
+    /// <summary>Deletes the interview that a query finds, with its drafts. Returns false if it finds none.</summary>
+    public static async Task<bool> TryDelete(InterviewDb db, IQueryable<MockSessionRow> query)
+    {
+        var session = await query.SingleOrDefaultAsync();
+        if (session is null || await query.ExecuteDeleteAsync() == 0)
+        {
+            return false;
+        }
+
+        var participants = db.Users.Where(user => user.Id == session.CandidateId || user.Id == session.InterviewerId);
+        await FormDrafts.DeleteForSubject(db, participants.Select(user => user.Id), session.Id);
+        return true;
     }
 
     /// <summary>Moves the interviews that a visitor conducted to an account.</summary>

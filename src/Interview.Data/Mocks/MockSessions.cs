@@ -220,8 +220,8 @@ public sealed class MockSessions
                 && ((row.CandidateId == user && !row.IsAssessed)
                     || (row.CandidateId == null
                         && !(row.IsAssessed && db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id)))));
-            var deleted = await own.ExecuteDeleteAsync();
-            if (deleted == 0)
+            var wasDeleted = await LearnerMocks.TryDelete(db, own);
+            if (!wasDeleted)
             {
                 return MockOutcome.NotFound;
             }

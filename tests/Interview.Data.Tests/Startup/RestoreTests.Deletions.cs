@@ -21,15 +21,19 @@ public abstract partial class RestoreTests
         var round = await Round.Alone(database);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
         var (_, link) = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Cancel);
+        var chat = $"/mock/sessions/{round.Id}#say";
+        await database.Drafts.Write(round.Candidate, chat, new("Unsent", 0), Cancel);
         var backup = await BackUp();
         await database.Mocks.Delete(round.Candidate, round.Id, Cancel);
+        Assert.Empty((await database.Drafts.Find(round.Candidate, chat, Cancel)).Text);
 
         var result = await Restore(backup);
         await Restore(backup);
 
         Assert.Null(await database.MockShareLinks.FindShared(Assert.IsType<string>(link), Cancel));
         Assert.Null(await database.Mocks.Find(round.Candidate, round.Id, Cancel));
-        Assert.Equal([$"the deletion of MockInterview {round.Id}"], result.Reapplied);
+        Assert.Empty((await database.Drafts.Find(round.Candidate, chat, Cancel)).Text);
+        Assert.Equal([$"the deletion of mock interview {round.Id}"], result.Reapplied);
         Assert.Empty(result.Warnings);
     }
 

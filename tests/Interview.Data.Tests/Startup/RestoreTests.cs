@@ -150,7 +150,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
         Assert.NotNull(await database.Organizations.Find(founder, team, Cancel));
         Assert.Contains(
-            $"Couldn't reapply the deletion of User {founder}", result.ToString(), StringComparison.Ordinal);
+            $"Couldn't reapply the deletion of user {founder}", result.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -92,7 +92,11 @@ internal sealed partial class BadInput(IPage page)
             if (await field.IsVisibleAsync() && await field.IsEditableAsync())
             {
                 var isLong = await field.EvaluateAsync<bool>("field => field.matches('textarea')");
-                await field.FillAsync(Text + Link + (isLong ? Header : ""));
+                var text = Text + Link + (isLong ? Header : "");
+
+                // The page wouldn't send a form whose text is too long.
+                var limit = await field.EvaluateAsync<int>("field => Number(field.dataset.maxLength ?? 1000)");
+                await field.FillAsync(text[..Math.Min(text.Length, limit)]);
                 filled++;
             }
         }

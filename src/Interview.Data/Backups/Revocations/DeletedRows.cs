@@ -1,6 +1,7 @@
 using Interview.Data.Accounts;
 using Interview.Data.Bookmarks;
 using Interview.Data.Deletions;
+using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
@@ -25,7 +26,7 @@ internal static class DeletedRows
             DeletionKind.Draft => Delete(db.Drafts.Where(row => row.UserId == id && row.Name == deletion.Item)),
             DeletionKind.OwnQuestion => Delete(db.OwnQuestions.Where(row => row.Id == id)),
             DeletionKind.UnusedPictures => OwnPictures.TryDeleteUnused(db, id),
-            DeletionKind.MockInterview => Delete(db.MockSessions.Where(row => row.Id == id)),
+            DeletionKind.MockInterview => LearnerMocks.TryDelete(db, db.MockSessions.Where(row => row.Id == id)),
             DeletionKind.InterviewerNotes =>
                 Delete(db.MockPapers.Where(row => row.SessionId == id && row.Paper == MockDocument.Private)),
             DeletionKind.Team => DeleteTeam(db, id),

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Deletions;
 using Interview.Data.Model;
@@ -40,7 +41,7 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
         var revocations = new List<Revocation>();
         foreach (var deletion in log.Where(deletion => !known.Contains(deletion.Id)))
         {
-            revocations.Add(new Revocation($"the deletion of {deletion.Kind} {deletion.Subject}", async db =>
+            revocations.Add(new Revocation($"the deletion of {Describe(deletion)}", async db =>
             {
                 var wasFound = await DeletedRows.Delete(db, deletion, survivingTeams);
                 if (hasLog)
@@ -53,6 +54,20 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
         }
 
         return revocations;
+    }
+
+    /// <summary>Names what was deleted, for the operator. It leaves out which items a user worked on.</summary>
+    private static string Describe(DeletionRow deletion)
+    {
+        var kind = JsonNamingPolicy.KebabCaseLower.ConvertName(deletion.Kind.ToString()).Replace('-', ' ');
+        return deletion.Kind switch
+        {
+            DeletionKind.Note or DeletionKind.Bookmark or DeletionKind.Draft => $"a {kind} of user {deletion.Subject}",
+            DeletionKind.UnusedPictures => $"{kind} of user {deletion.Subject}",
+            DeletionKind.InterviewerNotes => $"{kind} in mock interview {deletion.Subject}",
+            DeletionKind.Estimates => $"{kind} for assessment {deletion.Subject}",
+            _ => $"{kind} {deletion.Subject}",
+        };
     }
 
     private static (DeletionKind, Guid, string?) GetKey(DeletionRow deletion) =>

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Json;
 using Interview.Data.Bookmarks;
 using Interview.Web.Library.Search;
 using Interview.Web.Tests.Accounts;
@@ -46,6 +47,22 @@ public sealed class BookmarkTests(App app)
         Assert.Equal(Text, field.TextContent);
         Assert.Empty(await Kept("/bookmarks?show=bookmarks"));
         Assert.Empty((await app.CreateClient().Page("/bookmarks")).QuerySelectorAll("blockquote"));
+    }
+
+    [Fact]
+    public async Task A_draft_does_not_hide_the_saved_note_that_it_would_replace()
+    {
+        const string Url = $"/bookmarks/note/{Question}";
+        using var saved = await _browser.Submit(Url, "main form", ("note", "Saved"));
+        var before = await _browser.Page(Url);
+
+        using var draft = await _browser.PutAsJsonAsync(
+            before.QuerySelector("saved-draft")!.GetAttribute("href"),
+            new { Number = 0, Fields = new { note = new[] { "Unsent" } } },
+            TestContext.Current.CancellationToken);
+
+        Assert.Null(before.QuerySelector("main blockquote"));
+        Assert.Equal("Saved", (await _browser.Page(Url)).QuerySelector("main blockquote")?.TextContent);
     }
 
     [Fact]
