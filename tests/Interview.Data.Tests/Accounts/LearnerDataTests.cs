@@ -1,10 +1,5 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
-using Interview.Data.Partners;
-using Interview.Data.Preferences;
-using Interview.Data.Teams;
-using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Sessions;
