@@ -10,6 +10,9 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
     /// <summary>The number of answers per day, which is ten million a year for 1,000 learners.</summary>
     public const int AnswersPerDay = 28;
 
+    private const int ReadGuides = 60;
+    private const int Bookmarks = 20;
+
     private const string SessionColumns =
         "id, user_id, quiz, title, mode, asks_certainty, started_at, deadline, finished_at, position";
 
@@ -88,6 +91,17 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
                 true,
             };
         }), cancel);
+    }
+
+    /// <summary>Inserts a learner's read marks on guides, and bookmarks on questions.</summary>
+    public Task AddSavedItems(BulkDatabase database, Guid learner, CancellationToken cancel)
+    {
+        var readMarks = bank.Guides.Take(ReadGuides)
+            .Select(guide => new object?[] { learner, $"guide/{guide.Topic}", false, true, end });
+        var bookmarks = bank.Questions.Take(Bookmarks)
+            .Select(question => new object?[] { learner, $"question/{question.Id}", true, false, end });
+        return database.Add(
+            "kept_items", "user_id, item, is_bookmarked, is_read, changed_at", readMarks.Concat(bookmarks), cancel);
     }
 
     private Guid NextId() => Guid.CreateVersion7(end.AddDays(-Days).AddMilliseconds(_ids++));

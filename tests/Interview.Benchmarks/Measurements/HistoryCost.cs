@@ -123,6 +123,7 @@ internal static class HistoryCost
             var cookie = await YearOfAnswers.StartPlan(app, cancel);
             var newest = await database.Read<Guid>("SELECT id FROM users ORDER BY created_at DESC LIMIT 1", cancel);
             await practice.Add(database, newest.Single(), seed, cancel, answers / YearOfPractice.AnswersPerDay);
+            await practice.AddSavedItems(database, newest.Single(), cancel);
             group.Add(newest.Single(), cookie);
         }
 

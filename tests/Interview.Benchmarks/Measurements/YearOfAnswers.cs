@@ -107,6 +107,7 @@ internal static class YearOfAnswers
             foreach (var (seed, learner) in readers.Concat(others).Order().Index())
             {
                 await year.Add(database, learner, seed, cancel);
+                await year.AddSavedItems(database, learner, cancel);
             }
 
             await database.Analyze(cancel);

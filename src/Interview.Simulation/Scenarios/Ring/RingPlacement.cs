@@ -47,7 +47,7 @@ internal sealed record RingPlacement(
         var (ownersBefore, ownersAfter) = scheme switch
         {
             "mod" => ByRemainder(nodes, after),
-            "ring" => (ByRing(numbers[..nodes], points), ByRing(numbers[..after], points)),
+            "ring" => ByRing(numbers[..nodes], numbers[..after], points),
             "jump" => By(NumberedNodes.ByJump, nodes, after),
             "rendezvous" => By(NumberedNodes.ByRendezvous, nodes, after),
             "maglev" => By(NumberedNodes.ByMaglev, nodes, after),
@@ -78,10 +78,28 @@ internal sealed record RingPlacement(
             [.. Positions.Select(place => (int)(place % (uint)after))]);
     }
 
-    private static ImmutableArray<int> ByRing(int[] numbers, int points)
+    private static (ImmutableArray<int> Before, ImmutableArray<int> After) ByRing(int[] before, int[] after, int points)
     {
-        var ring = new HashRing([.. numbers.Select(number => $"n{number}")], points, Md5Position.Of);
-        return [.. Positions.Select(ring.OwnerOf)];
+        // The two rings share the points of all nodes but one, and hashing them takes most of the time.
+        var hashes = new Dictionary<string, UInt128>(before.Length * points, StringComparer.Ordinal);
+        return (FindOwners(before), FindOwners(after));
+
+        ImmutableArray<int> FindOwners(int[] numbers)
+        {
+            var ring = new HashRing([.. numbers.Select(number => $"n{number}")], points, HashOnce);
+            return [.. Positions.Select(ring.OwnerOf)];
+        }
+
+        UInt128 HashOnce(string point)
+        {
+            if (!hashes.TryGetValue(point, out var position))
+            {
+                position = Md5Position.Of(point);
+                hashes.Add(point, position);
+            }
+
+            return position;
+        }
     }
 
     private static (ImmutableArray<int> Before, ImmutableArray<int> After) BySlot(int before, int after)
