@@ -212,3 +212,117 @@ topics: # most asked first; every topic once
   - { topic: api/pagination, sources: 0 }
   - { topic: api/long-running-requests, sources: 0 }
   - { topic: api/service-identity, sources: 0 }
+
+# The 106 sources that were counted. Each is labeled with its company, role, or publisher.
+#
+# Candidate reports in English (64)
+#   Agoda: https://leetcode.com/discuss/interview-experience/7082771/
+#   Agoda: https://www.nitinagrawal.com/agoda
+#   Agoda: https://interviewexperiences.in/experience/agoda/agoda-sse-gurgaon-reject
+#   Airbnb: https://pass.so/t/mastering-airbnbs-software-engineer-interview-tackling-course-schedule-design-challenges/1749
+#   Amazon: https://static.glassdoor.de/Interview/Amazon-Interview-E6036-RVW104569210.htm
+#   Amazon: https://interviewexperiences.in/experience/amazon/amazon-sde-2-july-offer
+#   Amazon: https://interviewexperiences.in/experience/amazon/amazon-sde2-interview
+#   Amazon: https://interviewexperiences.in/experience/amazon/amazon-sde-2-interview-experience-2199
+#   Amazon: https://www.desiqna.in/8806/amazon-sde-2-recent-interview-experiences-2022-set-54
+#   Amazon: https://roundz.substack.com/p/interview-experience-amazon-sde-2-l5
+#   Amazon: https://interviewexperiences.in/experience/amazon/amazon-sde2-bangalore-offer
+#   Amazon: https://static-pc.glassdoor.fr/Interview/Amazon-Interview-E6036-RVW97402934.htm
+#   Atlassian: https://www.reddit.com/r/leetcode/comments/1fkf8wg/atlassian_senior_dev_karat_interview_experience
+#   Atlassian: https://leetcode.com/discuss/post/6766868/atlassian-karat-round-technical-round-co-3njv/
+#   Atlassian: https://algodesignlab.com/atlassian-interview-experience-backend-engineer-ii/
+#   Backend: https://nl.glassdoor.be/Sollicitatiegesprek/Round-1-DSA-i-Asked-about-projects-I-answered-Redis-Followup-questions-on-Redis-like-how-it-is-implemented-how-can-we-s-QTN_8309436.htm
+#   Confluent: https://trypanda.guru/experience/5895828
+#   Confluent: https://interviewexperiences.in/experience/confluent/confluent-onsite-india
+#   Confluent: https://leetcode.com/discuss/interview-experience/5634790/
+#   Confluent: https://arjunrnair.com/intervues/experiences/confluent/a8961f9c-04ff-442b-8f33-02011b9507e5
+#   Design rounds: https://trypanda.guru/experience/5840799
+#   DoorDash: https://pass.so/t/cracking-the-doordash-software-engineer-interview-designing-a-url-shortener-more/2421
+#   DoorDash: https://pass.so/t/cracking-the-doordash-software-engineer-intern-interview-design-challenges-insights/2657
+#   Goldman Sachs: https://interviewexperiences.in/experience/goldman-sachs/goldman-sachs-analyst-usa-super-day-experience-reject
+#   JPMorgan: https://interviewexperiences.in/experience/jp-morgan-chase/jpmc-sde-3-interview-exp-1
+#   Java backend: https://trypanda.guru/experience/6492160
+#   Meta: https://interviewexperiences.in/experience/meta/meta-e5-product-system-design-interview-experience
+#   Meta: https://arjunrnair.com/intervues/experiences/meta/CjVZktrI8g
+#   Meta: https://interviewbytes.io/bytes/26164
+#   Meta: https://interviewexperiences.in/experience/meta/meta-london-e5-interview-experience-may-2025
+#   Microsoft: https://interviewexperiences.in/experience/microsoft/microsoft-india-senior-software-engineer-l63
+#   Microsoft: https://interviewexperiences.in/experience/microsoft/microsoft-l63-india-june-2023-offer
+#   Microsoft: https://interviewexperiences.in/experience/microsoft/microsoft-l63-interview-hyd
+#   Microsoft: https://interviewexperiences.in/experience/microsoft/microsoft-l60-interview-experience-1
+#   Microsoft: https://interviewexperiences.in/experience/microsoft/microsoft-senior-software-engineer-sse-l63-india-dec-2025-selected
+#   Microsoft: https://leetcode.com/discuss/post/7711794/microsoft-sde2-hyderabadnoida-march-2026-n83d/
+#   Nutanix: https://leetcode.com/discuss/interview-experience/5900124/
+#   Nutanix: https://interviewexperiences.in/experience/nutanix/nutanix-mts-4-interview-experience-rected
+#   Oracle: https://interviewexperiences.in/experience/oracle/oci-smts-interview-experience-oracle
+#   Oracle: https://interviewexperiences.in/experience/oracle/oracle-oci-smts-ic3-opensearch-tps
+#   Oracle: https://interviewexperiences.in/experience/oracle/oracle-oci-interview-experience-rejected
+#   Oracle: https://interviewexperiences.in/experience/oracle/oracle-oci-sde-2-pleasanton-jan-2020-reject
+#   PayPal: https://leetcode.com/discuss/interview-experience/6068980/
+#   Paytm: https://interviewexperiences.in/experience/paytm/paytm-interview-experience-senior-software-engineer
+#   Paytm: https://repediaai.com/experiences/7e958a2c-349c-4c92-8627-0787810900fa
+#   PhonePe: https://interviewexperiences.in/experience/phonepe/phonepe-interview-experience
+#   Razorpay: https://trypanda.guru/experience/6229095
+#   Razorpay: https://trypanda.guru/experience/6179716
+#   Razorpay: https://interviewexperiences.in/experience/razorpay/razorpay-product-engineer-2-backend-reject
+#   Revolut: https://www.jointaro.com/interviews/companies/revolut/experiences/java-backend-engineer-porto-oporto-april-1-2021-no-offer-neutral-fcdb13ad
+#   Revolut: https://static.glassdoor.es/Interview/Revolut-Interview-E1176471-RVW99991254.htm
+#   Revolut: https://www.glassdoor.ie/Interview/Revolut-Interview-E1176471-RVW96037121.htm
+#   Revolut: https://www.glassdoor.sg/Interview/Revolut-Interview-E1176471-RVW34078115.htm
+#   Rippling: https://www.desiqna.in/5584/rippling-software-engineer-recent-interview-experiences
+#   Rubrik: https://leetcode.com/discuss/interview-experience/5860833
+#   Rubrik: https://leetcode.com/discuss/interview-experience/6730864
+#   SHL: https://fr.glassdoor.be/Entretien/Round-1-DSA-Balanced-Equation-brackets-and-parentheses-Next-biggest-number-from-an-Array-System-Design-URL-Shortner-QTN_8270281.htm
+#   Senior engineer: https://leetcode.com/discuss/post/7639397/interview-experience-senior-software-eng-j1c2/
+#   Walmart: https://roundz.substack.com/p/interview-experience-149-walmart-sde3-l3
+#   Walmart: https://www.geeksforgeeks.org/walmart-interview-experience-3/amp/
+#   Wayfair: https://www.glassdoor.fr/Entretien/Wayfair-Entretien-E134525-RVW90391959.htm
+#   Zepto: https://trypanda.guru/experience/5796357
+#   Zepto: https://interviewexperiences.in/experience/zepto/zepto-software-engineer-ii-backend-bangalore-june-2024-rejected
+#   Zeta and Zomato: https://piyush5807.medium.com/interview-experience-of-top-tech-companies-like-directi-swiggy-zomato-and-many-more-a6d8e597231b
+#
+# Candidate reports in Chinese (37)
+#   9377: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/9377-backend-developer-2817779.md
+#   Aizhennv: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/aizhennv-java-python-double-interview-2867554.md
+#   Alibaba: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/alibaba-java-backend-round1-2827048.md
+#   Alibaba: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/alibaba-java-interview-all-rounds-2868283.md
+#   Ant: https://nowcoder.com/discuss/353155586684559360
+#   Ant: http://ddrv.cn/a/163783
+#   Ant: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/ant-group-java-interview-2827791.md
+#   Ant: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/antgroup-backend-firstround-2845575.md
+#   Ant: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/antgroup-java-interview-1-2811352.md
+#   Baidu: https://github.com/psychopurp/psychopurp.github.io/blob/HEAD/source/_posts/2021-4-12-baidu-interview.md
+#   Bangsheng: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bangsheng-java-dev-2835587.md
+#   Bit Eagle: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bit-eagle-backend-first-round-2811953.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-backend-interview-1-2831303.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-backend-interview-1-2833873.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-backend-interview-1-2845363.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-backend-interview-2812231.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-backend-interview-round2-2815363.md
+#   ByteDance: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/bytedance-java-backend-interview-2830536.md
+#   ByteDance and Tantan: https://nowcoder.com/discuss/353156058099163136
+#   Cainiao: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/cainiao-java-second-round-885897893901504512.md
+#   Chaoxing: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/chaoxing-java-interview-1-2810801.md
+#   China Telecom: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/china-telecom-yikang-java-1st-round-2844574.md
+#   Ctrip: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/ctrip-ai-backend-interview-1-2830042.md
+#   Database engineer: https://nowcoder.com/discuss/482970517188751360
+#   Donghuayuan: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/beijing-donghuayuan-java-interview-1-2817378.md
+#   Douyin: https://github.com/Draymonders/draymonders.github.io/blob/HEAD/docs/social-interview/index.md
+#   Hangtiantuopu: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/beijing-hangtiantuopu-java-first-round-2817411.md
+#   Java backend: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/beijing-selfdev-java-written-test-2867637.md
+#   Java backend: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/chemical-software-java-three-rounds-2869588.md
+#   Jishisheji: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/beijing-jishisheji-java-1st-round-2818397.md
+#   Pinduoduo: https://nowcoder.com/discuss/509173
+#   Pinduoduo: https://yzsam.com/html/crYTVU.html
+#   Pinduoduo: https://nowcoder.com/discuss/353157320442060800
+#   Pinduoduo: https://ali5669.github.io/2025/08/11/%E9%9D%A2%E8%AF%95%E7%BB%8F%E9%AA%8C-%E6%8B%BC%E5%A4%9A%E5%A4%9A%E4%B8%80%E9%9D%A2
+#   Ping An: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/china-ping-an-backend-round1-2826862.md
+#   TuSimple: https://nowcoder.com/discuss/353159073833099264
+#   Zhisuanshulian: https://github.com/wearzdk/interview-experience/blob/HEAD/src/content/interviews/chengdu-zhisuanshulian-java-interview-2869271.md
+#
+# Question lists that name companies (5)
+#   DoorDash on PracHub: https://prachub.com/interview-questions/deep-dive-a-project-architecture
+#   HackerNoon: https://hackernoon.com/big-tech-loves-these-45-system-design-questionsdo-you-have-the-answers
+#   OpenAI on PracHub: https://prachub.com/interview-questions/design-ide-sandbox-and-payments
+#   OpenAI on pass.so: https://pass.so/t/mastering-l6-system-design-at-openai-tackling-complex-challenges-in-tech/2285
+#   sid24rane: https://github.com/sid24rane/System-Design-Interview-Questions
