@@ -6,15 +6,21 @@ using Interview.Data.Reading;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Bookmarks;
 
 /// <summary>Stores bookmarks, private notes, and read marks for learners, with or without an account.</summary>
-public sealed class SavedItemStore
+public sealed class SavedItemStore : IDisposable
 {
     /// <summary>The maximum length of a note, in characters.</summary>
     public const int MaxNoteLength = 4000;
 
+    private const int MaxCachedItems = 500_000;
+
+    private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
+
+    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedItems });
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly IQueryRunner _queries;
@@ -56,26 +62,30 @@ public sealed class SavedItemStore
             return [];
         }
 
-        return await List(await _states.Get(user.Value), cancel);
+        var state = await _states.Get(user.Value);
+        return AddPlanReadMarks(await ListStored(user.Value, cancel), state);
     }
 
-    /// <summary>Lists the items of a learner whose state is already loaded, most recently changed first.</summary>
+    /// <summary>Lists the items of a learner whose state is already loaded. They're cached until one changes.</summary>
     public async Task<ImmutableArray<SavedItem>> List(LearnerState state, CancellationToken cancel = default)
     {
-        var ticks = state.Plan?.Ticks.Keys ?? [];
-        var readInPlan = ticks.Select(PlanReadMarks.FindItem).OfType<string>().ToHashSet(StringComparer.Ordinal);
-        List<SavedItem> stored = [];
-        if (state.HasSavedItems)
+        if (state.SavedItemsVersion is null)
         {
-            stored = await _queries.Run(async db => await _all(db, state.User).ToListAsync(cancel));
+            return AddPlanReadMarks([], state);
         }
 
-        return
-        [
-            .. stored.Select(kept => readInPlan.Contains(kept.Item) ? kept with { IsRead = true } : kept)
-                .Concat(readInPlan.Select(item => new SavedItem(item, false, IsRead: true, false)))
-                .DistinctBy(kept => kept.Item, StringComparer.Ordinal),
-        ];
+        var key = (state.User, state.SavedItemsVersion);
+        if (!_cache.TryGetValue(key, out ImmutableArray<SavedItem> stored))
+        {
+            stored = await ListStored(state.User, cancel);
+            _cache.Set(key, stored, new MemoryCacheEntryOptions
+            {
+                AbsoluteExpirationRelativeToNow = CacheDuration,
+                Size = stored.Length,
+            });
+        }
+
+        return AddPlanReadMarks(stored, state);
     }
 
     /// <summary>Returns the last change time of each item that has a stored read mark.</summary>
@@ -155,6 +165,9 @@ public sealed class SavedItemStore
         return NoteOutcome.Succeeded;
     }
 
+    /// <inheritdoc/>
+    public void Dispose() => _cache.Dispose();
+
     /// <summary>
     /// If a visitor and an account both have a row for an item, merges them into the account's, so no note is lost.
     /// </summary>
@@ -182,6 +195,26 @@ public sealed class SavedItemStore
     /// <summary>Deletes those of the rows that have no bookmark, read mark, or note left.</summary>
     internal static Task<int> DeleteEmpty(IQueryable<KeptItemRow> rows) =>
         rows.Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null).ExecuteDeleteAsync();
+
+    private static ImmutableArray<SavedItem> AddPlanReadMarks(ImmutableArray<SavedItem> stored, LearnerState state)
+    {
+        var ticks = state.Plan?.Ticks.Keys ?? [];
+        var readInPlan = ticks.Select(PlanReadMarks.FindItem).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        if (readInPlan.Count == 0)
+        {
+            return stored;
+        }
+
+        return
+        [
+            .. stored.Select(saved => readInPlan.Contains(saved.Item) ? saved with { IsRead = true } : saved)
+                .Concat(readInPlan.Select(item => new SavedItem(item, false, IsRead: true, false)))
+                .DistinctBy(saved => saved.Item, StringComparer.Ordinal),
+        ];
+    }
+
+    private async Task<ImmutableArray<SavedItem>> ListStored(Guid user, CancellationToken cancel) =>
+        [.. await _queries.Run(async db => await _all(db, user).ToListAsync(cancel))];
 
     private async Task<int> Change(
         InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)

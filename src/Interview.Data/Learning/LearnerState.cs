@@ -1,3 +1,4 @@
+using Interview.Data.Bookmarks;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 
@@ -9,9 +10,6 @@ namespace Interview.Data.Learning;
 public sealed record LearnerState(
     Guid User, LearnerSettings Settings, LearnerDays Days, FollowedPlan? Plan, AnswerVersion? AnswerVersion)
 {
-    /// <summary>Whether any bookmark, read mark, or note is stored.</summary>
-    public bool HasSavedItems { get; init; }
-
     public bool HasOwnQuestions { get; init; }
 
     /// <summary>Whether any session wasn't submitted. Its time may be up.</summary>
@@ -21,4 +19,7 @@ public sealed record LearnerState(
     public bool HasMatches { get; init; }
 
     public bool IsTeamMember { get; init; }
+
+    /// <summary>The version of their bookmarks, read marks, and notes, or null if there are none.</summary>
+    internal SavedItemsVersion? SavedItemsVersion { get; init; }
 }

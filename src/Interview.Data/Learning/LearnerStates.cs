@@ -1,3 +1,4 @@
+using Interview.Data.Bookmarks;
 using Interview.Data.Model;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
@@ -20,6 +21,16 @@ public sealed class LearnerStates
             from row in db.Users
             from settings in db.Settings.Where(settings => settings.UserId == row.Id).DefaultIfEmpty()
             from plan in db.StudyPlans.Where(plan => plan.UserId == row.Id).DefaultIfEmpty()
+            from saved in db.KeptItems.Where(item => item.UserId == user)
+                .GroupBy(item => item.UserId)
+                .Select(items => new
+                {
+                    Bookmarks = (int?)items.Count(item => item.IsBookmarked),
+                    ReadMarks = (int?)items.Count(item => item.IsRead),
+                    Notes = (int?)items.Count(item => item.Note != null),
+                    LastChangedAt = items.Max(item => (DateTimeOffset?)item.ChangedAt),
+                })
+                .DefaultIfEmpty()
             where row.Id == user
             select new StateRow
             {
@@ -36,7 +47,10 @@ public sealed class LearnerStates
                 RecentAttempts = db.Attempts.Count(attempt => attempt.UserId == user && attempt.At >= since),
                 EndedExams = db.Sessions.Count(session => session.UserId == user && session.Mode == QuizMode.Exam
                     && (session.FinishedAt != null || session.Deadline <= now)),
-                HasSavedItems = db.KeptItems.Any(item => item.UserId == user),
+                Bookmarks = saved.Bookmarks ?? 0,
+                ReadMarks = saved.ReadMarks ?? 0,
+                Notes = saved.Notes ?? 0,
+                LastSavedAt = saved.LastChangedAt,
                 HasOwnQuestions = db.OwnQuestions.Any(own => own.OwnerKind == OwnerKind.Learner && own.OwnerId == user),
                 HasUnfinishedSession = db.Sessions.Any(session => session.UserId == user && session.FinishedAt == null),
                 HasMatches = db.MatchSeats.Any(seat => seat.UserId == user),
@@ -67,7 +81,7 @@ public sealed class LearnerStates
             row.Plan is null ? null : FollowedPlans.ToFollowedPlan(row.Plan),
             CreateAnswerVersion(row, since))
         {
-            HasSavedItems = row.HasSavedItems,
+            SavedItemsVersion = CreateSavedItemsVersion(row),
             HasOwnQuestions = row.HasOwnQuestions,
             HasUnfinishedSession = row.HasUnfinishedSession,
             HasMatches = row.HasMatches,
@@ -91,6 +105,16 @@ public sealed class LearnerStates
         };
     }
 
+    private static SavedItemsVersion? CreateSavedItemsVersion(StateRow row)
+    {
+        if (row.LastSavedAt is null)
+        {
+            return null;
+        }
+
+        return new SavedItemsVersion(row.Bookmarks, row.ReadMarks, row.Notes, row.LastSavedAt.Value);
+    }
+
     private sealed class StateRow
     {
         public required SettingsRow? Settings { get; init; }
@@ -105,7 +129,13 @@ public sealed class LearnerStates
 
         public required int EndedExams { get; init; }
 
-        public required bool HasSavedItems { get; init; }
+        public required int Bookmarks { get; init; }
+
+        public required int ReadMarks { get; init; }
+
+        public required int Notes { get; init; }
+
+        public required DateTimeOffset? LastSavedAt { get; init; }
 
         public required bool HasOwnQuestions { get; init; }
 

@@ -11,6 +11,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
     public const int AnswersPerDay = 28;
 
     private const int ReadGuides = 60;
+    private const int DoneScenarios = 10;
     private const int Bookmarks = 20;
 
     private const string SessionColumns =
@@ -93,11 +94,12 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         }), cancel);
     }
 
-    /// <summary>Inserts a learner's read marks on guides, and bookmarks on questions.</summary>
+    /// <summary>Inserts a learner's read marks on guides and scenarios, and bookmarks on questions.</summary>
     public Task AddSavedItems(BulkDatabase database, Guid learner, CancellationToken cancel)
     {
-        var readMarks = bank.Guides.Take(ReadGuides)
-            .Select(guide => new object?[] { learner, $"guide/{guide.Topic}", false, true, end });
+        var guides = bank.Guides.Take(ReadGuides).Select(guide => $"guide/{guide.Topic}");
+        var scenarios = bank.Stories.Take(DoneScenarios).Select(story => $"scenario/{story.Slug}");
+        var readMarks = guides.Concat(scenarios).Select(item => new object?[] { learner, item, false, true, end });
         var bookmarks = bank.Questions.Take(Bookmarks)
             .Select(question => new object?[] { learner, $"question/{question.Id}", true, false, end });
         return database.Add(

@@ -1,3 +1,4 @@
+using Interview.Data.Bookmarks;
 using Interview.Data.Learning;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
@@ -33,15 +34,41 @@ public abstract class LearnerStateTests(Database database)
         var first = (await states.Get(learner.User)).AnswerVersion;
         await learner.Answers(1, "0");
         await learner.Finishes();
-        await database.Kept.Bookmark(learner.User, "guide/a/b", isBookmarked: true, Learner.Cancel);
         await database.Settings.RecordTimeZone(learner.User, "Asia/Tokyo", database.Clock.Now, Learner.Cancel);
 
         var state = await states.Get(learner.User);
         Assert.NotNull(first);
         Assert.NotEqual(first, state.AnswerVersion);
         Assert.False(state.HasUnfinishedSession);
-        Assert.True(state.HasSavedItems);
         Assert.Equal("Asia/Tokyo", state.Days.LatestZone);
+    }
+
+    [Fact]
+    public async Task Another_node_lists_saved_items_as_they_are_after_each_change()
+    {
+        const string Guide = "guide/a/b";
+        await using var node = await database.Start();
+        var user = await database.Visitors.Create(Learner.Cancel);
+
+        await database.Kept.Bookmark(user, Guide, isBookmarked: true, Learner.Cancel);
+        Assert.Equal([new SavedItem(Guide, true, false, false)], await ListOnNode());
+
+        await database.Kept.MarkRead(user, [Guide], isRead: true, Learner.Cancel);
+        Assert.Equal([new SavedItem(Guide, true, true, false)], await ListOnNode());
+
+        await database.Kept.SaveNote(user, Guide, "Read it again.", Learner.Cancel);
+        await database.Kept.Bookmark(user, Guide, isBookmarked: false, Learner.Cancel);
+        Assert.Equal([new SavedItem(Guide, false, true, true)], await ListOnNode());
+
+        await database.Kept.SaveNote(user, Guide, "", Learner.Cancel);
+        await database.Kept.MarkRead(user, [Guide], isRead: false, Learner.Cancel);
+        Assert.Empty(await ListOnNode());
+
+        async Task<SavedItem[]> ListOnNode()
+        {
+            var state = await node.GetRequiredService<LearnerStates>().Get(user);
+            return [.. await node.GetRequiredService<SavedItemStore>().List(state, Learner.Cancel)];
+        }
     }
 }
 
