@@ -2,7 +2,7 @@ using Interview.Practice.Estimates;
 
 namespace Interview.Web.Tests.Study.Progress;
 
-/// <summary>Eight kinds of learner follow the real plan. The output has the table in benchmarks.md.</summary>
+/// <summary>Eight kinds of learner follow the real plan. The output has a table of their results.</summary>
 public sealed class SimulatedLearnerTests(ITestOutputHelper output)
 {
     private const int Seeds = 20;
