@@ -20,7 +20,7 @@ public sealed record Guide(
     internal (string Topic, GuidePassage Section)? CoveredBy { get; init; }
 
     /// <summary>The parts of its ten-minute interview, if the file names them.</summary>
-    internal GuideInterview? Interview { get; init; }
+    internal ShortInterviewScript? Interview { get; init; }
 
     /// <summary>The text before the file's first heading.</summary>
     internal ImmutableArray<DocumentPart> Opening =>

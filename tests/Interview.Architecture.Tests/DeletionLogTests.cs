@@ -9,13 +9,13 @@ public sealed class DeletionLogTests
         "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessages.cs", "DocumentVersions.cs",
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
         "NumericAnswerRepair.cs", "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
-        "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "InterviewControls.cs", "Scorecards.cs",
+        "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs", "Scorecards.cs",
 
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",
 
         // These delete rows along with a user, a member, or a candidate.
-        "CandidateInterviews.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
+        "CandidateMocks.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
         "LearnerTable.cs", "TrialRuns.cs",
 
         // These delete rows that expire, or that were queued and are done.

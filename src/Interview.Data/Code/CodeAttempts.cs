@@ -55,7 +55,7 @@ public sealed class CodeAttempts
     }
 
     /// <summary>Returns a learner's progress on each attempted exercise, keyed by exercise ID.</summary>
-    public async Task<IReadOnlyDictionary<string, ExerciseStatus>> GetStandings(
+    public async Task<IReadOnlyDictionary<string, ExerciseStatus>> GetStatuses(
         Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);

@@ -68,7 +68,7 @@ public sealed class MockInvitations
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is { } invited
-            ? await CandidateInterviews.FindHost(db, invited, cancel)
+            ? await CandidateMocks.FindHost(db, invited, cancel)
             : null;
     }
 

@@ -46,7 +46,7 @@ internal static class MockSessionStore
             .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
             .ToListAsync(cancel);
         var isClosed = row.IsAssessed && await TeamOffboarding.QueryRevokedRooms(db).ContainsAsync(row.Id, cancel);
-        var session = ToSession(row, role, events, isClosed, await CandidateInterviews.FindHost(db, row, cancel));
+        var session = ToSession(row, role, events, isClosed, await CandidateMocks.FindHost(db, row, cancel));
         return session with
         {
             Events = [.. session.Events.Where(mockEvent => MockRules.CanSee(session, mockEvent))],

@@ -11,7 +11,7 @@ namespace Interview.Data.Mocks;
 public sealed record ShortInterview(string Topic, int Number)
 {
     /// <summary>The answers so far, in order.</summary>
-    public ImmutableArray<InterviewAnswer> Answers { get; init; } = [];
+    public ImmutableArray<ShortInterviewAnswer> Answers { get; init; } = [];
 
     /// <summary>The curveball, once its result has been shown.</summary>
     public SeenCurveball? Curveball { get; init; }
@@ -25,7 +25,7 @@ public sealed record ShortInterview(string Topic, int Number)
     internal int Version { get; init; }
 
     /// <summary>Returns the answer to a step, if any.</summary>
-    public InterviewAnswer? Find(InterviewStep step) => Answers.FirstOrDefault(answer => answer.Step == step);
+    public ShortInterviewAnswer? Find(ShortInterviewStep step) => Answers.FirstOrDefault(answer => answer.Step == step);
 }
 
 /// <summary>An answer in a ten-minute interview.</summary>
@@ -33,7 +33,7 @@ public sealed record ShortInterview(string Topic, int Number)
 /// <param name="Subject">Identifies the question that was asked.</param>
 /// <param name="Text">What the learner said or chose.</param>
 /// <param name="IsMissed">Whether it was wrong, or the learner rated it as a miss.</param>
-public sealed record InterviewAnswer(InterviewStep Step, string Subject, string Text, bool IsMissed)
+public sealed record ShortInterviewAnswer(ShortInterviewStep Step, string Subject, string Text, bool IsMissed)
 {
     /// <summary>When it was given. Older answers don't say.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -45,7 +45,7 @@ public sealed record InterviewAnswer(InterviewStep Step, string Subject, string 
 }
 
 /// <summary>The steps of a ten-minute interview, in order.</summary>
-public enum InterviewStep
+public enum ShortInterviewStep
 {
     /// <summary>The opening question.</summary>
     Opening,

@@ -121,7 +121,7 @@ public sealed class ShortInterviews
     private static ShortInterview ToInterview(ShortInterviewRow row) => new(row.Topic, row.Number)
     {
         Id = row.Id,
-        Answers = JsonSerializer.Deserialize<ImmutableArray<InterviewAnswer>>(row.Answers, JsonOptions),
+        Answers = JsonSerializer.Deserialize<ImmutableArray<ShortInterviewAnswer>>(row.Answers, JsonOptions),
         Curveball = JsonSerializer.Deserialize<SeenCurveball>(row.Curveball ?? "null", JsonOptions),
         FinishedOn = row.FinishedOn,
         Version = row.Version,

@@ -82,10 +82,10 @@ internal sealed class AnswerRecorder(
     private static GradedAnswer Grade(ItemSnapshot snapshot, Submission submission)
     {
         var (session, item, question, lastAttempt, now) = snapshot;
-        var standing = lastAttempt?.ToGivenAnswer();
+        var current = lastAttempt?.ToGivenAnswer();
         var reading = question.Read(submission.Text);
-        var isSettled = AnswerRules.IsSettled(session.Mode, question, standing, item.IsShown);
-        if (AnswerRules.FindRejection(session, standing, isSettled, submission, reading, now) is { } refusal)
+        var isSettled = AnswerRules.IsSettled(session.Mode, question, current, item.IsShown);
+        if (AnswerRules.FindRejection(session, current, isSettled, submission, reading, now) is { } refusal)
         {
             return new GradedAnswer(snapshot, refusal with { IsSettled = isSettled }, Attempt: null);
         }

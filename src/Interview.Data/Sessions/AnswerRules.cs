@@ -11,13 +11,13 @@ internal static class AnswerRules
     private const string InvalidConfidenceMessage = "Say how sure you are, then submit again.";
 
     /// <summary>Returns the result to show instead of saving, or null if the answer should be saved.</summary>
-    /// <param name="standing">The item's current answer, if any.</param>
+    /// <param name="current">The item's current answer, if any.</param>
     /// <param name="isSettled">Whether the item takes no more tries.</param>
     /// <param name="reading">The parsed submission.</param>
     /// <param name="now">The server's time.</param>
     public static AnswerResult? FindRejection(
         SessionRow session,
-        GivenAnswer? standing,
+        GivenAnswer? current,
         bool isSettled,
         Submission submission,
         ResponseReading reading,
@@ -25,47 +25,47 @@ internal static class AnswerRules
     {
         if (!session.AcceptsAnswer(submission.ReceivedAt ?? now, now))
         {
-            return new AnswerResult(AnswerOutcome.Closed, standing);
+            return new AnswerResult(AnswerOutcome.Closed, current);
         }
 
-        var last = standing?.Try ?? 0;
+        var last = current?.Try ?? 0;
         if (submission.Try != last + 1 || isSettled)
         {
             // A page retries when its response is lost, so report a duplicate as saved.
-            return IsDuplicate(submission, reading, standing)
-                ? new AnswerResult(AnswerOutcome.Saved, standing)
-                : new AnswerResult(AnswerOutcome.AnsweredElsewhere, standing);
+            return IsDuplicate(submission, reading, current)
+                ? new AnswerResult(AnswerOutcome.Saved, current)
+                : new AnswerResult(AnswerOutcome.AnsweredElsewhere, current);
         }
 
         // Reject repeats only where tries count: an exam accepts the same answer with a new confidence.
-        var repeats = session.Mode != QuizMode.Exam && IsSame(reading, standing);
+        var repeats = session.Mode != QuizMode.Exam && IsSame(reading, current);
         var problem = reading.Problem
             ?? (repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Certainty));
-        return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, standing, problem);
+        return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, current, problem);
     }
 
     /// <summary>Determines whether an item accepts no more tries, so the correct answer can be revealed.</summary>
     /// <param name="question">The item's question.</param>
-    /// <param name="standing">The item's current answer, if any.</param>
+    /// <param name="current">The item's current answer, if any.</param>
     /// <param name="isShown">Whether the learner revealed the answer.</param>
-    public static bool IsSettled(QuizMode mode, Question question, GivenAnswer? standing, bool isShown)
+    public static bool IsSettled(QuizMode mode, Question question, GivenAnswer? current, bool isShown)
     {
         if (mode == QuizMode.Exam)
         {
             return false;
         }
 
-        if (isShown || standing is null)
+        if (isShown || current is null)
         {
             return isShown;
         }
 
-        if (mode == QuizMode.SingleTry || !TryRules.AllowsRetry(question, standing.Response, standing.Try))
+        if (mode == QuizMode.SingleTry || !TryRules.AllowsRetry(question, current.Response, current.Try))
         {
             return true;
         }
 
-        return IsAccepted(question, standing);
+        return IsAccepted(question, current);
     }
 
     /// <summary>Determines whether a try is good enough that it needs no other.</summary>
@@ -80,11 +80,11 @@ internal static class AnswerRules
     public static string? ValidateConfidence(Certainty? certainty) =>
         certainty is { } value && !Enum.IsDefined(value) ? InvalidConfidenceMessage : null;
 
-    private static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer? standing) =>
-        submission.Try == standing?.Try
-        && submission.Certainty == standing.Certainty
-        && IsSame(reading, standing);
+    private static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer? current) =>
+        submission.Try == current?.Try
+        && submission.Certainty == current.Certainty
+        && IsSame(reading, current);
 
-    private static bool IsSame(ResponseReading reading, GivenAnswer? standing) =>
-        standing is not null && string.Equals(reading.Response, standing.Response, StringComparison.Ordinal);
+    private static bool IsSame(ResponseReading reading, GivenAnswer? current) =>
+        current is not null && string.Equals(reading.Response, current.Response, StringComparison.Ordinal);
 }

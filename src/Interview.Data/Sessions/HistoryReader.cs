@@ -112,7 +112,7 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
         InterviewDb db, IQueryable<SessionRow> sessions, CancellationToken cancel)
     {
         var items = db.QueryScoredItems();
-        var standing = db.QueryScoredAttempts();
+        var current = db.QueryScoredAttempts();
         var inExam = db.QueryCorrectAttempts(QuizMode.Exam);
         var inPractice = db.QueryCorrectAttempts(QuizMode.Practice);
 
@@ -124,7 +124,7 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
                 items.Count(item => item.SessionId == session.Id),
                 items.Where(item => item.SessionId == session.Id).Select(item => item.QuestionId).Distinct().Count(),
                 retries.Count(item => item.SessionId == session.Id),
-                standing.Count(attempt => attempt.SessionId == session.Id),
+                current.Count(attempt => attempt.SessionId == session.Id),
                 session.Mode == QuizMode.Exam
                     ? inExam.Count(attempt => attempt.SessionId == session.Id)
                     : inPractice.Count(attempt => attempt.SessionId == session.Id)))

@@ -60,7 +60,7 @@ internal sealed class SessionReader(
 
     private static SessionItem ToSessionItem(QuizMode mode, SessionItemRow item, Question frozen, AttemptRow[] tries)
     {
-        var standing = tries.LastOrDefault()?.ToGivenAnswer();
+        var current = tries.LastOrDefault()?.ToGivenAnswer();
         var earlier = mode == QuizMode.Exam ? [] : tries.SkipLast(1).ToList();
         var seed = unchecked((ulong)item.Seed);
         var question = frozen.Draw(seed);
@@ -71,8 +71,8 @@ internal sealed class SessionReader(
             question,
             question.OptionCount == 0 ? [] : OptionOrder.For(question, seed),
             item.IsFlagged,
-            standing,
-            AnswerRules.IsSettled(mode, question, standing, item.IsShown))
+            current,
+            AnswerRules.IsSettled(mode, question, current, item.IsShown))
         {
             Reason = item.Reason,
             EarlierTries = [.. earlier.Select(attempt => attempt.Response)],
@@ -80,7 +80,7 @@ internal sealed class SessionReader(
             Hints = item.Hints,
             Draft = item.Draft is { } typed ? new Draft(typed, item.DraftNumber) : null,
             FailedCode = item.FailedCode,
-            Uncounted = UncountedText.Of(item, isAnswered: standing is not null),
+            Uncounted = UncountedText.Of(item, isAnswered: current is not null),
         };
     }
 }

@@ -37,7 +37,7 @@ internal abstract class DatabaseInitializer(
                 await origin.RecordIfNew(db, cancel);
                 await NumericAnswerRepair.Repair(db, questions, cancel);
                 await ShortInterviewDrafts.Move(db, cancel);
-                await LegacyInterviewPanels.Create(db, cancel);
+                await LegacyLiveInterviewPanels.Create(db, cancel);
             }
             finally
             {

@@ -38,7 +38,7 @@ internal sealed class Replay(Machine machine, Sources sources)
         var end = RunMoves(machine.Snapshot(), moves, story, transcript);
 
         machine.Budget.Renew();
-        var last = failure is null ? _roster.GetStandings(end) : [];
+        var last = failure is null ? _roster.GetStatuses(end) : [];
         story.EndStuck(_roster, last);
         var judgment = failure is null
             ? Judgments.Stuck(story.StuckMessage, [.. last.Select(each => (_roster[each.Key], each.Value))])
@@ -80,7 +80,7 @@ internal sealed class Replay(Machine machine, Sources sources)
         // Do this last, because even trying a step can make the machine end later steps sooner.
         foreach (var (lines, heap) in after)
         {
-            var standings = _roster.GetStandings(heap);
+            var standings = _roster.GetStatuses(heap);
             lines.ForEach(line => line.Standings = standings);
         }
 

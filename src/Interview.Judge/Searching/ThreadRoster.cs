@@ -34,7 +34,7 @@ internal sealed class ThreadRoster(Machine machine)
     }
 
     /// <summary>Returns each thread's status and position. It tries a step of each to find the blocked ones.</summary>
-    public SortedDictionary<int, ThreadStanding> GetStandings(Value[] state)
+    public SortedDictionary<int, ThreadStanding> GetStatuses(Value[] state)
     {
         var standings = new SortedDictionary<int, ThreadStanding>();
         machine.Load(state);

@@ -12,7 +12,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
     private const int MaxNamedStages = 2;
 
     /// <summary>Summarizes an interview's grades.</summary>
-    public static ReportVerdict Compute(InterviewReport report)
+    public static ReportVerdict Compute(MockReport report)
     {
         var marked = report.Marked;
         var open = report.PointCount - marked.Count;
@@ -35,7 +35,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
     public static string FormatScore(Tally marked) => $"{ScoreFormatter.Format(marked.Sum)} of {marked.Count}";
 
     /// <summary>Compares the fully graded stages.</summary>
-    private static string DescribeBestAndWorst(InterviewReport report)
+    private static string DescribeBestAndWorst(MockReport report)
     {
         var whole = report.Stages.Where(stage => stage.Marked.Count == stage.Points.Length).ToList();
         var shares = whole.ConvertAll(stage => stage.Marked.Share ?? 0);

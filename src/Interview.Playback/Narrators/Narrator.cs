@@ -25,7 +25,7 @@ internal abstract class Narrator
     /// <summary>The verdict for the invariant that the stage displays.</summary>
     public InvariantVerdict Verdict { get; private set; } = null!;
 
-    protected bool IsKept => Verdict.Holds;
+    protected bool InvariantHolds => Verdict.Holds;
 
     /// <summary>The events of the run, in order.</summary>
     protected IReadOnlyList<RunEvent> Events => field ??= RunEvent.CreateAll(Run.Trace);
@@ -76,7 +76,7 @@ internal abstract class Narrator
     public Situation Narrate(string name)
     {
         var moments = BuildMoments().ToArray();
-        var deciding = Array.FindIndex(moments, moment => moment.IsKept is not null || (!IsKept && ShowsWrong(moment)));
+        var deciding = Array.FindIndex(moments, moment => moment.IsKept is not null || (!InvariantHolds && ShowsWrong(moment)));
         moments[^1] = moments[^1] with { Event = Events.Count - 1 };
         deciding = deciding < 0 ? moments.Length - 1 : deciding;
         moments[deciding] = WithVerdict(moments[deciding]);
@@ -118,17 +118,17 @@ internal abstract class Narrator
     protected Moment NarrateAt(RunEvent last, string happens, string why) =>
         new(happens, why, [], IsKept: null, last.Number) { At = GetTime(last.Number) };
 
-    protected Moment WithVerdict(Moment moment) => moment with { IsKept = IsKept };
+    protected Moment WithVerdict(Moment moment) => moment with { IsKept = InvariantHolds };
 
     /// <summary>Returns the run's outcome. It holds only if every invariant holds and no operation fails.</summary>
     protected Outcome GetOutcome(bool hasFailedOperation = false) =>
-        !IsKept ? Outcome.Breaks
+        !InvariantHolds ? Outcome.Breaks
         : hasFailedOperation || Run.Verdicts.Any(verdict => !verdict.Holds) ? Outcome.Unavailable
         : Outcome.Holds;
 
     /// <summary>Like <see cref="GetOutcome"/>, but a good run of an unsafe design is only lucky.</summary>
     protected Outcome JudgeDesign(bool isSafe, bool hasFailedOperation = false) =>
-        IsKept && !isSafe ? Outcome.Lucky : GetOutcome(hasFailedOperation);
+        InvariantHolds && !isSafe ? Outcome.Lucky : GetOutcome(hasFailedOperation);
 
     protected bool Holds(string invariant) => Run.Verdicts.First(verdict => verdict.Invariant.Name == invariant).Holds;
 

@@ -7,10 +7,10 @@ namespace Interview.Playback.Steering;
 
 /// <summary>The display text for a property of the run.</summary>
 /// <param name="Text">The invariant or goal.</param>
-/// <param name="Standing">The property's status at the current step.</param>
+/// <param name="Status">The property's status at the current step.</param>
 /// <param name="Step">The step that decided it; null while it is open.</param>
 /// <param name="Kind"><c>right</c>, <c>wrong</c>, or null while it is open.</param>
-public sealed record PropertySummary(string Text, string Standing, int? Step, string? Kind)
+public sealed record PropertySummary(string Text, string Status, int? Step, string? Kind)
 {
     /// <summary>Summarizes all properties. One named after an invariant uses that invariant's sentence.</summary>
     public static ImmutableArray<PropertySummary> CreateAll(

@@ -11,42 +11,42 @@ internal static class Coach
     public static CoachedDay Plan(Syllabus syllabus, Goal goal, StudyHistory history, DateOnly today)
     {
         var countdown = Countdown.Of(goal, today);
-        var standing = StudyProgress.Of(syllabus, goal, history, day => day < today);
-        var (studied, lastStudied) = (standing.StudiedOn.Count, standing.StudiedOn.LastOrDefault());
-        var morningEstimates = standing.Estimates.Copy();
+        var progress = StudyProgress.Of(syllabus, goal, history, day => day < today);
+        var (studied, lastStudied) = (progress.StudiedOn.Count, progress.StudiedOn.LastOrDefault());
+        var morningEstimates = progress.Estimates.Copy();
 
         // After travel west, the latest work can be dated later than today.
         var todaysAnswers = history.Answers.Where(answer => answer.Day >= today).ToList();
-        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(standing.Apply);
+        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(progress.Apply);
         todaysAnswers.RemoveAll(answer => answer.IsBeforePlan);
 
         // A quiz's misses join today's list, so leaving them out has to take effect today, too.
         foreach (var action in history.Deeds.Where(deed => deed.Kind == StudyActionKind.Closed && deed.Day >= today))
         {
-            standing.Apply(action);
+            progress.Apply(action);
         }
 
-        var list = PlanDay(today, standing, countdown, todaysAnswers);
+        var list = PlanDay(today, progress, countdown, todaysAnswers);
         list = history.LessTime is { } less ? ShorterDay.Shorten(list, less) : list;
 
-        standing.Apply(history with { Answers = todaysAnswers }, day => day >= today);
-        var marks = new CompletionChecker(today, standing, todaysAnswers);
+        progress.Apply(history with { Answers = todaysAnswers }, day => day >= today);
+        var marks = new CompletionChecker(today, progress, todaysAnswers);
         list = list with { Items = [.. list.Items.Select(marks.Mark)] };
-        return new CoachedDay(list, countdown, standing)
+        return new CoachedDay(list, countdown, progress)
         {
             MorningEstimates = morningEstimates,
             Number = countdown.Interview is null
                 ? studied + 1
                 : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
-            IsEnded = standing.FindActionDate(StudyActionKind.Ended) == today,
+            IsEnded = progress.FindActionDate(StudyActionKind.Ended) == today,
             IsBack = studied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
         };
     }
 
     /// <summary>Plans the list. A quiz or an exam leads to it, so their misses don't wait until tomorrow.</summary>
-    private static DayList PlanDay(DateOnly today, StudyProgress standing, Countdown countdown, List<DayAnswer> answers)
+    private static DayList PlanDay(DateOnly today, StudyProgress progress, Countdown countdown, List<DayAnswer> answers)
     {
-        var list = DayPlanner.Plan(today, standing, countdown);
+        var list = DayPlanner.Plan(today, progress, countdown);
 
         // Working through a list must not change it, so its own exam is an exception.
         var hasExam = list[Activity.Exam] is not null;
@@ -56,7 +56,7 @@ internal static class Coach
             return list;
         }
 
-        var afterTests = standing.Copy();
+        var afterTests = progress.Copy();
         testAnswers.ForEach(afterTests.ApplyToEstimates);
         return DayPlanner.Plan(today, afterTests, countdown);
     }
@@ -64,47 +64,47 @@ internal static class Coach
 
 /// <summary>A learner's day: its list, and what comes after it.</summary>
 /// <remarks>Most pages only need the list, so the rest is computed when it's asked for.</remarks>
-internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress standing)
+internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgress progress)
 {
     public DayList List => list;
 
     public Countdown Countdown => countdown;
 
     /// <summary>The days ahead, and what won't fit in them.</summary>
-    public Outlook Outlook => field ??= Outlook.Forecast(RemainingList, standing.Copy(), countdown);
+    public Outlook Outlook => field ??= Outlook.Forecast(RemainingList, progress.Copy(), countdown);
 
     /// <summary>The next few days, which are much cheaper to compute.</summary>
     public List<DayList> Preview =>
-        field ??= [.. Outlook.Simulate(RemainingList, standing.Copy(), countdown).Take(Outlook.PreviewDays)];
+        field ??= [.. Outlook.Simulate(RemainingList, progress.Copy(), countdown).Take(Outlook.PreviewDays)];
 
     /// <summary>The learner's progress, including today.</summary>
-    public StudyProgress Progress => standing;
+    public StudyProgress Progress => progress;
 
     /// <summary>The estimates before today's answers.</summary>
     public required TopicEstimates MorningEstimates { get; init; }
 
     /// <summary>The likely score on the next exam, or null until half of its topics have an answer.</summary>
-    public (int From, int To)? ExamRange => ExamForecast.Predict(standing.Estimates, standing.ExamTopics);
+    public (int From, int To)? ExamRange => ExamForecast.Predict(progress.Estimates, progress.ExamTopics);
 
     /// <summary>The weak topics: the round's first, and in each group the weakest.</summary>
-    public IEnumerable<string> WeakTopics => standing.AnsweredTopics
-        .Where(topic => standing.Estimates.GetStanding(topic) == TopicStanding.Weak)
-        .OrderBy(topic => standing.Syllabus.FindTopic(topic) is not { IsInRound: true })
-        .ThenBy(standing.Estimates.GetChance);
+    public IEnumerable<string> WeakTopics => progress.AnsweredTopics
+        .Where(topic => progress.Estimates.GetStanding(topic) == TopicStanding.Weak)
+        .OrderBy(topic => progress.Syllabus.FindTopic(topic) is not { IsInRound: true })
+        .ThenBy(progress.Estimates.GetChance);
 
     /// <summary>The misconceptions shown on topics that aren't solid, the latest first.</summary>
     public IEnumerable<string> Misconceptions =>
-        from mistake in standing.Mistakes.Values
-        where mistake.AvoidedOn is null && !standing.IsExcluded(mistake.Topic)
-        where standing.Estimates.GetStanding(mistake.Topic) != TopicStanding.Solid
+        from mistake in progress.Mistakes.Values
+        where mistake.AvoidedOn is null && !progress.IsExcluded(mistake.Topic)
+        where progress.Estimates.GetStanding(mistake.Topic) != TopicStanding.Solid
         orderby mistake.MadeOn descending
         select mistake.Name;
 
     /// <summary>The slug of the design to take next, or null.</summary>
-    public string? NextDesign => DesignDays.FindNext(standing);
+    public string? NextDesign => DesignDays.FindNext(progress);
 
     /// <summary>The name of the coding exercise to take next, or null.</summary>
-    public string? NextExercise => CodingDays.ListUnsolved(standing).FirstOrDefault()?.Name;
+    public string? NextExercise => CodingDays.ListUnsolved(progress).FirstOrDefault()?.Name;
 
     /// <summary>Which day of the plan it is, from 1. Without a date, only days with studying count.</summary>
     public required int Number { get; init; }
@@ -116,14 +116,14 @@ internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgres
     public required bool IsBack { get; init; }
 
     /// <summary>The open gaps from interviews, including today's.</summary>
-    public ImmutableArray<Gap> Gaps => [.. DayPlanner.ListGaps(standing)];
+    public ImmutableArray<Gap> Gaps => [.. DayPlanner.ListGaps(progress)];
 
     /// <summary>The topics that were missed in a quiz or an exam, and that the lists start with.</summary>
-    public IEnumerable<string> TestMisses => DueReviews.ListTestMisses(standing);
+    public IEnumerable<string> TestMisses => DueReviews.ListTestMisses(progress);
 
     /// <summary>The topics that no longer need a lesson, most frequently asked first.</summary>
     public ImmutableArray<string> StartedTopics =>
-        [.. standing.Topics.Select(topic => topic.Slug).Where(standing.HasStarted)];
+        [.. progress.Topics.Select(topic => topic.Slug).Where(progress.HasStarted)];
 
     private DayList RemainingList => IsEnded ? list with { Items = [] } : list;
 }

@@ -1,15 +1,15 @@
 namespace Interview.Practice.Coaching;
 
 /// <summary>Checks off the items of a list by what was done on its day.</summary>
-/// <param name="standing">The learner's progress, including that day.</param>
+/// <param name="progress">The learner's progress, including that day.</param>
 /// <param name="answers">The answers of that day, oldest first.</param>
-internal sealed class CompletionChecker(DateOnly day, StudyProgress standing, IReadOnlyList<DayAnswer> answers)
+internal sealed class CompletionChecker(DateOnly day, StudyProgress progress, IReadOnlyList<DayAnswer> answers)
 {
     public DayItem Mark(DayItem item) => item.Activity switch
     {
         _ when !item.Lessons.IsEmpty => MarkLessons(item),
-        Activity.StillOpen => MarkWhole(item, standing.IsClosed(item.Gap!)),
-        Activity.Drill => MarkWhole(item, standing.SeenOn.ContainsKey(item.Subjects[0])),
+        Activity.StillOpen => MarkWhole(item, progress.IsClosed(item.Gap!)),
+        Activity.Drill => MarkWhole(item, progress.SeenOn.ContainsKey(item.Subjects[0])),
         Activity.Exam => MarkWhole(item, answers.Any(answer => answer.IsInExam)),
         Activity.GuidedDesign when !DidToday(StudyActionKind.Guided, item.Subjects[0]) => MarkStages(item),
         _ => MarkWhole(item, DidToday(GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "")),
@@ -42,9 +42,9 @@ internal sealed class CompletionChecker(DateOnly day, StudyProgress standing, IR
     /// <summary>Any answer on the topic counts, except for the miss that a guide is there to explain.</summary>
     private Lesson Mark(Lesson lesson)
     {
-        var isSetAside = standing.IsExcluded(lesson.Subject)
+        var isSetAside = progress.IsExcluded(lesson.Subject)
             || (lesson.HasGuide && DidToday(StudyActionKind.Skipped, lesson.Subject));
-        var isAnswered = standing.Cards.GetValueOrDefault(lesson.Subject)?.Last is { IsBeforePlan: false } last
+        var isAnswered = progress.Cards.GetValueOrDefault(lesson.Subject)?.Last is { IsBeforePlan: false } last
             && last.Day >= day
             && !(last.IsTestMiss && lesson.HasGuide);
         return lesson with
@@ -56,10 +56,10 @@ internal sealed class CompletionChecker(DateOnly day, StudyProgress standing, IR
 
     private DayItem MarkStages(DayItem item)
     {
-        var stages = standing.Syllabus.Designs.First(design => design.Slug == item.Subjects[0]).Stages;
-        double finished = stages.Count(stage => standing.FindActionDate(StudyActionKind.Said, stage) is not null);
+        var stages = progress.Syllabus.Designs.First(design => design.Slug == item.Subjects[0]).Stages;
+        double finished = stages.Count(stage => progress.FindActionDate(StudyActionKind.Said, stage) is not null);
         return item with { Progress = finished / Math.Max(1, stages.Length) };
     }
 
-    private bool DidToday(StudyActionKind kind, string subject) => standing.FindActionDate(kind, subject) >= day;
+    private bool DidToday(StudyActionKind kind, string subject) => progress.FindActionDate(kind, subject) >= day;
 }

@@ -18,7 +18,7 @@ internal sealed class DayPlanner
 
     private readonly List<DayItem> _items = [];
     private readonly DateOnly _day;
-    private readonly StudyProgress _standing;
+    private readonly StudyProgress _progress;
     private readonly Countdown _countdown;
     private readonly int _left;
     private readonly int _minutes;
@@ -27,37 +27,37 @@ internal sealed class DayPlanner
     private readonly DueReviews _due;
     private readonly List<string> _toTeach;
 
-    private DayPlanner(DateOnly day, StudyProgress standing, Countdown countdown)
+    private DayPlanner(DateOnly day, StudyProgress progress, Countdown countdown)
     {
-        (_day, _standing, _countdown, _left) = (day, standing, countdown, countdown.GetDaysLeft(day));
-        _minutes = _left == 1 ? Math.Min(EveningBefore, standing.Goal.Minutes) : standing.Goal.Minutes;
-        _unstarted = IsOver ? [] : [.. standing.Unstarted];
-        _testMisses = [.. DueReviews.ListTestMisses(standing)];
-        _due = new DueReviews(day, standing, countdown);
+        (_day, _progress, _countdown, _left) = (day, progress, countdown, countdown.GetDaysLeft(day));
+        _minutes = _left == 1 ? Math.Min(EveningBefore, progress.Goal.Minutes) : progress.Goal.Minutes;
+        _unstarted = IsOver ? [] : [.. progress.Unstarted];
+        _testMisses = [.. DueReviews.ListTestMisses(progress)];
+        _due = new DueReviews(day, progress, countdown);
         _toTeach = [.. _testMisses.Union(ListWeakTopicsToTeach(), StringComparer.Ordinal)];
     }
 
     private double Free => Math.Round(_minutes - _items.Sum(item => item.Minutes), 6);
 
-    private bool IsOver => _countdown.Interview is null && !_standing.Goal.Interviews.IsEmpty;
+    private bool IsOver => _countdown.Interview is null && !_progress.Goal.Interviews.IsEmpty;
 
     private int TaughtAgainCount => _items.Find(item => item.Activity == Activity.CatchUp)?.Subjects.Length ?? 0;
 
     private bool HasRoundTopicsLeft => _unstarted is [{ IsInRound: true }, ..];
 
     /// <summary>Builds a day's list with nothing checked off. It's empty on days off and interview days.</summary>
-    public static DayList Plan(DateOnly day, StudyProgress standing, Countdown countdown)
+    public static DayList Plan(DateOnly day, StudyProgress progress, Countdown countdown)
     {
-        var isOff = countdown.Interview is null ? standing.Goal.IsOff(day) : countdown.Days.BinarySearch(day) < 0;
-        return new DayList(day, isOff ? [] : [.. new DayPlanner(day, standing, countdown).PlanItems()]);
+        var isOff = countdown.Interview is null ? progress.Goal.IsOff(day) : countdown.Days.BinarySearch(day) < 0;
+        return new DayList(day, isOff ? [] : [.. new DayPlanner(day, progress, countdown).PlanItems()]);
     }
 
     /// <summary>Returns the open gaps by kind and rank, and then the most asked first.</summary>
-    public static IEnumerable<Gap> ListGaps(StudyProgress standing)
+    public static IEnumerable<Gap> ListGaps(StudyProgress progress)
     {
-        var asked = standing.Syllabus.Topics.Index()
+        var asked = progress.Syllabus.Topics.Index()
             .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
-        return standing.Gaps
+        return progress.Gaps
             .OrderBy(gap => gap.Kind)
             .ThenBy(gap => gap.Rank)
             .ThenBy(gap => asked.GetValueOrDefault(gap.Subject, asked.Count))
@@ -67,7 +67,7 @@ internal sealed class DayPlanner
 
     private IEnumerable<string> ListWeakTopicsToTeach()
     {
-        var byIsInRound = _due.ListToTeach().ToLookup(topic => _standing.Syllabus.FindTopic(topic)!.IsInRound);
+        var byIsInRound = _due.ListToTeach().ToLookup(topic => _progress.Syllabus.FindTopic(topic)!.IsInRound);
         var others = HasRoundTopicsLeft ? byIsInRound[false].Take(MaxWeakTopicsOutsideRound) : byIsInRound[false];
         return byIsInRound[true].Concat(others);
     }
@@ -85,17 +85,17 @@ internal sealed class DayPlanner
         }
 
         _items.AddRange(_left == 1 ? [new DayItem(Activity.DayPage, [], SmallItem)] : []);
-        _items.AddRange(DesignDays.Plan(_day, Free, _standing, _countdown, HasRoundTopicsLeft));
+        _items.AddRange(DesignDays.Plan(_day, Free, _progress, _countdown, HasRoundTopicsLeft));
         var hasLargeItem = _items.Exists(item => item.Activity != Activity.ReadDesign);
         var interview = Free >= InterviewMinutes ? InterviewMinutes : 0;
         var essentialPerDay = Math.Ceiling(
             _unstarted.Count(topic => topic.Priority == TopicPriority.Essential) / (double)_left);
-        var reserved = interview + (essentialPerDay * _standing.Pace.LessonMinutes);
+        var reserved = interview + (essentialPerDay * _progress.Pace.LessonMinutes);
         AddLookup(reserved);
         AddFollowUps(reserved);
         if (!hasLargeItem)
         {
-            _items.AddRange(HasRoundTopicsLeft ? [] : CodingDays.Plan(_day, Free - reserved, _standing));
+            _items.AddRange(HasRoundTopicsLeft ? [] : CodingDays.Plan(_day, Free - reserved, _progress));
             _items.AddRange(Free - reserved >= SmallItem ? ListHandsOnItems().Take(1) : []);
         }
 
@@ -111,17 +111,17 @@ internal sealed class DayPlanner
     /// <summary>Adds the round's next lookup. The first day is for the basics, and the last for reviews.</summary>
     private void AddLookup(double reserved)
     {
-        var isFirstDay = !_standing.StudiedOn.Any(day => day < _day);
+        var isFirstDay = !_progress.StudiedOn.Any(day => day < _day);
 
         // On a short day with a design, the few minutes that are left go to what was missed.
-        var hasTime = Free - reserved >= SmallItem + (2 * _standing.Pace.LessonMinutes);
+        var hasTime = Free - reserved >= SmallItem + (2 * _progress.Pace.LessonMinutes);
         if (isFirstDay || _left == 1 || !hasTime)
         {
             return;
         }
 
-        var next = _standing.Syllabus.Lookups
-            .FirstOrDefault(lookup => !_standing.HasDone(StudyActionKind.ReadLookup, lookup));
+        var next = _progress.Syllabus.Lookups
+            .FirstOrDefault(lookup => !_progress.HasDone(StudyActionKind.ReadLookup, lookup));
         if (next is not null)
         {
             _items.Add(new DayItem(Activity.Lookup, [next], SmallItem));
@@ -132,7 +132,7 @@ internal sealed class DayPlanner
     private void AddFollowUps(double reserved)
     {
         var minutes = Math.Min(Free - reserved, _minutes / (_left <= 2 ? 2.0 : 3));
-        foreach (var gap in ListGaps(_standing).Take((int)(minutes / Gap.Minutes)))
+        foreach (var gap in ListGaps(_progress).Take((int)(minutes / Gap.Minutes)))
         {
             minutes -= Gap.Minutes;
             _items.Add(new DayItem(Activity.StillOpen, [gap.Subject], Gap.Minutes)
@@ -157,7 +157,7 @@ internal sealed class DayPlanner
         }
 
         // Even a crowded day starts with one of a quiz's misses.
-        var lessonMinutes = _standing.Pace.LessonMinutes;
+        var lessonMinutes = _progress.Pace.LessonMinutes;
         var wanted = HasRoundTopicsLeft ? Math.Min(_testMisses.Count * lessonMinutes, halfDay) : halfDay;
         return Math.Max(wanted, Math.Min(lessonMinutes, Free));
     }
@@ -166,13 +166,13 @@ internal sealed class DayPlanner
     private void AddLessons(Activity activity, IEnumerable<string> subjects, double minutes)
     {
         var hasGuides = activity != Activity.Reviews;
-        var each = hasGuides ? _standing.Pace.LessonMinutes : _standing.Pace.QuestionMinutes;
+        var each = hasGuides ? _progress.Pace.LessonMinutes : _progress.Pace.QuestionMinutes;
         var listed = _items.SelectMany(item => item.Subjects);
         if (subjects.Except(listed, StringComparer.Ordinal).Take((int)(minutes / each)).ToList() is [_, ..] chosen)
         {
             _items.Add(new DayItem(activity, [.. chosen], chosen.Count * each)
             {
-                Lessons = [.. chosen.Select(subject => Lesson.Draw(subject, hasGuides, _standing))],
+                Lessons = [.. chosen.Select(subject => Lesson.Draw(subject, hasGuides, _progress))],
             });
         }
     }
@@ -180,7 +180,7 @@ internal sealed class DayPlanner
     /// <summary>The round's topics, with those of today's design early, and then others.</summary>
     private IEnumerable<string> ListNewTopics()
     {
-        var needed = _standing.Syllabus.Designs
+        var needed = _progress.Syllabus.Designs
             .Where(design => _items.Exists(item => item.Subjects is [var slug] && slug == design.Slug))
             .SelectMany(design => design.Topics)
             .ToHashSet(StringComparer.Ordinal);
@@ -205,27 +205,27 @@ internal sealed class DayPlanner
     /// <summary>New drills and scenarios on the topics of earlier days. They take turns in coming first.</summary>
     private IEnumerable<DayItem> ListHandsOnItems()
     {
-        var started = _standing.Topics.Where(topic => _standing.HasStarted(topic.Slug));
+        var started = _progress.Topics.Where(topic => _progress.HasStarted(topic.Slug));
         var drills = from topic in started
                      from drill in topic.Drills.Take(1)
-                     where drill.Level <= _standing.Goal.Level + 1 && !_standing.SeenOn.ContainsKey(drill.Id)
+                     where drill.Level <= _progress.Goal.Level + 1 && !_progress.SeenOn.ContainsKey(drill.Id)
                      select new DayItem(Activity.Drill, [drill.Id], SmallItem);
         var runs = from topic in started
-                   where topic.Run is not null && !_standing.HasDone(StudyActionKind.Ran, topic.Run)
+                   where topic.Run is not null && !_progress.HasDone(StudyActionKind.Ran, topic.Run)
                    select new DayItem(Activity.Run, [topic.Run!], SmallItem);
-        return _standing.StudiedOn.Count % 2 == 1 ? drills.Concat(runs) : runs.Concat(drills);
+        return _progress.StudiedOn.Count % 2 == 1 ? drills.Concat(runs) : runs.Concat(drills);
     }
 
     /// <summary>A missed interview returns every other day. Otherwise, it's the least recent familiar topic.</summary>
     private string? PickInterviewTopic()
     {
         var today = _items.SelectMany(item => item.Subjects).ToHashSet(StringComparer.Ordinal);
-        var repeatsMisses = _standing.StudiedOn.Count % 2 == 0;
-        var topics = from topic in _standing.Topics
-                     let last = _standing.FindActionDate(StudyActionKind.Interviewed, topic.Slug)
+        var repeatsMisses = _progress.StudiedOn.Count % 2 == 0;
+        var topics = from topic in _progress.Topics
+                     let last = _progress.FindActionDate(StudyActionKind.Interviewed, topic.Slug)
                      where topic.HasInterview || last is not null
-                     let isMissed = _standing.FindActionDate(StudyActionKind.MissedInterview, topic.Slug) >= last
-                     let isFamiliar = _standing.HasStarted(topic.Slug) || today.Contains(topic.Slug)
+                     let isMissed = _progress.FindActionDate(StudyActionKind.MissedInterview, topic.Slug) >= last
+                     let isFamiliar = _progress.HasStarted(topic.Slug) || today.Contains(topic.Slug)
                      orderby repeatsMisses && isMissed descending, isFamiliar descending,
                          topic.IsInRound descending, last
                      select topic.Slug;

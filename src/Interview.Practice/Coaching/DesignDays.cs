@@ -13,32 +13,32 @@ internal static class DesignDays
     /// <summary>A day's designs or exam, as far as they fit in the given minutes.</summary>
     /// <param name="hasTopicsLeft">Whether the round has topics to start. Exams and most designs wait.</param>
     public static List<DayItem> Plan(
-        DateOnly day, double minutes, StudyProgress standing, Countdown countdown, bool hasTopicsLeft)
+        DateOnly day, double minutes, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
     {
         var items = new List<DayItem>();
         var left = countdown.GetDaysLeft(day);
-        var wanted = hasTopicsLeft && !standing.Goal.IsDesignRound
+        var wanted = hasTopicsLeft && !progress.Goal.IsDesignRound
             ? []
-            : ListWanted(day, standing, countdown, hasTopicsLeft);
+            : ListWanted(day, progress, countdown, hasTopicsLeft);
         foreach (var activity in wanted)
         {
-            if (Choose(activity, standing) is var (chosen, design) && ShortMinutes(chosen) <= minutes)
+            if (Choose(activity, progress) is var (chosen, design) && ShortMinutes(chosen) <= minutes)
             {
-                var isShort = standing.Goal.Minutes < Goal.UsualDay || left == 1 || Minutes(chosen) > minutes;
+                var isShort = progress.Goal.Minutes < Goal.UsualDay || left == 1 || Minutes(chosen) > minutes;
                 items.Add(new DayItem(chosen, [design.Slug], isShort ? ShortMinutes(chosen) : Minutes(chosen)));
                 minutes -= items[^1].Minutes;
             }
         }
 
-        var isMakeUpExam = left == MakeUpExamDay && !(standing.LastExamOn >= countdown.Start)
-            && Enumerable.Range(0, countdown.Days.Length).Any(earlier => HasExam(earlier, standing.Goal));
-        var hasExam = !hasTopicsLeft && items is [] && (isMakeUpExam || HasExam(left, standing.Goal));
+        var isMakeUpExam = left == MakeUpExamDay && !(progress.LastExamOn >= countdown.Start)
+            && Enumerable.Range(0, countdown.Days.Length).Any(earlier => HasExam(earlier, progress.Goal));
+        var hasExam = !hasTopicsLeft && items is [] && (isMakeUpExam || HasExam(left, progress.Goal));
         return hasExam ? [new DayItem(Activity.Exam, [], ExamMinutes)] : items;
     }
 
     /// <summary>The design that the next design day will have, or null if there are none.</summary>
-    public static string? FindNext(StudyProgress standing) =>
-        Choose(Activity.TimedDesign, standing) is var (_, design) ? design.Slug : null;
+    public static string? FindNext(StudyProgress progress) =>
+        Choose(Activity.TimedDesign, progress) is var (_, design) ? design.Slug : null;
 
     /// <summary>Returns a shortened design's minutes. A timed design takes 25, plus 10 to compare.</summary>
     public static int ShortMinutes(Activity design) =>
@@ -49,18 +49,18 @@ internal static class DesignDays
 
     private static bool HasExam(int left, Goal goal) => left is 8 or 26 && goal.Minutes >= Goal.UsualDay;
 
-    private static Activity[] ListWanted(DateOnly day, StudyProgress standing, Countdown countdown, bool hasTopicsLeft)
+    private static Activity[] ListWanted(DateOnly day, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
     {
         var left = countdown.GetDaysLeft(day);
-        var wasTimed = Has(standing, StudyActionKind.Timed, countdown.Start);
-        var wasRehearsed = wasTimed || Has(standing, StudyActionKind.Guided, countdown.Start);
-        var isFirst = !standing.StudiedOn.Any(studied => studied >= countdown.Start && studied < day);
+        var wasTimed = Has(progress, StudyActionKind.Timed, countdown.Start);
+        var wasRehearsed = wasTimed || Has(progress, StudyActionKind.Guided, countdown.Start);
+        var isFirst = !progress.StudiedOn.Any(studied => studied >= countdown.Start && studied < day);
         return left switch
         {
             1 when isFirst => [Activity.ReadDesign, Activity.GuidedDesign],
             _ when isFirst => [Activity.ReadDesign],
-            > 3 when !wasRehearsed && !Has(standing, StudyActionKind.ReadDesign) => [Activity.ReadDesign],
-            Countdown.NoDate => EverySeventh(standing.StudiedOn.Count + 1),
+            > 3 when !wasRehearsed && !Has(progress, StudyActionKind.ReadDesign) => [Activity.ReadDesign],
+            Countdown.NoDate => EverySeventh(progress.StudiedOn.Count + 1),
             > LastWeeks => EverySeventh(left),
             1 when !wasRehearsed => [Activity.GuidedDesign],
             2 when !wasRehearsed || !(wasTimed || hasTopicsLeft) => [Activity.TimedDesign],
@@ -74,27 +74,27 @@ internal static class DesignDays
         day % 7 == 0 ? [day % 21 == 0 ? Activity.TimedDesign : Activity.GuidedDesign] : [];
 
     /// <summary>The most asked design that's new. After the last, guided ones return as timed.</summary>
-    private static (Activity, Design)? Choose(Activity wanted, StudyProgress standing)
+    private static (Activity, Design)? Choose(Activity wanted, StudyProgress progress)
     {
-        var designs = standing.Syllabus.Designs;
-        var canBeTimed = Has(standing, StudyActionKind.Guided);
+        var designs = progress.Syllabus.Designs;
+        var canBeTimed = Has(progress, StudyActionKind.Guided);
         if (designs.FirstOrDefault(design => Last(design) is null) is { } next)
         {
             return (wanted == Activity.TimedDesign && !canBeTimed ? Activity.GuidedDesign : wanted, next);
         }
 
         var again = designs
-            .OrderBy(design => standing.FindActionDate(StudyActionKind.Timed, design.Slug))
-            .ThenBy(design => standing.FindActionDate(StudyActionKind.Guided, design.Slug) is null)
+            .OrderBy(design => progress.FindActionDate(StudyActionKind.Timed, design.Slug))
+            .ThenBy(design => progress.FindActionDate(StudyActionKind.Guided, design.Slug) is null)
             .FirstOrDefault();
         return again is null || wanted == Activity.ReadDesign ? null
             : (canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign, again);
 
-        DateOnly? Last(Design design) => standing.FindActionDate(StudyActionKind.Timed, design.Slug)
-            ?? standing.FindActionDate(StudyActionKind.Guided, design.Slug)
-            ?? standing.FindActionDate(StudyActionKind.ReadDesign, design.Slug);
+        DateOnly? Last(Design design) => progress.FindActionDate(StudyActionKind.Timed, design.Slug)
+            ?? progress.FindActionDate(StudyActionKind.Guided, design.Slug)
+            ?? progress.FindActionDate(StudyActionKind.ReadDesign, design.Slug);
     }
 
-    private static bool Has(StudyProgress standing, StudyActionKind kind, DateOnly since = default) =>
-        standing.Syllabus.Designs.Any(design => standing.FindActionDate(kind, design.Slug) >= since);
+    private static bool Has(StudyProgress progress, StudyActionKind kind, DateOnly since = default) =>
+        progress.Syllabus.Designs.Any(design => progress.FindActionDate(kind, design.Slug) >= since);
 }

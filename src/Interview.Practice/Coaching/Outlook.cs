@@ -13,26 +13,26 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
 
     /// <summary>Simulates the rest of a day and the days after it.</summary>
     /// <param name="today">The list of that day, checked off.</param>
-    /// <param name="standing">The learner's progress, which is advanced in place to the interview date.</param>
-    public static Outlook Forecast(DayList today, StudyProgress standing, Countdown countdown)
+    /// <param name="progress">The learner's progress, which is advanced in place to the interview date.</param>
+    public static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
     {
-        var unmet = standing.Unstarted.ToList();
-        var days = Simulate(today, standing, countdown).ToImmutableArray();
+        var unmet = progress.Unstarted.ToList();
+        var days = Simulate(today, progress, countdown).ToImmutableArray();
         var planned = days.Prepend(today).SelectMany(list => list.Left)
             .Where(item => item.Activity == Activity.NewTopics).SelectMany(item => item.Subjects);
         var omitted = unmet.ExceptBy(planned, topic => topic.Slug, StringComparer.Ordinal);
         return new Outlook(days, countdown.Interview is null ? [] : [.. omitted]);
     }
 
-    public static IEnumerable<DayList> Simulate(DayList today, StudyProgress standing, Countdown countdown)
+    public static IEnumerable<DayList> Simulate(DayList today, StudyProgress progress, Countdown countdown)
     {
-        var learner = new ExpectedLearner(standing);
+        var learner = new ExpectedLearner(progress);
         learner.Do(today);
         foreach (var day in countdown.Interview is null
             ? Enumerable.Range(1, DaysWithoutDate - 1).Select(today.Day.AddDays)
             : countdown.Days.Where(day => day > today.Day))
         {
-            var list = DayPlanner.Plan(day, standing, countdown);
+            var list = DayPlanner.Plan(day, progress, countdown);
             yield return list;
             learner.Do(list);
         }

@@ -76,9 +76,9 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     /// <summary>Computes a learner's progress from the selected days of their history.</summary>
     public static StudyProgress Of(Syllabus syllabus, Goal goal, StudyHistory history, Predicate<DateOnly> days)
     {
-        var standing = history.Checkpoint?.Copy(syllabus, goal) ?? new StudyProgress(syllabus, goal);
-        standing.Apply(history, days);
-        return standing;
+        var progress = history.Checkpoint?.Copy(syllabus, goal) ?? new StudyProgress(syllabus, goal);
+        progress.Apply(history, days);
+        return progress;
     }
 
     /// <summary>Creates an independent copy.</summary>

@@ -18,17 +18,17 @@ internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffs
     public bool CanBook(int booked) => OnlyNowUntil is null && !(MustConfirm && booked > 0);
 
     /// <summary>Computes the record from attended and missed matches.</summary>
-    public static Reliability Compute(IEnumerable<(DateTimeOffset At, bool IsKept)> matches, DateTimeOffset now)
+    public static Reliability Compute(IEnumerable<(DateTimeOffset At, bool Attended)> matches, DateTimeOffset now)
     {
         var last = matches.OrderBy(match => match.At).TakeLast(Window).ToList();
         var (misses, run) = (new List<DateTimeOffset>(), 0);
-        foreach (var (at, isKept) in last)
+        foreach (var (at, attended) in last)
         {
-            run = isKept ? run + 1 : 0;
-            misses = run >= ToClear ? [] : isKept ? misses : [.. misses, at];
+            run = attended ? run + 1 : 0;
+            misses = run >= ToClear ? [] : attended ? misses : [.. misses, at];
         }
 
         var until = misses is [.., _, _, var third] ? third.AddDays(DaysOnlyNow) : now;
-        return new Reliability(last.Count(match => match.IsKept), last.Count, misses.Count, until > now ? until : null);
+        return new Reliability(last.Count(match => match.Attended), last.Count, misses.Count, until > now ? until : null);
     }
 }

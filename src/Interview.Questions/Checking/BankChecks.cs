@@ -156,7 +156,7 @@ internal sealed class BankChecks(BankContent content)
     private ImmutableArray<Fault> CheckGuide(ReadGuide read, LinkTargets targets)
     {
         var faults = CheckLinks(read.File.Path, read.Links, targets);
-        GuideInterviewChecks.Check(read, content, faults);
+        ShortInterviewChecks.Check(read, content, faults);
         return faults.ToImmutableArray();
     }
 

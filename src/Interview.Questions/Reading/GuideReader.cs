@@ -53,7 +53,7 @@ internal static class GuideReader
         };
     }
 
-    private static GuideInterview? ReadInterview(Fields guide, FaultList faults)
+    private static ShortInterviewScript? ReadInterview(Fields guide, FaultList faults)
     {
         if (guide.Map("interview") is not { } map)
         {
@@ -61,7 +61,7 @@ internal static class GuideReader
         }
 
         var fields = new Fields(map, faults, ["opening", "checks", "mock", "curveballs"]);
-        return new GuideInterview(
+        return new ShortInterviewScript(
             fields.Text("opening"),
             [.. fields.Texts("checks").Select(id => id.Value)],
             fields.Has("curveballs") ? fields.Text("mock") : fields.OptionalText("mock"),

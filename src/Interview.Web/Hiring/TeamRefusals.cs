@@ -89,7 +89,7 @@ internal static class TeamRefusals
         TeamOutcome.InterviewCanceled => "This interview was canceled.",
         TeamOutcome.ScorecardRequired => "You're interviewing this candidate. Submit your scorecard first.",
         TeamOutcome.NotesTooLong =>
-            $"Notes can have up to {Numbers.FormatCount(CandidateInterviews.MaxNotesLength)} characters.",
+            $"Notes can have up to {Numbers.FormatCount(CandidateMocks.MaxNotesLength)} characters.",
         TeamOutcome.InvalidLifetime => $"A link can last 1 to {ReportLinks.MaxDays} days.",
         TeamOutcome.InvalidKeyName => $"Enter a name of up to {ApiKeys.MaxNameLength} characters.",
         TeamOutcome.InvalidScopes => "Choose what the key can do.",

@@ -125,7 +125,7 @@ public abstract class AccountMergeTests(Database database)
         var (user, assessment) = (team.Curator, await Assessment(team));
         var candidate = await team.Invites(assessment);
         await database.Seats.Start(candidate.Key, user, Cancel);
-        await database.CandidateInterviews.Create(
+        await database.CandidateMocks.Create(
             user, team.Id, candidate.Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
         await database.Mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
         var visitor = await Learner.StartPractice(database);

@@ -31,7 +31,7 @@ internal sealed class FilledTables(Database database)
         await database.Drafts.Write(owner.User, "note", new(text, 0), Learner.Cancel);
         await database.Services.GetRequiredService<ShortInterviews>().TrySave(owner.User, new("a/b", Number: 0)
         {
-            Answers = [new(InterviewStep.Opening, "a/b", text, IsMissed: false)],
+            Answers = [new(ShortInterviewStep.Opening, "a/b", text, IsMissed: false)],
             FinishedOn = new(2026, 3, 1),
         });
         var own = database.Own.NewIds().First();
@@ -89,7 +89,7 @@ internal sealed class FilledTables(Database database)
         var candidate = (await database.Seats.Start(key, learner, Learner.Cancel))!.Value;
         var round = await Round.Between(database, learner, team.Reviewer);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.Equal(TeamOutcome.Succeeded, await database.CandidateInterviews.Attach(
+        Assert.Equal(TeamOutcome.Succeeded, await database.CandidateMocks.Attach(
             team.Reviewer, team.Id, candidate, round.Id, Learner.Cancel));
         return team;
     }

@@ -30,7 +30,7 @@ public abstract class CodeAttemptTests(Database database)
             attempts.Select(attempt => (attempt.Code, attempt.Verdict)));
         Assert.Equal(
             new ExerciseStatus(2, IsSolved: true, database.Clock.Now),
-            (await Attempts.GetStandings(user, Learner.Cancel))[CodeSamples.Id]);
+            (await Attempts.GetStatuses(user, Learner.Cancel))[CodeSamples.Id]);
     }
 
     [Theory]

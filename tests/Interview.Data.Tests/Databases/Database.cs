@@ -124,7 +124,7 @@ public abstract class Database : IAsyncLifetime
 
     public CandidateReviews Reviews => Services.GetRequiredService<CandidateReviews>();
 
-    public CandidateInterviews CandidateInterviews => Services.GetRequiredService<CandidateInterviews>();
+    public CandidateMocks CandidateMocks => Services.GetRequiredService<CandidateMocks>();
 
     public Corrections Corrections => Services.GetRequiredService<Corrections>();
 

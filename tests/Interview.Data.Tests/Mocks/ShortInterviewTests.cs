@@ -60,7 +60,7 @@ public abstract class ShortInterviewTests(Database database)
     }
 
     private static ShortInterview Create(string text) =>
-        new(Topic, Number: 0) { Answers = [new(InterviewStep.Opening, Topic, text, IsMissed: false)] };
+        new(Topic, Number: 0) { Answers = [new(ShortInterviewStep.Opening, Topic, text, IsMissed: false)] };
 
     private Task<ImmutableArray<ShortInterview>> List(Guid user) => Interviews.ListForUser(user, Learner.Cancel);
 

@@ -19,7 +19,7 @@ public abstract class LeakTests(Database database)
         ApiKeys.Withdraw: Owner
         AssessmentReports.GetRanking: Viewer
         AssessmentReports.GetReport: Viewer
-        AssessmentReports.GetStanding: Viewer
+        AssessmentReports.GetOverview: Viewer
         AssessmentReports.GetStatistics: Viewer
         Assessments.Create: Curator
         Assessments.CreatePublicLink: Curator
@@ -42,11 +42,11 @@ public abstract class LeakTests(Database database)
         CandidateDecisions.DecideMany: Curator
         CandidateDecisions.ListForCandidate: Viewer
         CandidateFiles.Export: Curator
-        CandidateInterviews.Annotate: Reviewer
-        CandidateInterviews.Attach: Reviewer
-        CandidateInterviews.Create: Reviewer
-        CandidateInterviews.ListForAssessment: Viewer
-        CandidateInterviews.ListForCandidate: Viewer
+        CandidateMocks.Annotate: Reviewer
+        CandidateMocks.Attach: Reviewer
+        CandidateMocks.Create: Reviewer
+        CandidateMocks.ListForAssessment: Viewer
+        CandidateMocks.ListForCandidate: Viewer
         CandidateProfiles.Find: Viewer
         CandidateProfiles.ListForTeam: Viewer
         CandidateProfiles.ListSimilar: Viewer
@@ -88,12 +88,12 @@ public abstract class LeakTests(Database database)
         GradingTeams.SetOneReviewer: Curator
         IdempotentInvitations.Invite: Curator
         IdempotentInvitations.InviteFirst: Curator
-        InterviewControls.Cancel: Reviewer
-        InterviewControls.End: Reviewer
-        InterviewControls.ReplaceLink: Reviewer
-        InterviewControls.SetPanel: Reviewer
-        InterviewKits.GetForInterview: Viewer
-        InterviewKits.GetForSet: Viewer
+        LiveInterviewControls.Cancel: Reviewer
+        LiveInterviewControls.End: Reviewer
+        LiveInterviewControls.ReplaceLink: Reviewer
+        LiveInterviewControls.SetPanel: Reviewer
+        LiveInterviewKits.GetForInterview: Viewer
+        LiveInterviewKits.GetForSet: Viewer
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator

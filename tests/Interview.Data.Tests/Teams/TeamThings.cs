@@ -60,7 +60,7 @@ internal sealed class TeamThings
         var running = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await Correct(team, assessment, asked);
 
-        var interview = await database.CandidateInterviews.Create(
+        var interview = await database.CandidateMocks.Create(
             team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel);
         var held = await Round.Between(database, attempt.Browser, team.Reviewer);
         await held.Clock(MockEventKind.Started, MockEventKind.Ended);
@@ -176,7 +176,7 @@ internal sealed class TeamThings
         "candidate" when method.Name is nameof(Candidates.Withdraw) or nameof(Candidates.UpdateInvitation) =>
             _invited,
         "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
-        "session" when method.Name == nameof(CandidateInterviews.Attach) => _ids["held"],
+        "session" when method.Name == nameof(CandidateMocks.Attach) => _ids["held"],
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
         "question" => _item,
@@ -190,8 +190,8 @@ internal sealed class TeamThings
         "contentHash" => _item.ContentHash,
         "name" or "title" or "comment" or "reason" or "notes" or "search" => "Some words",
         "change" when method.DeclaringType == typeof(CandidateScreens) => new ScreenChange(0),
-        "filter" => new InterviewFilter(),
-        "request" => new NewInterview([Team.Reviewer]) { Candidate = _ids["candidate"] },
+        "filter" => new LiveInterviewFilter(),
+        "request" => new NewLiveInterview([Team.Reviewer]) { Candidate = _ids["candidate"] },
         "panel" => new List<Guid> { Team.Reviewer },
         "scorecard" => new Scorecard([new([0])], Recommendation.Yes, "Some words"),
         "date" => _terms.KeepUntil.AddYears(1),

@@ -66,7 +66,7 @@ public abstract class ShortTransactionTests(Database database)
             await node.Get<Corrections>().Apply(team.Curator, team.Id, round.Id, request, "Wrong key", Cancel));
 
         Assert.Equal(0, node.QuestionsParsedInTransactions);
-        Assert.True((await round.Standing()).Ranking is [{ Points: 0, Decision: Decision.Open }]);
+        Assert.True((await round.Overview()).Ranking is [{ Points: 0, Decision: Decision.Open }]);
     }
 
     [Fact]

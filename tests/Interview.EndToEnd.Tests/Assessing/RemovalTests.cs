@@ -72,7 +72,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
         var id = Guid.Parse(team.Address.Split('/')[^1]);
         var user = (await services.GetRequiredService<UserManager<Account>>().FindByEmailAsync(team.Email))!.Id;
         await services.GetRequiredService<ApiKeys>().Create(user, id, "Tracker", ApiScopes.ReadResults, Cancel);
-        var room = await services.GetRequiredService<CandidateInterviews>().Create(
+        var room = await services.GetRequiredService<CandidateMocks>().Create(
             user, id, (await team.Invite()).Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
         var key = await services.GetRequiredService<Organizations>().Invite(user, id, TeamRole.Owner, Cancel);
         return (team, $"/mock/sessions/{room}", $"/teams/join/{key}");

@@ -207,7 +207,7 @@ internal sealed partial class Tour(IServiceProvider services)
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
-        var held = await GetService<CandidateInterviews>().Create(
+        var held = await GetService<CandidateMocks>().Create(
             _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
         var room = (await GetService<MockSessions>().Find(_owner, held!.Value, Cancel))!;
         await GetService<MockInvitations>()

@@ -87,7 +87,7 @@ internal sealed class Company(IServiceProvider services)
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
-        Assert.NotNull(await GetService<CandidateInterviews>().Create(
+        Assert.NotNull(await GetService<CandidateMocks>().Create(
             owner, team, candidate, "url-shortener", InterviewLevel.Senior, 45, scheduledFor: null, Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded,
@@ -108,7 +108,7 @@ internal sealed class Company(IServiceProvider services)
         var interview = (await GetService<Scorecards>().List(owner, team, new(id), Cancel))![0];
         await GetService<CandidateScreens>().ShowBoard(owner, team, id, isShown: true, Cancel);
         await GetService<CandidateScreens>().SaveBoard(interview.Key!, new("{}", 0), Cancel);
-        var kit = (await GetService<InterviewKits>().GetForInterview(owner, team, id, Cancel))!;
+        var kit = (await GetService<LiveInterviewKits>().GetForInterview(owner, team, id, Cancel))!;
         var card = new Scorecard([.. kit.Questions.Select(_ => new ScorecardAnswer([0]))], Recommendation.Yes, "Clear");
         Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
         await GetService<CandidateProfiles>().Merge(owner, team, candidate, interview.Candidate.Id, Cancel);

@@ -153,7 +153,7 @@ public sealed class CandidateData
         await DemographicSurveys.CountDeleted(db, row);
         await WebhookEvents.DeleteForCandidate(db, row);
         var candidate = db.Candidates.Where(candidateRow => candidateRow.Id == row.Id);
-        await CandidateInterviews.DeleteTeamHosted(db, candidate);
+        await CandidateMocks.DeleteTeamHosted(db, candidate);
         await InvitationStore.Delete(candidate);
     }
 

@@ -10,7 +10,7 @@ public sealed record CandidateScreen(
     TimeSpan? Elapsed, int? Place = null, Question? Question = null, bool ShowsWidget = false)
 {
     /// <summary>Whether the interview is over.</summary>
-    public InterviewStatus Status { get; init; }
+    public LiveInterviewStatus Status { get; init; }
 
     /// <summary>Whether the candidate can draw.</summary>
     public bool ShowsBoard { get; init; }
@@ -29,5 +29,5 @@ public sealed record ScreenChange(int? Place, bool ShowsWidget = false, bool Res
 /// <param name="Interviewers">The email addresses of the panel.</param>
 /// <param name="KeepUntil">When the interview is deleted.</param>
 /// <param name="Contact">The email address for questions and requests, if the team has any.</param>
-public sealed record InterviewNotice(
+public sealed record LiveInterviewNotice(
     string Team, ImmutableArray<string> Interviewers, DateTimeOffset KeepUntil, string? Contact);

@@ -37,10 +37,10 @@ public sealed class CandidateScreens
     public Task<TeamOutcome> Show(
         Guid user, Guid organization, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, work =>
-            InterviewControls.Change(work, interview, async found =>
+            LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
-                await InterviewControls.Query(work, found).ExecuteUpdateAsync(rows => rows
+                await LiveInterviewControls.Query(work, found).ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.StartedAt, row => change.RestartsClock ? work.Now : row.StartedAt)
                     .SetProperty(row => row.ShownAt, work.Now)
                     .SetProperty(row => row.ShownPlace, change.Place)
@@ -52,10 +52,10 @@ public sealed class CandidateScreens
     public Task<TeamOutcome> ShowBoard(
         Guid user, Guid organization, Guid interview, bool isShown, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, work =>
-            InterviewControls.Change(work, interview, async found =>
+            LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
-                await InterviewControls.Query(work, found)
+                await LiveInterviewControls.Query(work, found)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShowsBoard, isShown));
                 if (!await work.Db.InterviewBoards.AnyAsync(row => row.InterviewId == interview))
                 {
@@ -76,7 +76,7 @@ public sealed class CandidateScreens
                 return null;
             }
 
-            var canRun = await InterviewPanels.QueryControlled(work).AnyAsync(row => row.Id == interview, cancel);
+            var canRun = await LiveInterviewPanels.QueryControlled(work).AnyAsync(row => row.Id == interview, cancel);
             return await Load(work.Db, found, cancel) with
             {
                 Board = await LoadBoard(work.Db, interview, cancel),
@@ -98,7 +98,7 @@ public sealed class CandidateScreens
     }
 
     /// <summary>Returns what the holder of a link is told about the team and their data, or null.</summary>
-    public async Task<InterviewNotice?> FindNotice(string key, CancellationToken cancel = default)
+    public async Task<LiveInterviewNotice?> FindNotice(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var found = await (
@@ -121,7 +121,7 @@ public sealed class CandidateScreens
             select new { member.UserId, member.Role, account.Email, IsOnPanel = isOnPanel }).ToListAsync(cancel);
         var organizer = members.Find(member => member.UserId == found.CreatedBy)
             ?? members.Find(member => member.Role == TeamRole.Owner);
-        return new InterviewNotice(
+        return new LiveInterviewNotice(
             found.Name,
             [.. members.Where(member => member.IsOnPanel).Select(member => member.Email).OfType<string>()],
             found.Terms.KeepUntil,
@@ -161,7 +161,7 @@ public sealed class CandidateScreens
     /// <summary>Starts the clock, or resumes an interview that has ended, with an empty screen.</summary>
     private static async Task EnsureRunning(TeamContext work, LiveInterviewRow interview)
     {
-        var query = InterviewControls.Query(work, interview);
+        var query = LiveInterviewControls.Query(work, interview);
         if (interview.StartedAt is null)
         {
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.StartedAt, work.Now));
@@ -181,15 +181,15 @@ public sealed class CandidateScreens
     private async Task<CandidateScreen> Load(InterviewDb db, LiveInterviewRow interview, CancellationToken cancel)
     {
         var clockTime = interview.EndedAt ?? interview.CanceledAt ?? _time.GetNow();
-        var status = InterviewReader.GetStatus(interview);
+        var status = LiveInterviewReader.GetStatus(interview);
         var screen = new CandidateScreen(clockTime - interview.StartedAt) { Status = status };
-        if (status != InterviewStatus.Running)
+        if (status != LiveInterviewStatus.Running)
         {
             return screen;
         }
 
         screen = screen with { ShowsBoard = interview.ShowsBoard };
-        if (InterviewItem.Deserialize(interview.Items).ElementAtOrDefault(interview.ShownPlace ?? -1) is not { } item)
+        if (LiveInterviewItem.Deserialize(interview.Items).ElementAtOrDefault(interview.ShownPlace ?? -1) is not { } item)
         {
             return screen;
         }

@@ -16,12 +16,12 @@ public sealed record LiveInterview(
     DateTimeOffset At,
     string? Key,
     InterviewedCandidate Candidate,
-    ImmutableArray<InterviewItem> Items,
+    ImmutableArray<LiveInterviewItem> Items,
     ImmutableArray<PanelMember> Panel,
     ImmutableArray<Scorecard> Scorecards)
 {
     /// <summary>Whether it has started, or is over.</summary>
-    public InterviewStatus Status { get; init; }
+    public LiveInterviewStatus Status { get; init; }
 
     /// <summary>The member's own scorecard, once it's submitted.</summary>
     public Scorecard? OwnScorecard { get; init; }
@@ -30,14 +30,14 @@ public sealed record LiveInterview(
     public bool IsOnPanel { get; init; }
 
     /// <summary>Whether the member's scorecard is due.</summary>
-    public bool IsOwed => IsOnPanel && OwnScorecard is null && Status != InterviewStatus.Canceled;
+    public bool IsOwed => IsOnPanel && OwnScorecard is null && Status != LiveInterviewStatus.Canceled;
 
     /// <summary>The number of scorecards, including hidden ones.</summary>
     public int Submitted => Panel.Count(member => member.HasSubmitted);
 
     /// <summary>The interviewers whose scorecards are due.</summary>
     public IEnumerable<PanelMember> Missing =>
-        Panel.Where(member => !member.HasSubmitted && Status != InterviewStatus.Canceled);
+        Panel.Where(member => !member.HasSubmitted && Status != LiveInterviewStatus.Canceled);
 
     /// <summary>Whether there are scorecards that the member can't read yet.</summary>
     public bool HasHiddenScores => Submitted > Scorecards.Length;
@@ -94,7 +94,7 @@ public sealed record InterviewedCandidate(Guid Id, Guid Assessment, int Number, 
 public sealed record PanelMember(Guid Id, string? Email, bool HasSubmitted);
 
 /// <summary>The life cycle of a live interview.</summary>
-public enum InterviewStatus
+public enum LiveInterviewStatus
 {
     /// <summary>The candidate hasn't been shown anything yet.</summary>
     NotStarted,

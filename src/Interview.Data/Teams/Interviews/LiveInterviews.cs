@@ -21,9 +21,9 @@ public sealed class LiveInterviews
 
     private readonly TeamAuthorizer _authorizer;
     private readonly QuestionSets _sets;
-    private readonly InterviewKits _kits;
+    private readonly LiveInterviewKits _kits;
 
-    internal LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets, InterviewKits kits)
+    internal LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets, LiveInterviewKits kits)
     {
         _authorizer = authorizer;
         _sets = sets;
@@ -33,7 +33,7 @@ public sealed class LiveInterviews
     /// <summary>Sets up an interview. A person has one for each set, unless that was canceled.</summary>
     /// <returns>Its ID.</returns>
     public async Task<TeamResult<Guid>> Start(
-        Guid user, Guid organization, Guid set, NewInterview request, CancellationToken cancel = default)
+        Guid user, Guid organization, Guid set, NewLiveInterview request, CancellationToken cancel = default)
     {
         await _sets.PreloadQuestions(user, organization, cancel);
         return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Review, async work =>
@@ -112,7 +112,7 @@ public sealed class LiveInterviews
             && parsed.Address == email.Trim());
 
     /// <summary>Finds the record that a new interview joins, so that it shares that test's decision.</summary>
-    private static async Task<Guid?> FindRecord(TeamContext work, NewInterview request, List<Guid> records)
+    private static async Task<Guid?> FindRecord(TeamContext work, NewLiveInterview request, List<Guid> records)
     {
         var minDate = work.Now.AddDays(MinRemainingDays);
         var lasting = work.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
@@ -140,7 +140,7 @@ public sealed class LiveInterviews
     }
 
     private static async Task<Guid> FindOrAddRecord(
-        TeamContext work, QuestionSetRow set, int version, NewInterview request, List<Guid> records)
+        TeamContext work, QuestionSetRow set, int version, NewLiveInterview request, List<Guid> records)
     {
         if (await FindRecord(work, request, records) is { } existing)
         {
@@ -188,7 +188,7 @@ public sealed class LiveInterviews
         return candidate.Id;
     }
 
-    private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewInterview request)
+    private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewLiveInterview request)
     {
         if (request.Candidate is { } candidate)
         {
@@ -207,7 +207,7 @@ public sealed class LiveInterviews
             return TeamOutcome.InvalidPerson;
         }
 
-        if (request.Panel.Count == 0 || !await InterviewPanels.AreAllMembers(work, [.. request.Panel.Distinct()]))
+        if (request.Panel.Count == 0 || !await LiveInterviewPanels.AreAllMembers(work, [.. request.Panel.Distinct()]))
         {
             return TeamOutcome.InvalidPanel;
         }
@@ -216,7 +216,7 @@ public sealed class LiveInterviews
     }
 
     private async Task<TeamResult<Guid>> Add(
-        TeamContext work, QuestionSetRow set, NewInterview request, List<Guid> records)
+        TeamContext work, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
         var version = await _kits.EnsureVersion(work, set.Id);
         if (!version.Succeeded)
@@ -243,7 +243,7 @@ public sealed class LiveInterviews
             CreatedBy = work.User,
         };
         work.Db.LiveInterviews.Add(interview);
-        InterviewPanels.Add(work, interview.Id, request.Panel.Distinct());
+        LiveInterviewPanels.Add(work, interview.Id, request.Panel.Distinct());
         await work.WriteAuditEntry(TeamAction.AddedInterview, interview.CandidateId);
         return interview.Id;
     }

@@ -27,7 +27,7 @@ public sealed record Scorecard(ImmutableArray<ScorecardAnswer> Answers, Recommen
     public bool HasJoinedLate { get; init; }
 
     /// <summary>Adds up the questions that were scored. The others count neither for nor against anyone.</summary>
-    public (double Points, double Possible, int Scored) GetTotal(ImmutableArray<InterviewItem> items)
+    public (double Points, double Possible, int Scored) GetTotal(ImmutableArray<LiveInterviewItem> items)
     {
         var scored = Answers.Zip(items).Where(pair => pair.First.Found is not null).ToList();
         var points = scored.Sum(pair => pair.First.GetPoints(pair.Second) ?? 0);
@@ -41,9 +41,9 @@ public sealed record Scorecard(ImmutableArray<ScorecardAnswer> Answers, Recommen
 public sealed record ScorecardAnswer(ImmutableArray<int>? Found, string Notes = "", bool IsPartial = false)
 {
     /// <summary>Returns the points earned, or null if the question wasn't scored.</summary>
-    public double? GetPoints(InterviewItem item) => item.Points * Found?.Length / item.Criteria / (IsPartial ? 2 : 1);
+    public double? GetPoints(LiveInterviewItem item) => item.Points * Found?.Length / item.Criteria / (IsPartial ? 2 : 1);
 
-    internal bool IsValidFor(InterviewItem item) => Found is not { } found
+    internal bool IsValidFor(LiveInterviewItem item) => Found is not { } found
         || found.Intersect(Enumerable.Range(0, item.Criteria)).Count() == found.Length;
 }
 

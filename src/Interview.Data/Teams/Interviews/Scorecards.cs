@@ -20,7 +20,7 @@ public sealed class Scorecards
 
     /// <summary>Lists a team's live interviews with their scorecards, newest first.</summary>
     public Task<IReadOnlyList<LiveInterview>?> List(
-        Guid user, Guid organization, InterviewFilter filter, CancellationToken cancel = default) =>
+        Guid user, Guid organization, LiveInterviewFilter filter, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<LiveInterview>>(
             user, organization, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
 
@@ -41,13 +41,13 @@ public sealed class Scorecards
     public Task<TeamOutcome> Submit(
         Guid user, Guid organization, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, work =>
-            InterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
+            LiveInterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
 
     private static async Task<TeamOutcome> Submit(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
     {
         var query = work.Db.Scorecards.Where(row => row.InterviewId == interview.Id && row.MemberId == work.User);
         var stored = await query.SingleOrDefaultAsync(row => row.Content != null);
-        if (stored is null && !await InterviewPanels.Includes(work, interview.Id))
+        if (stored is null && !await LiveInterviewPanels.Includes(work, interview.Id))
         {
             return TeamOutcome.NotOnPanel;
         }
@@ -78,8 +78,8 @@ public sealed class Scorecards
             At = work.Now,
         });
         await work.WriteAuditEntry(TeamAction.SubmittedScorecard, interview.CandidateId);
-        var isLast = !await InterviewPanels.QueryMissing(work).AnyAsync(row => row.InterviewId == interview.Id);
-        return isLast ? await InterviewControls.End(work, interview) : TeamOutcome.Succeeded;
+        var isLast = !await LiveInterviewPanels.QueryMissing(work).AnyAsync(row => row.InterviewId == interview.Id);
+        return isLast ? await LiveInterviewControls.End(work, interview) : TeamOutcome.Succeeded;
     }
 
     private static async Task Amend(
@@ -106,12 +106,12 @@ public sealed class Scorecards
     private static TeamOutcome? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
     {
         var texts = scorecard.Answers.Select(answer => answer.Notes).Append(scorecard.Summary);
-        if (texts.Any(text => text.Length > CandidateInterviews.MaxNotesLength))
+        if (texts.Any(text => text.Length > CandidateMocks.MaxNotesLength))
         {
             return TeamOutcome.NotesTooLong;
         }
 
-        var items = InterviewItem.Deserialize(interview.Items);
+        var items = LiveInterviewItem.Deserialize(interview.Items);
         var isValid = Enum.IsDefined(scorecard.Recommendation) && scorecard.Answers.Length == items.Length
             && scorecard.Answers.Zip(items).All(pair => pair.First.IsValidFor(pair.Second));
         return isValid ? null : TeamOutcome.InvalidChoice;
@@ -122,7 +122,7 @@ public sealed class Scorecards
     {
         var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
         var ungraded = await _written.ListBlindCandidates(work, candidates, cancel);
-        var unscored = await InterviewPanels.ListUnscoredCandidates(work, cancel);
-        return await new InterviewReader(work, ungraded, unscored).Load(rows, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
+        return await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
     }
 }

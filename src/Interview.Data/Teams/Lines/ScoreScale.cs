@@ -38,18 +38,18 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
     /// <summary>Whether any member estimated after candidates' scores were available.</summary>
     public bool FollowsScores { get; init; }
 
-    internal static ScoreScale Of(ImmutableArray<SetSlot> slots, Standings standings, StoredEstimates estimates)
+    internal static ScoreScale Of(ImmutableArray<SetSlot> slots, CohortScores scores, StoredEstimates estimates)
     {
-        var (test, precision, done) = (standings.Test, standings.Precision, estimates.ListComplete(slots));
+        var (test, precision, done) = (scores.Test, scores.Precision, estimates.ListComplete(slots));
         return new ScoreScale(
-            standings.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
+            scores.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
         {
             Reliability = test is { Count: >= MinForReliability, InternalConsistency: { } percent }
                 ? Math.Max(0, percent / 100)
                 : null,
             Line = precision.Line?.Points,
             Lines = [.. precision.Line?.Lines.Order() ?? Enumerable.Empty<double>()],
-            IsTyped = standings.TypedPassingScore is not null,
+            IsTyped = scores.TypedPassingScore is not null,
             Judges = done.Count,
             FollowsScores = done.Exists(judge => judge.FollowsScores),
         };

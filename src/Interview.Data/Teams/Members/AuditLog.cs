@@ -123,7 +123,7 @@ public sealed class AuditLog
                 Reason = row.Reason,
                 Affected = row.Affected,
             };
-        var unscored = await InterviewPanels.ListUnscoredCandidates(work, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
         return (await entries.ToListAsync(cancel))
             .ConvertAll(entry => unscored.Contains(entry.Subject) ? HideDecision(entry) : entry);
     }

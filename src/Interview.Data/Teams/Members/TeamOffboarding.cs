@@ -130,7 +130,7 @@ internal static class TeamOffboarding
             .ExecuteUpdateAsync(rows => rows.SetProperty(content => content.Source, ""));
         await items.ExecuteDeleteAsync();
 
-        await CandidateInterviews.DeleteTeamHosted(
+        await CandidateMocks.DeleteTeamHosted(
             db, db.Candidates.Where(row => assessments.Any(assessmentRow => assessmentRow.Id == row.AssessmentId)));
 
         // Assessments reference set versions, so delete them first.

@@ -40,7 +40,7 @@ public sealed class DecisionMessages
             var decided = QueryReachable(work.Db, assessment)
                 .Where(row => row.Decision != Decision.Open || row.SentDecision != null);
             var hidden = await _written.ListBlindCandidates(work, decided, cancel);
-            var unscored = (await InterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
+            var unscored = (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
             hidden.UnionWith(unscored);
             var rows = await decided.OrderBy(row => row.Number).ToListAsync(cancel);
             rows.RemoveAll(row => hidden.Contains(row.Id));
@@ -56,7 +56,7 @@ public sealed class DecisionMessages
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, organization, TeamRight.Curate, async work =>
         {
-            var unscored = (await InterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
+            var unscored = (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
             return await work.QueryTeamCandidates()
                 .Where(row => !row.IsColleague && row.Name != null && !unscored.Contains(row.Id))
                 .Where(row => row.Decision != Decision.Open)

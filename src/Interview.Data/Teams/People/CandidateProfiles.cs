@@ -101,7 +101,7 @@ public sealed class CandidateProfiles
             var ids = await CandidateIdentity.ListRecords(work, [candidate, duplicate]);
 
             // A merge can copy a decision, which an interviewer must not see yet.
-            if ((await InterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(ids))
+            if ((await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(ids))
             {
                 return TeamOutcome.ScorecardRequired;
             }

@@ -32,7 +32,7 @@ internal sealed class ProfileReader(
                 HasInterviews = interviews.Contains(row.Record.Id),
             }),
             await written.ListBlindCandidates(work, candidates, cancel),
-            await InterviewPanels.ListUnscoredCandidates(work, cancel));
+            await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
     }
 
     /// <summary>Lists one person's profile, and each test that a grader must not connect with them.</summary>

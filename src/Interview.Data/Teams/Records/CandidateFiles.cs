@@ -44,7 +44,7 @@ public sealed class CandidateFiles
             var rows = await own.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
             if (rows.Count == 0
                 || (await _written.ListBlindCandidates(work, own, cancel)).Count > 0
-                || (await InterviewPanels.ListUnscoredCandidates(work, cancel)).Contains(candidate))
+                || (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).Contains(candidate))
             {
                 return null;
             }
@@ -105,7 +105,7 @@ public sealed class CandidateFiles
     {
         var interviews = work.Db.LiveInterviews.Where(interview => interview.CandidateId == row.Id);
         var until = view.JudgedUntil;
-        var reader = new InterviewReader(work, ungraded: [], unscored: []);
+        var reader = new LiveInterviewReader(work, ungraded: [], unscored: []);
         var loaded = (await reader.Load(interviews, cancel)).FindAll(interview => interview.At <= until);
         return view.NamesMembers ? loaded : loaded.ConvertAll(interview => interview with
         {

@@ -26,11 +26,11 @@ public sealed class AssessmentReports
             await LoadScoreboard(work, assessment, cancel) is { } board ? [.. board.Ranking] : null, cancel);
 
     /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
-    public Task<AssessmentStanding?> GetStanding(
+    public Task<AssessmentOverview?> GetOverview(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
             await LoadScoreboard(work, assessment, cancel) is { } board
-                ? board.Standing with { HasSingleGrader = await Graders.HasSingleGrader(work) }
+                ? board.Overview with { HasSingleGrader = await Graders.HasSingleGrader(work) }
                 : null, cancel);
 
     /// <summary>Returns an assessment's question statistics, with the questions that need attention first.</summary>

@@ -22,7 +22,7 @@ public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<It
             .GroupBy(asked => asked.Item.ContentHash, StringComparer.Ordinal)
             .Select(same => ItemReport.Compute([.. same]));
         return new AssessmentStatistics(
-            Standings.ComputeStatistics(
+            CohortScores.ComputeStatistics(
                 slots,
                 attempts.FindAll(
                     attempt => !attempt.Items.Any(item => item is { Question: CodeQuestion, Score: null }))),

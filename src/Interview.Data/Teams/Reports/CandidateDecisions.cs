@@ -208,7 +208,7 @@ public sealed class CandidateDecisions
     }
 
     private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
-        (await InterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
+        (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
 
     private static TeamOutcome? FindRefusal(Decision decision, string reason)
     {

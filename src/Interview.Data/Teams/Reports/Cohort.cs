@@ -19,8 +19,8 @@ internal sealed class Cohort
         _bySession = attempts.ToDictionary(attempt => attempt.Session);
         Attempts = attempts;
         Slots = stored.Slots;
-        Standings = new Standings(stored, attempts, estimates);
-        Scale = ScoreScale.Of(Slots, Standings, estimates);
+        CohortScores = new CohortScores(stored, attempts, estimates);
+        Scale = ScoreScale.Of(Slots, CohortScores, estimates);
         Trial = TrialGroup.Of(attempts, Scale.Line);
         AwaitingGrades = attempts.FindAll(attempt => attempt.Items.Any(item => item.MarksMissing > 0));
         Contributors =
@@ -40,7 +40,7 @@ internal sealed class Cohort
 
     public ImmutableArray<SetSlot> Slots { get; }
 
-    public Standings Standings { get; }
+    public CohortScores CohortScores { get; }
 
     public ScoreScale Scale { get; }
 

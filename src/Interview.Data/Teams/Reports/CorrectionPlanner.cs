@@ -69,8 +69,8 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     {
         var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
         var (before, after) = (Stored.Grade(drawsVariants: true), changed.Grade(drawsVariants: true));
-        var was = new Standings(Stored, before, Estimates);
-        var will = new Standings(changed, after, Estimates);
+        var was = new CohortScores(Stored, before, Estimates);
+        var will = new CohortScores(changed, after, Estimates);
         var all = before.Zip(after)
             .Where(pair => pair.First is { Candidate: not null, IsTrial: false })
             .OrderBy(pair => pair.First.Candidate!.Number)

@@ -126,7 +126,7 @@ public sealed class Corrections
     private static async Task<CorrectionPreview> HideDecisions(
         TeamContext work, CorrectionPreview preview, CancellationToken cancel)
     {
-        var unscored = await InterviewPanels.ListUnscoredCandidates(work, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
         return preview with { Changes = [.. preview.Changes.Select(Hide)], Kept = [.. preview.Kept.Select(Hide)] };
 
         ScoreChange Hide(ScoreChange change) => unscored.Contains(change.Candidate)

@@ -15,14 +15,14 @@ public sealed class ReportLinks
     private readonly TimeProvider _time;
     private readonly TeamAuthorizer _authorizer;
     private readonly AssessmentReports _reports;
-    private readonly CandidateInterviews _interviews;
+    private readonly CandidateMocks _interviews;
 
     internal ReportLinks(
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
         AssessmentReports reports,
-        CandidateInterviews interviews)
+        CandidateMocks interviews)
     {
         (_contexts, _time, _authorizer, _reports, _interviews) = (contexts, time, authorizer, reports, interviews);
     }

@@ -56,7 +56,7 @@ internal sealed class Scoreboard
     public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Compute(
         Cohort.Slots, [.. Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind)]);
 
-    public AssessmentStanding Standing => new([.. Ranking], Statistics, Scale, Cohort.Trial)
+    public AssessmentOverview Overview => new([.. Ranking], Statistics, Scale, Cohort.Trial)
     {
         Marks = _isBlindGrader,
         Waiting = _reader.Role.Allows(TeamRight.Review) ? Cohort.CountAwaitingGrade(_reader.User) : 0,
@@ -69,7 +69,7 @@ internal sealed class Scoreboard
     {
         var cohort = await cohorts.Load(work, assessment, cancel);
         var isBlindGrader = await Graders.IsBlindGrader(work, assessment.Id, cancel);
-        var unscored = await InterviewPanels.ListUnscoredCandidates(work, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
         return new Scoreboard(work, isBlindGrader, assessment.Terms.Minutes, cohort, unscored);
     }
 
@@ -89,7 +89,7 @@ internal sealed class Scoreboard
         var (seen, isBlind) = (RedactIfBlind(attempt), IsBlind(attempt));
         var answers = attempt.Items.Count(item => item.Response is not null);
         var ranked = Reports.AttemptScores.Summarize(seen, isNamed: !isBlind || _reader.Role.Allows(TeamRight.Curate));
-        var total = ranked.Points + Cohort.Standings.ComputeAdjustment(seen);
+        var total = ranked.Points + Cohort.CohortScores.ComputeAdjustment(seen);
         return ranked with
         {
             LikelyPoints = seen.IsScored
@@ -97,7 +97,7 @@ internal sealed class Scoreboard
                     Math.Max(ranked.Points, Math.Min(total + Scale.Margin, ranked.Highest)))
                 : ranked.LikelyPoints,
             Adjustment = total - ranked.Points,
-            Group = Cohort.Standings.FindGroup(seen),
+            Group = Cohort.CohortScores.FindGroup(seen),
             IsFinal = attempt.IsFinal,
             IsForReader = isBlind,
             SentDecision = isBlind ? null : attempt.Candidate!.SentDecision,

@@ -13,7 +13,7 @@ public sealed record SharedReport(
     string Title,
     DateTimeOffset ExpiresAt,
     ImmutableArray<RankedCandidate> Ranking,
-    ImmutableArray<CandidateInterview> Interviews)
+    ImmutableArray<CandidateMock> Interviews)
 {
     /// <summary>The passing score and margin of error.</summary>
     public required ScoreScale Scale { get; init; }

@@ -112,7 +112,7 @@ internal sealed class LogicalClocksNarrator : Narrator
         return NarrateAt(
             Events.Count,
             sentence,
-            IsKept
+            InvariantHolds
                 ? "In this run, the timestamps show exactly which events could have caused which."
                 : "A smaller timestamp doesn't make an event the cause. "
                     + $"The timestamps mislead you for {Prose.FormatCount(Model.Wrong.Length, "pair")}.");

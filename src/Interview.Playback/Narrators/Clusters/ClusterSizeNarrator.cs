@@ -18,7 +18,7 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
     private int Voters => Model.Voters;
 
     public override ScenarioResult Summarize() => new(
-        IsKept ? Outcome.Holds : Outcome.Unavailable,
+        InvariantHolds ? Outcome.Holds : Outcome.Unavailable,
         GetOutcome() switch
         {
             Outcome.Breaks => "The write isn't confirmed, and may still commit when a majority is back.",
@@ -26,7 +26,7 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
             _ => $"The write commits, but {Voters} voters survive no more crashes than {Voters - 1}.",
         },
         $"[n|{Prose.FormatCount(Voters, "voter")}] − [down|{Voters - Model.VotersUp} down] = {Model.VotersUp} "
-            + $"{(IsKept ? "≥" : "<")} majority of {GetFact("majority")}",
+            + $"{(InvariantHolds ? "≥" : "<")} majority of {GetFact("majority")}",
         new KeyFigure("Crashes it survives", $"{GetFact("tolerance")}"),
         new KeyFigure("Availability", FormatAvailability("availability")),
         new KeyFigure("With one fewer voter", Voters == 1 ? "0%" : FormatAvailability("availability-below")))
@@ -68,13 +68,13 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
             $"Client -> {JoinNames(stored)}: write",
             $"Client -x {JoinNames(down)}: write",
             $"{JoinNames(stored)}: stored",
-            $"outline {(IsKept ? "a majority" : "no majority")}: {JoinNames(voters.Take((int)majority))}",
-            $"Client: {Prose.FormatCount(answers.Length, "vote")}, needs {majority}{MarkWrong(!IsKept)}");
+            $"outline {(InvariantHolds ? "a majority" : "no majority")}: {JoinNames(voters.Take((int)majority))}",
+            $"Client: {Prose.FormatCount(answers.Length, "vote")}, needs {majority}{MarkWrong(!InvariantHolds)}");
     }
 
     private string DescribeWrite(int answers)
     {
-        if (IsKept)
+        if (InvariantHolds)
         {
             return "A majority stores the write, so it's committed.";
         }

@@ -19,7 +19,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         $"T1 locks {GetFirstLock("t1")} first, and T2 locks {GetFirstLock("t2")} first.",
         $"{Row.Label} A, {Row.Label} B: free");
 
-    private string Conclusion => IsKept
+    private string Conclusion => InvariantHolds
         ? GetFirstLock("t1") == GetFirstLock("t2")
             ? "Both lock the accounts in the same order, so they can't deadlock."
             : "The detector breaks any deadlock, so both transfers finish."
@@ -36,7 +36,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         var hasAbort = GetFact("aborts") > 0;
         return new ScenarioResult(
             GetOutcome(),
-            (IsKept, hasAbort) switch
+            (InvariantHolds, hasAbort) switch
             {
                 (false, _) =>
                     $"The {Transaction.Plural} deadlock in "
@@ -50,7 +50,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
             CreateFigure("With an abort", "aborts"))
         {
             // Show the wait or the rollback, because no locks are left at the end.
-            Time = IsKept ? GetTime(Events.Last(IsConflict).Number) : null,
+            Time = InvariantHolds ? GetTime(Events.Last(IsConflict).Number) : null,
         };
 
         bool IsConflict(RunEvent runEvent) =>
@@ -117,7 +117,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         var wanted = _holders.Where(pair => pair.Value == holder)
             .OrderBy(pair => pair.Key[^1] != GetFirstLock(who.ToLowerInvariant()))
             .First().Key;
-        var isStuck = !IsKept && runEvent.Number == Events.Count - 2;
+        var isStuck = !InvariantHolds && runEvent.Number == Events.Count - 2;
         return CreateStep(
             runEvent,
             isStuck ? "Now each waits for the other." : $"{who} waits for account {wanted[^1]}.",

@@ -184,7 +184,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         }
 
         var (conflicts, stale) = (GetFact("conflicts"), GetFact("stale-reads"));
-        if (!IsKept && conflicts == 0)
+        if (!InvariantHolds && conflicts == 0)
         {
             return CreateStep(
                 null,
@@ -193,7 +193,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 ListOldReads());
         }
 
-        return IsKept
+        return InvariantHolds
             ? CreateStep(
                 null,
                 "Every client that gets an answer gets the latest value.",

@@ -24,7 +24,7 @@ internal sealed class PbsNarrator : ReplicasNarrator
     public override ScenarioResult Summarize() => new(
         JudgeDesign(isSafe: !NeedsInstantCopies),
         Model.CanMiss
-            ? $"{FreshPercent} of reads get {FreshText}, {(IsKept ? "meeting" : "short of")} the target."
+            ? $"{FreshPercent} of reads get {FreshText}, {(InvariantHolds ? "meeting" : "short of")} the target."
             : $"Every read gets the latest saved version{Caveat}.",
         $"[w|W {GetInt("w")}] + [r|R {GetInt("r")}] " + Model switch
         {
@@ -86,9 +86,9 @@ internal sealed class PbsNarrator : ReplicasNarrator
             null,
             $"{FreshPercent} of reads like this get {FreshText}.",
             $"This one gets the {(IsFresh(answers) ? "new" : "old")} version. "
-            + (IsKept ? "Reads find a recent write often enough" : "Reads miss recent writes too often")
+            + (InvariantHolds ? "Reads find a recent write often enough" : "Reads miss recent writes too often")
             + $" for your target of {Prose.FormatPercent(Model.Target)}.",
-            BuildReplyActions("Reader", answers, !IsKept && !IsFresh(answers)));
+            BuildReplyActions("Reader", answers, !InvariantHolds && !IsFresh(answers)));
     }
 
     private ColumnChart.Column CreateColumn(int delayMs)

@@ -40,7 +40,7 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             {
                 "leader" => "The leader only returns committed writes",
                 "same-set" => "Both readers ask the same replicas",
-                _ => $"{covered} + {read} {(IsKept ? ">" : "≤")} [n|N {model.Replicas}]",
+                _ => $"{covered} + {read} {(InvariantHolds ? ">" : "≤")} [n|N {model.Replicas}]",
             },
             new KeyFigure("The write", model.IsAcknowledged ? "Saved" : "In flight"),
             new KeyFigure("First read sees it", Prose.FormatPercent(GetFact("first-new"))),
@@ -112,17 +112,17 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             ["outline read quorum:", .. BuildReadActions("Reader 2", second)]);
         yield return CreateStep(
             null,
-            IsKept
+            InvariantHolds
                 ? $"Reader 2 {(IsFresh(first) == IsFresh(second) ? "also " : "")}gets the "
                     + $"{(IsFresh(second) ? "new" : "old")} {Item}."
                 : $"Reader 2 gets the old {Item}.",
-            IsKept
+            InvariantHolds
                 ? HasSetting("readers", "leader")
                     ? "Every read goes to the leader, and the leader only moves forward."
                     : $"Whichever replicas answer, reader 2 can't miss {Item.WithArticle} that reader 1 returned."
                 : $"The {Item} went from new to old. "
                     + $"That happens for {GetFact("inverted-pairs")} of the {GetFact("pairs")} "
                     + "ways to pick both readers' replicas.",
-            BuildReplyActions("Reader 2", second, !IsKept));
+            BuildReplyActions("Reader 2", second, !InvariantHolds));
     }
 }

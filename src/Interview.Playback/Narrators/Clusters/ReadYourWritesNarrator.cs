@@ -38,7 +38,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
         var toleratesAnyLag = model.HasToken || model.ReplicaFrom is null;
         return new ScenarioResult(
             JudgeDesign(toleratesAnyLag),
-            (IsKept, hasGap) switch
+            (InvariantHolds, hasGap) switch
             {
                 (false, _) =>
                     $"You see {Stale} on {GetFact("stale-reads")} of {Reads} {Request.Plural} after saving.",
@@ -56,13 +56,13 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
                 _ => $"Reads go to [strategy|a replica] with {lag}",
             },
             CreateFigure("Stale", "stale-reads"),
-            new KeyFigure("First stale read", IsKept ? "None" : $"At {GetFact("first-stale")} s"),
+            new KeyFigure("First stale read", InvariantHolds ? "None" : $"At {GetFact("first-stale")} s"),
             CreateFigure("Load on the leader", "leader-reads"))
         {
-            Time = IsKept ? FirstReloadMoment : Narrate("").Deciding,
+            Time = InvariantHolds ? FirstReloadMoment : Narrate("").Deciding,
             Hint = GetFact("first-stale") switch
             {
-                _ when IsKept => "",
+                _ when InvariantHolds => "",
                 0 => "Without read-your-writes, there's no causal consistency or linearizability.",
                 _ => "The profile goes from new back to old, so monotonic reads break, too.",
             },
@@ -73,11 +73,11 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
     {
         Tally = new Tally(
             (int)GetFact("stale-reads"),
-            $"One {Request} per second: {(IsKept ? "none stale" : $"replicas lag {GetInt("lag")} s")}",
+            $"One {Request} per second: {(InvariantHolds ? "none stale" : $"replicas lag {GetInt("lag")} s")}",
             situation.Deciding)
         {
             Count = Reads,
-            FirstWrong = IsKept ? 0 : (int)GetFact("first-stale"),
+            FirstWrong = InvariantHolds ? 0 : (int)GetFact("first-stale"),
         },
     };
 
@@ -101,7 +101,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             yield return NarrateReload(read, isCopied: read == narrated.Find(runEvent => runEvent.Seconds >= lag));
         }
 
-        if (IsKept)
+        if (InvariantHolds)
         {
             yield return CreateStep(
                 null,

@@ -62,7 +62,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             { Validity: <= 0 } => $"[ttl|TTL {Model.TtlMs} ms] − {Model.ElapsedMs} ms to acquire − drift ≤ 0",
             { FirstHolds: false } => $"{Model.Live} up < majority of {Model.Majority}",
             _ => $"{Client.Label} 2: {Prose.FormatCount(Model.SecondGrants.Length, "grant")} "
-                + $"{(IsKept ? "<" : "≥")} majority of {Model.Majority}",
+                + $"{(InvariantHolds ? "<" : "≥")} majority of {Model.Majority}",
         },
         new KeyFigure("Grants needed", $"{Model.Majority} of {Model.Servers}"),
         CreateFigure($"{Client.Label} 1 got", "first-grants"),
@@ -115,14 +115,14 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
     private Moment NarrateSecondClient() =>
         CreateStep(
             null,
-            IsKept
+            InvariantHolds
                 ? $"{Client.Label} 2 needs a yes from {GetFact("majority")} servers, "
                     + $"but gets {GetFact("second-grants")}."
                 : $"{GetFact("second-grants")} servers say yes to {Client} 2. Now both {Client.Plural} have the lock.",
-            IsKept
+            InvariantHolds
                 ? $"The others still remember {Client} 1, or don't answer."
                 : $"A server forgot {Client} 1 and said yes again, and neither {Client} can tell.",
-            BuildLockActions(2, IsKept ? "no lock" : "has lock!"));
+            BuildLockActions(2, InvariantHolds ? "no lock" : "has lock!"));
 
     private TapTarget CreateToggle(string server, string change) => new(
         Array.IndexOf(ModelServers, server) < Model.Live ? $"Take {server} down" : $"Bring {server} back",

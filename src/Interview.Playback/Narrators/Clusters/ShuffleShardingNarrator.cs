@@ -15,14 +15,14 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
         ? Prose.FormatPercent(Math.Round(GetFact("failing"), 3))
         : $"1 in {Prose.FormatNumber(Math.Round(1 / GetFact("failing")))}";
 
-    protected override string? FailureText => IsKept ? "down" : null;
+    protected override string? FailureText => InvariantHolds ? "down" : null;
 
     protected override string Stage => $"{JoinRow(Tenants)} / {JoinRow(CreateNames("S", Shards.Shown))}";
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         (Shards.Retries ? "One bad tenant takes down" : "Without retries, one bad tenant hurts")
-            + $" {Odds} of the others, {(IsKept ? "within" : "above")} the 5% goal.",
+            + $" {Odds} of the others, {(InvariantHolds ? "within" : "above")} the 5% goal.",
         Shards.Assignment switch
         {
             ShuffleShardingScenario.All => $"Every tenant shares all [servers|{Shards.Servers} servers]",
@@ -64,14 +64,14 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
             $"{Tenants[0]} -> {JoinNames(dead)}: bad", $"{JoinNames(dead)} down", $"{Tenants[0]}: bad");
         yield return CreateStep(
             null,
-            $"Requests fail for {Odds} of the other tenants, which is {(IsKept ? "within" : "above")} your 5%.",
+            $"Requests fail for {Odds} of the other tenants, which is {(InvariantHolds ? "within" : "above")} your 5%.",
             Shards.Retries
                 ? "A tenant is only down if it has exactly the same servers as A."
                 : "Without retries, every tenant that shares a server with A sees errors.",
             [
                 .. states.SelectMany(
                     (runEvent, index) => BuildRequestActions(runEvent.Lane, GetServers(index + 1), runEvent["state"]!)),
-                $"{Tenants[0]}: bad{MarkWrong(!IsKept)}",
+                $"{Tenants[0]}: bad{MarkWrong(!InvariantHolds)}",
             ]);
     }
 
@@ -79,7 +79,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
     [
         $"{tenant} -x {JoinNames(servers.Intersect(GetServers(0), StringComparer.Ordinal))}:",
         $"{tenant} -> {JoinNames(servers.Except(GetServers(0), StringComparer.Ordinal))}:",
-        $"{tenant}: {state}{MarkWrong(!IsKept && state is "down" or "errors")}",
+        $"{tenant}: {state}{MarkWrong(!InvariantHolds && state is "down" or "errors")}",
     ];
 
     private string[] GetServers(int tenant) => [.. Shards.Examples[tenant].Select(server => $"S{server + 1}")];

@@ -149,10 +149,10 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
             _ => CreateStep(
                 runEvent,
                 $"{asks} gets the old {Item}.",
-                IsKept
+                InvariantHolds
                     ? "That's correct, because nothing newer has been saved yet."
                     : "S1 still thinks it's the leader, and has never heard of the write.",
-                "Reader -> S1: read", $"S1 -> Reader: {OldValue}", $"Reader: sees {OldValue}{MarkWrong(!IsKept)}"),
+                "Reader -> S1: read", $"S1 -> Reader: {OldValue}", $"Reader: sees {OldValue}{MarkWrong(!InvariantHolds)}"),
         };
     }
 }

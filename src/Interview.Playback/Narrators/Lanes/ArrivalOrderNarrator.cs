@@ -33,7 +33,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         var wrongScope = GetFact("right") == 0 ? scope : $"{GetFact("wrong")} of the {orders} arrival orders";
         return new(
             JudgeDesign(isSafe: HasSetting("store", "sequence-guard")),
-            IsKept ? DescribeSuccess(scope) : $"The {Store} keeps an older {Item} in {wrongScope}.",
+            InvariantHolds ? DescribeSuccess(scope) : $"The {Store} keeps an older {Item} in {wrongScope}.",
             Settings.Text("store") switch
             {
                 "last-arrival" => "[store|The last arrival] wins, however old it is",
@@ -89,7 +89,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
                     $"{value.From.Numbers[0]}",
                     (int)value.From.Numbers[0],
                     SceneStyle.Filled)));
-        if (!IsKept)
+        if (!InvariantHolds)
         {
             picture.Zones.Add(
                 new Zone(2, 2, GetX(values[^1].From), End, $"should be {GetInt("events")}") { Known = End });
@@ -119,7 +119,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
                         : "The cart can't know what's still in flight.")
                 : CreateEnding(
                     happens,
-                    IsKept
+                    InvariantHolds
                         ? DescribeSuccess("any order of arrival")
                         : $"The cart should have {GetInt("events")}, but an older update "
                             + (HasSetting("store", "wall-clock") ? "looks at least as new. " : "arrived after it. ")

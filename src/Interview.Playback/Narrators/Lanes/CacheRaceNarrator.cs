@@ -43,7 +43,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
                 null => $"A slow reader puts the old {Item} back, and it stays there.",
                 _ when dependsOnTiming =>
                     $"The old {Item} is gone in {duration}, but only because the reader beat the second delete.",
-                _ when IsKept => $"A slow reader puts the old {Item} back, but only for {duration}.",
+                _ when InvariantHolds => $"A slow reader puts the old {Item} back, but only for {duration}.",
                 _ => $"A slow reader puts the old {Item} back for {duration}.",
             },
             DescribeCause(times),
@@ -84,7 +84,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
             var isStale = price == "$40";
             var label = isStale ? $"{OldValue}, stale|{OldValue}" : NewValue.Text;
             picture.Bars.Add(new Bar(1, GetX(from), GetX(to), label, GetHue(price), SceneStyle.Filled));
-            if (isStale && !IsKept)
+            if (isStale && !InvariantHolds)
             {
                 picture.Zones.Add(new Zone(1, 1, GetX(from), GetX(to), $"should be {NewValue}") { Known = End });
             }
@@ -141,7 +141,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
                 : $"The old {Item} stays in the cache for {Prose.FormatTime(GetFact("stale-for"))}.",
             isRejected ? HasSetting("policy", "lease") ? "The delete invalidated the reader's token."
                 : "It already has a newer version."
-            : IsKept
+            : InvariantHolds
                 ? $"Readers get the wrong {Item}, but for no more than a minute."
                 : "The reader stored it after the delete, and nothing removes it in time. That happens in "
                     + $"{Prose.FormatNumber(GetFact("stale"))} of the {Prose.FormatNumber(GetFact("schedules"))} "

@@ -14,7 +14,7 @@ internal sealed class ContinuousBatchingNarrator : Narrator
 
     private string Headline => Settings.Text("batching") switch
     {
-        _ when !IsKept =>
+        _ when !InvariantHolds =>
             $"Slots sit empty while requests wait, wasting room for {Prose.FormatCount(Schedule.Wasted, "token")}.",
         "static" when GetInt("batches") == 1 => "No request waits, but only because they all fit in one batch.",
         "static" => "No slot sits empty, but only because all responses are the same length.",

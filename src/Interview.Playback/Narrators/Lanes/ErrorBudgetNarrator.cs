@@ -41,7 +41,7 @@ internal sealed class ErrorBudgetNarrator : Narrator
             from += cause.Minutes;
         }
 
-        if (!IsKept)
+        if (!InvariantHolds)
         {
             scene.Bars.Add(new Bar(
                 0, Budget, Used, $"{FormatMinutes(Used - Budget)} over|overspent|over", Look: SceneStyle.Wrong));
@@ -93,7 +93,7 @@ internal sealed class ErrorBudgetNarrator : Narrator
 
     private string Balance => GetFact("left") switch
     {
-        var left when !IsKept => $"You miss the SLO: you're {Prose.FormatTime(-60 * left)} over your error budget.",
+        var left when !InvariantHolds => $"You miss the SLO: you're {Prose.FormatTime(-60 * left)} over your error budget.",
         < 0.0001 => "You use up your whole error budget, but no more.",
         var left when GetFact("used") > 0 =>
             $"Requests fail, but you meet the SLO with {Prose.FormatTime(60 * left)} of budget left.",

@@ -127,7 +127,7 @@ internal sealed class EventTimeNarrator : Narrator
         yield return NarrateAt(
             End,
             $"In the end, the {Store} shows {Prose.FormatNumber(GetFact("shown"))} for 12:00.",
-            IsKept
+            InvariantHolds
                 ? $"Every {Item} is counted in the right minute."
                     + (GetFact("settled") > 0
                         ? $" The last result comes {Prose.FormatTime(GetFact("settled"))} late."

@@ -36,8 +36,8 @@ internal sealed class FanOutNarrator : LanesNarrator
 
     private string SlowCallLabel => this switch
     {
-        { IsKept: false, Spare: > 0 } => $"slow, like {Prose.FormatCount(Spare, "other")} not shown|slow",
-        { IsKept: false, IsHedgedInTime: true } => "slow, and so is its replica|slow",
+        { InvariantHolds: false, Spare: > 0 } => $"slow, like {Prose.FormatCount(Spare, "other")} not shown|slow",
+        { InvariantHolds: false, IsHedgedInTime: true } => "slow, and so is its replica|slow",
         _ => "slow",
     };
 
@@ -57,7 +57,7 @@ internal sealed class FanOutNarrator : LanesNarrator
             : $"≈ {Prose.FormatPercent(RoundedShare)}";
         return new(
             GetOutcome(),
-            IsKept switch
+            InvariantHolds switch
             {
                 true when Spare > 0 =>
                     $"{Share} of {Request.Plural} are slow, and each skips up to {Prose.FormatCount(Spare, "answer")}.",
@@ -96,7 +96,7 @@ internal sealed class FanOutNarrator : LanesNarrator
                 Math.Min(2, Lanes.Length - 1),
                 0.8 * End,
                 $"{Share} of {Request.Plural} are slow",
-                Look: IsKept ? SceneStyle.Right : SceneStyle.Wrong)
+                Look: InvariantHolds ? SceneStyle.Right : SceneStyle.Wrong)
             { Known = End });
     }
 
@@ -118,7 +118,7 @@ internal sealed class FanOutNarrator : LanesNarrator
         yield return CreateEnding(
             $"{Share} of {Request.Plural} are slow.",
             $"This one takes {Prose.FormatTime(Answer.Seconds)}. "
-                + (IsKept ? "Searches wait for a slow call rarely enough to meet the goal of at most 1%."
+                + (InvariantHolds ? "Searches wait for a slow call rarely enough to meet the goal of at most 1%."
                     : "The goal is at most 1%, but a search is as slow as the slowest call it waits for."));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class GossipNarrator : Narrator
 
     private int Deadline => GetInt("deadline");
 
-    private GossipCurve Spread => field ??= GossipCurve.Sample(Settings, Run.Id.Seed, IsKept);
+    private GossipCurve Spread => field ??= GossipCurve.Sample(Settings, Run.Id.Seed, InvariantHolds);
 
     private string Odds =>
         $"{Prose.FormatCount(Deadline, "round reaches", "rounds reach")} {(Nodes == 2 ? "both" : $"all {Nodes}")} "
@@ -30,8 +30,8 @@ internal sealed class GossipNarrator : Narrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        IsKept ? $"{Odds}." : $"{Odds}, short of the 99% goal.",
-        $"[deadline|{Prose.FormatCount(Deadline, "round")}] {(IsKept ? "≥" : "<")} "
+        InvariantHolds ? $"{Odds}." : $"{Odds}, short of the 99% goal.",
+        $"[deadline|{Prose.FormatCount(Deadline, "round")}] {(InvariantHolds ? "≥" : "<")} "
             + $"{GetFact("almost-sure-rounds")} needed for 99% of runs",
         CreateFigure("On average", "expected-rounds"),
         CreateFigure("For 99% of runs", "almost-sure-rounds"),
@@ -65,7 +65,7 @@ internal sealed class GossipNarrator : Narrator
 
         if (Spread.Known[^1] < Nodes)
         {
-            var look = IsKept ? SceneStyle.Faint : SceneStyle.Wrong;
+            var look = InvariantHolds ? SceneStyle.Faint : SceneStyle.Wrong;
             var missed = Prose.FormatCount(Nodes - Spread.Known[^1], "node");
             scene.Marks.Add(new Mark(0, rounds + 0.35, Name: "", $"{missed} missed", look) { Known = rounds });
         }
@@ -91,7 +91,7 @@ internal sealed class GossipNarrator : Narrator
             });
         }
 
-        var conclusion = IsKept ? "That meets the goal of 99%." : $"For 99%, you need {GetFact("almost-sure-rounds")}.";
+        var conclusion = InvariantHolds ? "That meets the goal of 99%." : $"For 99%, you need {GetFact("almost-sure-rounds")}.";
         yield return NarrateRound(Spread.Rounds.Length, $"{Odds}. {conclusion}");
     }
 

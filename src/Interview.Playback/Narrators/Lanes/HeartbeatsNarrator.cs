@@ -43,7 +43,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
                 _ when isPauseSuspected => $"The {Watcher} mistakes {Paused.WithArticle} {Node} for a dead one.",
                 _ => $"Lost heartbeats make a healthy {Node} look dead about every {AlarmInterval}.",
             },
-            IsKept || isPauseSuspected
+            InvariantHolds || isPauseSuspected
                 ? $"{TimeoutFormula} {(isPauseSuspected ? "≤" : ">")} [pause|{Settings.Text("pause")} s pause]"
                 : $"{TimeoutFormula} timeout, with {Settings.Text("loss")}% loss",
             new KeyFigure("Detection time", detection),

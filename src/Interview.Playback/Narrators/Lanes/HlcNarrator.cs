@@ -100,7 +100,7 @@ internal sealed class HlcNarrator : LanesNarrator
             yield return runEvent == first ? WithVerdict(moment) : moment;
         }
 
-        yield return IsKept
+        yield return InvariantHolds
             ? CreateEnding(
                 "Sort the logs by timestamp, and every cause comes before its effect.",
                 HasSetting("stamp", "hybrid")

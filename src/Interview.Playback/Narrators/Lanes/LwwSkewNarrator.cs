@@ -34,12 +34,12 @@ internal sealed class LwwSkewNarrator : LanesNarrator
 
     public override ScenarioResult Summarize()
     {
-        var comparison = IsKept ? "<" : ">";
+        var comparison = InvariantHolds ? "<" : ">";
         return new(
             JudgeDesign(isSafe: !Model.IsByClocks),
             Model switch
             {
-                { Tries: [_, .., { IsKept: true }] } =>
+                { Tries: [_, .., { Survives: true }] } =>
                     $"B's {Item} {Failure}, and only try {Model.Tries.Length} gets through.",
                 { LaterSurvives: false } => $"B writes last, but its {Item} {Failure}.",
                 { IsByClocks: true } => $"B's {Item} {Success}, but only because A's clock isn't too far ahead.",
@@ -49,7 +49,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
             Model.AreEqual
                 ? $"[skew|A: {Model.StampA}] = [delay|B: {Model.StampB}], and ties go to {Model.Survivor}"
                 : $"[skew|A's stamp: {Model.StampA}] {comparison} [delay|B's stamp: {Model.StampB}]",
-            new KeyFigure("Surviving write", Model.Tries[^1].IsKept ? "Server B's" : "Server A's"),
+            new KeyFigure("Surviving write", Model.Tries[^1].Survives ? "Server B's" : "Server A's"),
             new KeyFigure("Time between writes", Prose.FormatTime(GetDouble("delay"))),
             new KeyFigure("Loss window", Prose.FormatTime(GetFact("loss-window"))));
     }
@@ -76,7 +76,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
                 value == "A" ? 0 : 1,
                 SceneStyle.Filled)
             {
-                Lost = to is not null && !IsKept && value == "B" ? GetX(to) : null,
+                Lost = to is not null && !InvariantHolds && value == "B" ? GetX(to) : null,
             });
         }
 
@@ -87,7 +87,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
             picture.Marks.Add(new Mark(0, GetX(first), "", off, SceneStyle.Faint) { Known = 0 });
         }
 
-        foreach (var retry in Events.Where(runEvent => runEvent.Data is LwwTry { IsKept: false }))
+        foreach (var retry in Events.Where(runEvent => runEvent.Data is LwwTry { Survives: false }))
         {
             var text = $"{((LwwTry)retry.Data!).Stamp}: lost";
             picture.Marks.Add(new Mark(GetLane(retry), GetX(retry), "", text, SceneStyle.Wrong));
@@ -120,7 +120,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
                     + $"the higher {(Model.HasOwner ? "version" : "timestamp")} wins.");
         var retries = Events.Where(runEvent => runEvent.Data is LwwTry).ToList();
         var mergedAt = retries.Count == 0 ? End : GetTime(retries[0].Number - 1);
-        yield return NarrateMerge(mergedAt, isTie: first["stamp"] == second["stamp"]) with { IsKept = IsKept };
+        yield return NarrateMerge(mergedAt, isTie: first["stamp"] == second["stamp"]) with { IsKept = InvariantHolds };
         foreach (var retry in retries)
         {
             yield return NarrateRetry(retry, (LwwTry)retry.Data!);
@@ -132,7 +132,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
         var rule = isTie
             ? "The timestamps are equal, so the server's ID decides."
             : $"It has the higher {(Model.HasOwner ? "version" : "timestamp")}.";
-        var result = IsKept
+        var result = InvariantHolds
             ? "The last write survives."
             : "B's client saw \"saved\", but its write is gone without an error.";
         return NarrateAt(
@@ -142,7 +142,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
     private Moment NarrateRetry(RunEvent runEvent, LwwTry retry) => NarrateAt(
         retry == Model.Tries[^1] ? End : GetX(runEvent),
         $"B tries again, and stamps its write {retry.Stamp}.",
-        retry.IsKept ? "That beats A's timestamp, so it's kept." : "That doesn't beat A's timestamp, so it's lost.");
+        retry.Survives ? "That beats A's timestamp, so it's kept." : "That doesn't beat A's timestamp, so it's lost.");
 
     /// <summary>An event omits the stamp if the write that it replaces had the same one.</summary>
     private string GetLabel(RunEvent write)

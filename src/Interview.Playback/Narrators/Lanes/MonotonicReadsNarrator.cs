@@ -31,7 +31,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         var gap = isBFurtherBehind ? $"{lagB} − {lagA}" : $"{lagA} − {lagB}";
         return new(
             JudgeDesign(isSafe: model.Routing is "sticky" or "max-position"),
-            IsKept ? SuccessReason : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
+            InvariantHolds ? SuccessReason : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
             model.Routing switch
             {
                 "sticky" => $"[routing|One {Node}] only moves forward",
@@ -108,7 +108,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
             drop is not null
                 ? $"Of your {Reads.Length} reads, {Reads.Count(IsDrop)} went backward."
                 : $"The count never drops in your {Reads.Length} reads.",
-            IsKept ? SuccessReason : "A read should never show less than an earlier one.");
+            InvariantHolds ? SuccessReason : "A read should never show less than an earlier one.");
     }
 
     private string SuccessReason => Settings.Text("routing") switch

@@ -76,7 +76,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
                 GetHue(value),
                 SceneStyle.Filled)
             {
-                Lost = to is not null && !IsKept ? GetX(to) : null,
+                Lost = to is not null && !InvariantHolds ? GetX(to) : null,
             });
         }
 

@@ -27,14 +27,14 @@ internal sealed class RaftElectionNarrator : LanesNarrator
     private string SplitVotePercent => FormatOdds("split");
 
     /// <summary>A wide spread makes split votes rare, but only instant messages rule them out.</summary>
-    public override string? RareFailure => IsKept && GetInt("d") > 0
+    public override string? RareFailure => InvariantHolds && GetInt("d") > 0
         ? $"A split vote is rare, but possible: {SplitVotePercent} of elections need a retry."
         : null;
 
     public override ScenarioResult Summarize() => new(
-        IsKept ? Outcome.Holds : Outcome.Unavailable,
-        $"Raft is safe{(IsKept ? ", and" : ", but")} {SplitVotePercent} of elections need a retry, "
-            + $"{(IsKept ? "within" : "above")} the 1% goal.",
+        InvariantHolds ? Outcome.Holds : Outcome.Unavailable,
+        $"Raft is safe{(InvariantHolds ? ", and" : ", but")} {SplitVotePercent} of elections need a retry, "
+            + $"{(InvariantHolds ? "within" : "above")} the 1% goal.",
         $"[d|{GetInt("d")} ms delay] vs. [w|{GetInt("w")} ms spread]"
             + (HasUnequalLogs ? ", with [logs|unequal logs]" : ""),
         new KeyFigure("Votes needed", $"{GetFact("majority")} of {Lanes.Length}"),
@@ -115,7 +115,7 @@ internal sealed class RaftElectionNarrator : LanesNarrator
                 ? "No candidate gets a majority, so there's no leader."
                 : $"{Winner} gets a majority, and becomes the leader.",
             $"The first round has no winner in {SplitVotePercent} of elections, "
-            + $"which {(IsKept ? "meets" : "misses")} the goal of under 1%.");
+            + $"which {(InvariantHolds ? "meets" : "misses")} the goal of under 1%.");
     }
 
     /// <summary>The outcome is certain if a request beats every other timeout, or none of them.</summary>
@@ -134,7 +134,7 @@ internal sealed class RaftElectionNarrator : LanesNarrator
         return timeout.Lane == Winner ? bar : bar with
         {
             Text = $"{Prose.FormatCount(votes, "vote")}, needs {needed}|{votes}, needs {needed}|{votes} of {needed}",
-            Look = IsKept ? SceneStyle.Faint : SceneStyle.Wrong,
+            Look = InvariantHolds ? SceneStyle.Faint : SceneStyle.Wrong,
         };
     }
 }

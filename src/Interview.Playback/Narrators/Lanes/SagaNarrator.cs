@@ -51,7 +51,7 @@ internal sealed class SagaNarrator : LanesNarrator
         _ when !Holds("all-or-nothing") => Wording.HidesFix
             ? $"A cancellation can fail, and leave the {Item} partly {Done}."
             : $"Without retries, a failed cancellation leaves the {Item} partly {Done}.",
-        _ when !IsKept => $"The {Item} is canceled, but {Notice.WithArticle} already {Leak}.",
+        _ when !InvariantHolds => $"The {Item} is canceled, but {Notice.WithArticle} already {Leak}.",
         _ when IsSafe => $"The {Item} fails, and is canceled without misleading anyone.",
         _ => $"Without retries, the {Item} is fully canceled only because no cancellation fails.",
     };
@@ -71,7 +71,7 @@ internal sealed class SagaNarrator : LanesNarrator
                 _ when !Holds("all-or-nothing") =>
                     $"[retry|No retries]: (1 − {Settings.Text("q")})^[k|{cancellations}] "
                         + $"{Equation.FormatPercent(cleanChance)} fully undone",
-                _ when !IsKept => $"{failure}, and step 1 was [pending|not marked pending]",
+                _ when !InvariantHolds => $"{failure}, and step 1 was [pending|not marked pending]",
                 _ => $"{failure} → {Prose.FormatCount(cancellations, "compensating transaction")}",
             },
             new KeyFigure("Bookings to cancel", $"{cancellations}"),
@@ -195,7 +195,7 @@ internal sealed class SagaNarrator : LanesNarrator
             "A cancellation fails, and the trip service gives up.",
             "Something stays booked for a trip that isn't happening. "
             + $"Only {Prose.FormatPercent(GetFact("clean-chance"))} of failed trips end cleanly."),
-        _ => IsKept
+        _ => InvariantHolds
             ? CreateEnding("The failed trip leaves no trace.", "Nothing stays booked, and no one was told that it was.")
             : CreateEnding(
                 "Everything is canceled, but the customer still has the email.",

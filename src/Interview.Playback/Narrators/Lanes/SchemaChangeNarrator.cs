@@ -94,7 +94,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
         {
             var end = FindNext(first, runEvent => runEvent["waiting"] == "0");
             var longest = Events.Take(end?.Number ?? Events.Count).Last(runEvent => runEvent["waiting"] is not null);
-            var isLong = !IsKept && (end ?? Events[^1]).Seconds - first.Seconds > 1;
+            var isLong = !InvariantHolds && (end ?? Events[^1]).Seconds - first.Seconds > 1;
             picture.Bars.Add(new Bar(2, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
             picture.Marks.Add(new Mark(2, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
             if (isLong)
@@ -132,7 +132,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
                 ? "No request has to wait."
                 : $"Requests wait for up to {Prose.FormatTime(GetFact("longest-wait"))}.",
             $"The migration gets its lock on attempt {Model.Tries.Length}{rewrite}. "
-                + (IsKept ? "It never blocks the app for more than a second."
+                + (InvariantHolds ? "It never blocks the app for more than a second."
                     : $"Meanwhile, {Prose.FormatCount(GetFact("waiting"), "request piles", "requests pile")} "
                         + "up behind it."));
     }

@@ -33,10 +33,10 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         var blocked = Prose.FormatCount(GetFact("in-doubt"), "database is", "databases are");
         return new(
             JudgeDesign(isSafe: HasSetting("replicated")),
-            IsKept ? DescribeSuccess(outcome) : $"{blocked} stuck holding locks until the coordinator is back.",
+            InvariantHolds ? DescribeSuccess(outcome) : $"{blocked} stuck holding locks until the coordinator is back.",
             Settings.Text("crash") switch
             {
-                _ when !IsKept => $"{GetFact("voted")} voted yes − {GetFact("voted") - GetFact("in-doubt")} "
+                _ when !InvariantHolds => $"{GetFact("voted")} voted yes − {GetFact("voted") - GetFact("in-doubt")} "
                     + $"heard a decision = {GetFact("in-doubt")} in doubt",
                 "none" => $"{GetInt("n")} of {GetInt("n")} vote yes, and hear the decision",
                 "p0" => "[crash|No database has voted], so each is free to abort",
@@ -148,7 +148,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
     };
 
     private Moment NarrateOutcome(string outcome) => CreateEnding(
-        IsKept ? DescribeSuccess(outcome) : $"The coordinator is back, and all of them {outcome}.",
+        InvariantHolds ? DescribeSuccess(outcome) : $"The coordinator is back, and all of them {outcome}.",
         GetFact("blocked") > 0
             ? $"No database was in doubt for longer than {Prose.FormatTime(GetFact("blocked") / 1000)}."
             : "None of them was left in doubt.");

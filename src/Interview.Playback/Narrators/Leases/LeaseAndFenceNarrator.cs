@@ -156,7 +156,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     {
         var (ending, reason) = worker switch
         {
-            _ when write == Writes[^1] && !IsKept => (
+            _ when write == Writes[^1] && !InvariantHolds => (
                 $", and {Story.Lost}'s data is gone",
                 $"{worker} never saw that write. A didn't know its lease had expired, and the lock couldn't stop it."),
             "A" when !Story.StepOfA.Applied =>

@@ -47,8 +47,8 @@ internal sealed class BacklogNarrator : Narrator
             0 => "No backlog builds up",
             _ => $"{Item.PluralLabel} wait up to {Prose.FormatTime(wait)}",
         };
-        var limit = IsKept || double.IsNaN(wait) ? "" : $", over the {GetInt("target")}-second target";
-        var refusal = refuses ? $", {(IsKept ? "but" : "and")} some {Item.Plural} are turned away" : "";
+        var limit = InvariantHolds || double.IsNaN(wait) ? "" : $", over the {GetInt("target")}-second target";
+        var refusal = refuses ? $", {(InvariantHolds ? "but" : "and")} some {Item.Plural} are turned away" : "";
         return new(
             GetOutcome(refuses),
             $"{waiting}{limit}{refusal}.",
@@ -83,7 +83,7 @@ internal sealed class BacklogNarrator : Narrator
             (GetFact("refused") > 0
                 ? $"In the rush, {Prose.FormatCount(GetFact("refused"), "order is", "orders are")} turned away. "
                 : "")
-                + (IsKept ? "The wait stays within" : "Orders come in too fast, and the backlog pushes the wait past")
+                + (InvariantHolds ? "The wait stays within" : "Orders come in too fast, and the backlog pushes the wait past")
                 + $" your limit of {Prose.FormatTime(GetInt("target"))}."));
         yield return NarrateAt(
             Queue.Seconds[^1],

@@ -55,7 +55,7 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
         var rejectsNothing = Opens && Timeline.Refused == 0;
         var sentence = this switch
         {
-            { IsKept: true } when !canOpen => "Nothing would stop the calls, but no outage lasts long enough to hurt.",
+            { InvariantHolds: true } when !canOpen => "Nothing would stop the calls, but no outage lasts long enough to hurt.",
             { Outage: 0 } => $"The {Service} stays up, and no call fails.",
             _ when rejectsNothing => "The breaker opens so briefly that every call goes through as a trial.",
             { IsOpenTooLong: true } =>
@@ -124,7 +124,7 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
             Flows = [.. Passing, failures],
             Seconds = Opens ? 3 : 7,
             Marker = Opens ? new(FlowMark.Failure, "opens") : null,
-            Why = $"{Prose.FormatCount(count, "call fails", "calls fail")}{(IsKept ? "" : ", with no limit")}.",
+            Why = $"{Prose.FormatCount(count, "call fails", "calls fail")}{(InvariantHolds ? "" : ", with no limit")}.",
             ResultAt = 1,
         };
         if (!HasBreaker || count <= MaxCounted)

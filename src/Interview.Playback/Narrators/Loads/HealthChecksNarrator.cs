@@ -33,7 +33,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
             HasSetting("retry")
                 ? "Users see no errors: retries go to a healthy server."
                 : $"Users see {Prose.FormatCount(Errors.Failed, "error")}, "
-                    + $"{(IsKept ? "but that's within" : "more than")} the hour's error budget.",
+                    + $"{(InvariantHolds ? "but that's within" : "more than")} the hour's error budget.",
             IsRemovedByTraffic
                 ? $"Passive checks remove it after [threshold|{Prose.FormatCount(GetInt("threshold"), "failure")}]"
                 : $"{Settings.Highlight("interval", " s")} × {Settings.Highlight("threshold", " missed")} × "
@@ -66,7 +66,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         var count = IsRemovedByTraffic ? 1 : GetInt("threshold");
         var counted = GetInt("threshold") / count;
         var caption = $"It takes {Prose.FormatCount(GetInt("threshold"), $"failed {Signal}")} to stop traffic to S1.";
-        var why = $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {(IsKept ? "within" : "over")} the budget.";
+        var why = $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {(InvariantHolds ? "within" : "over")} the budget.";
         for (var check = 1; check <= count; check++)
         {
             var phase = CreatePhase(Detection * check / count, caption, GetFact("share"), GetFact("share"));

@@ -39,7 +39,7 @@ internal sealed class KvCacheNarrator : Narrator
         var needed = GetFact("running") * (GetInt("prompt") + GetInt("answer"));
         return new(
             GetOutcome(),
-            IsKept
+            InvariantHolds
                 ? "The running requests fit in the cache, and no response freezes."
                 : "The cache fills up, and "
                     + $"{Prose.FormatCount(Model.Preempted, "response freezes", "responses freeze")} partway through.",
@@ -75,7 +75,7 @@ internal sealed class KvCacheNarrator : Narrator
         yield return NarrateAt(
             Model.States[^1].Seconds,
             $"All responses are complete after {Prose.FormatTime(GetFact("done"))}.",
-            IsKept
+            InvariantHolds
                 ? "None had to stop: "
                     + $"the cache never held more than {Prose.FormatNumber(Model.States.Max(state => state.Tokens))} "
                     + "tokens."

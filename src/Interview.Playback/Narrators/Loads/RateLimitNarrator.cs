@@ -24,7 +24,7 @@ internal sealed class RateLimitNarrator : RequestsNarrator
     private double MaxTokens => IsBucket ? Model.Counters * GetInt("burst") : CombinedLimit;
 
     private string Conclusion => $"Within 60 seconds, {Prose.FormatNumber(Model.BoundMinute)} get through. That's "
-        + $"{(IsKept ? "within" : "over")} the limit plus your {GetInt("tolerance")}% tolerance.";
+        + $"{(InvariantHolds ? "within" : "over")} the limit plus your {GetInt("tolerance")}% tolerance.";
 
     public override IReadOnlyList<Slot> Slots => [Client, Request];
 
@@ -43,7 +43,7 @@ internal sealed class RateLimitNarrator : RequestsNarrator
         };
         var total = Model.Counters == 1 ? perCounter : $"{Settings.Highlight("nodes")} × ({perCounter})";
         var admitted = Prose.FormatNumber(Model.BoundMinute);
-        var sentence = (IsKept, FirstBurst < Model.Limit) switch
+        var sentence = (InvariantHolds, FirstBurst < Model.Limit) switch
         {
             (false, _) => $"With a limit of {limit}, {Client.WithArticle} can get "
                 + $"{admitted} {Request.Plural} through in a minute.",
@@ -147,5 +147,5 @@ internal sealed class RateLimitNarrator : RequestsNarrator
     }
 
     private PartState GetApi(double start, double end) =>
-        new("{0} got in", IsKept ? null : SceneStyle.Wrong, start, end) { Capacity = Model.Limit };
+        new("{0} got in", InvariantHolds ? null : SceneStyle.Wrong, start, end) { Capacity = Model.Limit };
 }

@@ -28,7 +28,7 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
         {
             null => $"The {Client.Plural} keep crowding each other out, and the storm never ends.",
             _ when Storm.IsDrained => $"The {Client.Plural} move before the restart, and each is back in a second.",
-            int seconds when !IsKept =>
+            int seconds when !InvariantHolds =>
                 $"The last {Client} is back after {Prose.FormatTime(seconds)}, missing the one-minute goal.",
             int seconds => $"The last {Client} is back after {Prose.FormatTime(seconds)}, "
                 + (Storm.KeepsUp ? $"and no {Request} is rejected." : $"and {Request.Plural} fail along the way."),
@@ -57,8 +57,8 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
         {
             yield return CreateIdle(round.Start, $"They all wait equally long, and the {Service} is idle.");
             var phase = CreateRound(round);
-            var showsResult = index == (IsKept ? 0 : Math.Min(1, Storm.FirstMinute.Length - 1));
-            var why = $"{(IsKept ? "No" : "At least one")} {Client} stays offline for over a minute.";
+            var showsResult = index == (InvariantHolds ? 0 : Math.Min(1, Storm.FirstMinute.Length - 1));
+            var why = $"{(InvariantHolds ? "No" : "At least one")} {Client} stays offline for over a minute.";
             yield return showsResult ? phase with { ResultAt = 0.5, Why = why } : phase;
         }
 

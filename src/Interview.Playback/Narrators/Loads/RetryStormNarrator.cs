@@ -13,7 +13,7 @@ internal sealed class RetryStormNarrator : RequestsNarrator
     /// <summary>The step that the formula and the picture show.</summary>
     private int DecidingStep => this switch
     {
-        { IsKept: false } => RetryStormModel.LastStep,
+        { InvariantHolds: false } => RetryStormModel.LastStep,
         { Storm.Load: <= RetryStormModel.DipCapacity } => DipUntil - 1,
         _ => DipUntil,
     };
@@ -28,7 +28,7 @@ internal sealed class RetryStormNarrator : RequestsNarrator
     {
         var failed = Storm.Steps.Sum(step => Storm.Load - step.Goodput);
         var isSafe = HasSetting("shedding") || GetFact("offered") <= RetryStormModel.Capacity;
-        var sentence = (IsKept, failed) switch
+        var sentence = (InvariantHolds, failed) switch
         {
             (false, _) when HasSetting("backoff") => $"Backoff delays the retries, but the {Service} stays overloaded.",
             (false, _) => $"The slowdown ends, but retries keep the {Service} overloaded.",

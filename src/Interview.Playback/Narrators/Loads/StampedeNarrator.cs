@@ -79,7 +79,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
             + $"{Prose.FormatCount(Load, Request.Text, $"{Request.Plural} at once")}, "
             + (GetOutcome() == Outcome.Unavailable
                 ? "and wastes work on duplicates."
-                : $"{(IsKept ? "within" : "over")} its limit of {Prose.FormatNumber(GetInt("store"))}."),
+                : $"{(InvariantHolds ? "within" : "over")} its limit of {Prose.FormatNumber(GetInt("store"))}."),
         FormatLoad(),
         new("Queries per page", Prose.FormatNumber(GetFact("recomputes"))),
         new("Waiting per page", Prose.FormatCount(Math.Round(GetFact("waiting")), "request")),
@@ -151,7 +151,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
         {
             Seconds = 4,
             Branch = flow.Kind == GateToBranch ? waiting : null,
-            Why = $"That's {Request.FormatCount(Load)} at once, {(IsKept ? "within" : "over")} the {Store}'s limit.",
+            Why = $"That's {Request.FormatCount(Load)} at once, {(InvariantHolds ? "within" : "over")} the {Store}'s limit.",
             ResultAt = 1,
         };
     }

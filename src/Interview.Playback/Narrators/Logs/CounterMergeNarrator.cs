@@ -65,7 +65,7 @@ internal sealed class CounterMergeNarrator : SnapshotsNarrator
                 Events[3],
                 merges == 1 ? Rule : "The same messages arrive again",
                 $"After merge {merges}, A shows {Prose.FormatNumber(onA)}, and B shows {Prose.FormatNumber(onB)}.",
-                $"{Rule}, and the count ends up {(IsKept ? "right" : "wrong")}.",
+                $"{Rule}, and the count ends up {(InvariantHolds ? "right" : "wrong")}.",
                 $"{NodeA} -> {NodeB}: merge", $"{NodeB} -> {NodeA}: merge",
                 FormatCells(NodeA, ListMergedParts(1, merges), FormatTotal(onA)),
                 FormatCells(NodeB, ListMergedParts(merges, 1), FormatTotal(onB)));
@@ -82,8 +82,8 @@ internal sealed class CounterMergeNarrator : SnapshotsNarrator
     private IEnumerable<string> ListMergedParts(int copiesOfA, int copiesOfB) => Model.Kind switch
     {
         "add-states" => ListParts(copiesOfA, copiesOfB),
-        "lww" when Model.IsANewer => [.. ListParts(1, 0), $"_B +{Model.AddedByB}{MarkWrong(!IsKept)}"],
-        "lww" => [.. ListParts(0, 1), $"_A +{Model.AddedByA}{MarkWrong(!IsKept)}"],
+        "lww" when Model.IsANewer => [.. ListParts(1, 0), $"_B +{Model.AddedByB}{MarkWrong(!InvariantHolds)}"],
+        "lww" => [.. ListParts(0, 1), $"_A +{Model.AddedByA}{MarkWrong(!InvariantHolds)}"],
         _ => [.. ListParts(1, 0), $"B +{Model.AddedByB}"],
     };
 

@@ -19,13 +19,13 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        (IsKept, IsLocal) switch
+        (InvariantHolds, IsLocal) switch
         {
             (false, _) => "A crash between the two shards' commits loses $10.",
             (_, true) => $"The {Transaction} stays on one shard, so a crash can't split it.",
             _ => $"A shard crashes and the {Transaction} aborts, but no money is lost.",
         },
-        $"[0|A's ${GetBalance("A")}] + [1|B's ${GetBalance("B")}] {(IsKept ? "=" : "<")} $200",
+        $"[0|A's ${GetBalance("A")}] + [1|B's ${GetBalance("B")}] {(InvariantHolds ? "=" : "<")} $200",
         new KeyFigure("Total of both accounts", $"${GetBalance("A") + GetBalance("B")}"),
         new KeyFigure("Cross-shard share", Prose.FormatPercent(IsLocal ? 0 : GetDouble("f"))));
 
@@ -48,7 +48,7 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
             yield break;
         }
 
-        foreach (var snapshot in IsKept ? NarrateTogether() : NarrateOneByOne())
+        foreach (var snapshot in InvariantHolds ? NarrateTogether() : NarrateOneByOne())
         {
             yield return snapshot;
         }

@@ -23,7 +23,7 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
     public override ScenarioResult Summarize()
     {
         var last = Settings.Text("last").ToUpperInvariant();
-        var sentence = (IsKept, Model.IsSaved) switch
+        var sentence = (InvariantHolds, Model.IsSaved) switch
         {
             _ when GetFact("refused") > 0 => $"The server rejects {last}'s save, so {last} has to redo the edit.",
             (true, _) when Model.Mode == "untransformed" => "Both raw edits happen to land in the right place.",
@@ -69,11 +69,11 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
             $"{last}: hasn't seen that");
         yield return CreateSnapshot(
             null,
-            IsKept ? $"{last}'s save has an old version" : $"{last}'s save replaces all of it",
+            InvariantHolds ? $"{last}'s save has an old version" : $"{last}'s save replaces all of it",
             Summarize().Sentence,
-            IsKept ? "A save includes the version it started from." : "A save replaces the whole text.",
-            $"{last} {(IsKept ? "-x" : "->")} Server: save",
-            FormatResult("Server", Model.TextOfA, IsKept ? $"rejects {last}'s save" : $"{first}'s edit is lost!"));
+            InvariantHolds ? "A save includes the version it started from." : "A save replaces the whole text.",
+            $"{last} {(InvariantHolds ? "-x" : "->")} Server: save",
+            FormatResult("Server", Model.TextOfA, InvariantHolds ? $"rejects {last}'s save" : $"{first}'s edit is lost!"));
     }
 
     private Snapshot NarrateExchange()
@@ -104,6 +104,6 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
 
     private string FormatResult(string node, string text, string note) => FormatCells(
         node,
-        SplitAround(text, "X").SelectMany(part => SplitAround(part, $"{Start[Model.DeleteAt]}", MarkWrong(!IsKept))),
+        SplitAround(text, "X").SelectMany(part => SplitAround(part, $"{Start[Model.DeleteAt]}", MarkWrong(!InvariantHolds))),
         note);
 }

@@ -70,7 +70,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
         { Lane: "broker", Kind: TraceEventKind.Receive } => NarratePublish(runEvent),
         { Lane: "service", Kind: TraceEventKind.Crash } => CreateSnapshot(
             runEvent,
-            IsKept || HasRelay ? "Crash" : "Crash before the second write",
+            InvariantHolds || HasRelay ? "Crash" : "Crash before the second write",
             "The service crashes.",
             "Whatever it had only in memory is gone.",
             $"{Producer.Label} down",
@@ -137,7 +137,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
 
     private string FormatCount(string node, string item, int count) => count switch
     {
-        0 => FormatCells(node, [], $"no {item}{MarkWrong(!IsKept)}"),
+        0 => FormatCells(node, [], $"no {item}{MarkWrong(!InvariantHolds)}"),
         1 => FormatCells(node, [item]),
         _ => FormatCells(node, [item, $"{item}!"], "!"),
     };

@@ -29,7 +29,7 @@ internal sealed class FailoverLossNarrator : LogsNarrator
 
     public override ScenarioResult Summarize() => new(
         JudgeDesign(IsSafe),
-        (IsKept, IsSafe) switch
+        (InvariantHolds, IsSafe) switch
         {
             (true, true) => $"The new leader has every confirmed {Item}.",
             (true, false) => "Nothing is lost, but only because the new leader happened to be caught up.",
@@ -83,7 +83,7 @@ internal sealed class FailoverLossNarrator : LogsNarrator
         var missing = BuildCells(Writes[^1])
             .Except(BuildCells(GetLastWrite(leader.Lane)), StringComparer.Ordinal)
             .Select(cell => $"_{cell}!");
-        return IsKept
+        return InvariantHolds
             ? CreateStep(
                 null,
                 "Every saved write is there.",

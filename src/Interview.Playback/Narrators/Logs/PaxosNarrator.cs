@@ -54,7 +54,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         {
             yield return phase.Key.IsPromise
                 ? NarratePromises(phase.Key.Round, [.. phase])
-                : NarrateAccepts(phase.Key.Round, [.. phase], isWrong: !IsKept && phase == phases[^1]);
+                : NarrateAccepts(phase.Key.Round, [.. phase], isWrong: !InvariantHolds && phase == phases[^1]);
         }
     }
 

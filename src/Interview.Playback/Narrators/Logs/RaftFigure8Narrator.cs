@@ -19,7 +19,7 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
         var wins = GetFact("can-win") > 0;
         var sentence = (CountsAnyTerm, wins) switch
         {
-            _ when !IsKept => "With Raft's commit rule off, S5 overwrites a committed entry.",
+            _ when !InvariantHolds => "With Raft's commit rule off, S5 overwrites a committed entry.",
             (true, true) => "Raft's commit rule is off, but S1 crashes before it can commit too early.",
             (true, false) => "Raft's commit rule is off, but a newer entry happens to protect the old one.",
             (false, true) => "S5 overwrites the old entry, but it wasn't committed, so no promise is broken.",
@@ -79,12 +79,12 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
     private Snapshot NarrateRepair(RunEvent crash)
     {
         var losers = HasSetting("returns") ? Servers[..(int)GetFact("copies")] : ["S2"];
-        var note = IsKept ? "replaces term 2" : "replaces term 2!";
+        var note = InvariantHolds ? "replaces term 2" : "replaces term 2!";
         return CreateSnapshot(
             null,
-            $"S5 erases the {(IsKept ? "uncommitted" : "committed")} entry",
+            $"S5 erases the {(InvariantHolds ? "uncommitted" : "committed")} entry",
             $"S5 replaces the old entry on {Prose.FormatList(losers)} with its own.",
-            IsKept
+            InvariantHolds
                 ? "No leader had called it committed, so no client was told it was saved."
                 : "S1 had called it committed, so a client may have been told it was saved.",
             [

@@ -27,7 +27,7 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
             "gone" => $"The {Item} is lost with the leader, so only the retry runs.",
             _ when GetFact("acknowledged") > 0 =>
                 $"The {Client} gets its answer before the crash, so it never retries.",
-            _ when IsKept => $"The {Client} retries, and its serial number prevents a second run.",
+            _ when InvariantHolds => $"The {Client} retries, and its serial number prevents a second run.",
             "kept" => $"The {Item} survives the crash, so a plain retry runs it twice.",
             _ => $"Depending on who's elected, a plain retry runs the {Item} twice.",
         };
@@ -72,7 +72,7 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
 
     private Snapshot NarrateRetry(string leader)
     {
-        var (caption, why) = (IsKept, GetInt("copies")) switch
+        var (caption, why) = (InvariantHolds, GetInt("copies")) switch
         {
             (false, _) => ("The retry looks new: both entries run", "It's in the log twice, and there's no error."),
             (_, 1) => ("Only the retry runs", "The first one was lost with S1."),
@@ -85,7 +85,7 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
             why,
             [
                 $"{Client.Label} -> {leader}: {Verb} 1", .. Servers[1..].Select(FormatFinalLog),
-                IsKept ? $"{Client.Label}: got 1" : $"{Client.Label}: got 2, not 1!",
+                InvariantHolds ? $"{Client.Label}: got 1" : $"{Client.Label}: got 2, not 1!",
             ]);
     }
 
@@ -94,5 +94,5 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
         server,
         FindValueAt(Events[^1], server, "log")!.Split(' ')
             .Skip(1)
-            .Select((_, index) => Command + MarkWrong(index > 0 && !IsKept)));
+            .Select((_, index) => Command + MarkWrong(index > 0 && !InvariantHolds)));
 }

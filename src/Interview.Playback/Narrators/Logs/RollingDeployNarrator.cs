@@ -19,7 +19,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
         {
             ( > 0, _) => $"Dropping the old column destroys {Prose.FormatCount(lost, "phone number")}.",
             (_, > 0) => $"{Prose.FormatNumber(failed)} sign-ups fail until the last old pod is gone.",
-            _ when !IsKept => $"Nothing is lost, but during the deploy, some pods can't see {unseen}.",
+            _ when !InvariantHolds => $"Nothing is lost, but during the deploy, some pods can't see {unseen}.",
             _ => "The column is renamed, and no customer notices.",
         };
         var sum = Settings.Highlight("pods") + (GetInt("pods") > 2 ? " + … + 1" : " + 1");

@@ -19,7 +19,7 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
     {
         var isRandom = HasSetting("scheme", "random");
         var pause = GetFact("pause");
-        var sentence = (isRandom, IsKept) switch
+        var sentence = (isRandom, InvariantHolds) switch
         {
             (true, _) => $"The chance that two orders share an ID is {Odds}.",
             (_, false) => $"{Prose.FormatCount(GetFact("twice"), "order gets", "orders get")} an ID that's taken.",
@@ -77,12 +77,12 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
                 $"The clock is set back by {Prose.FormatNumber(setBack)} ms",
                 $"The clock is set back to {start} ms.",
                 "That happens when a clock that ran fast is corrected.",
-                $"Server: [{ChangeMs} → {start}] {(IsKept ? "notices, and waits" : "doesn't notice")}");
+                $"Server: [{ChangeMs} → {start}] {(InvariantHolds ? "notices, and waits" : "doesn't notice")}");
         }
 
         yield return CreateEnding(
-            IsKept ? "The clock reaches a new millisecond" : "The same milliseconds come again",
-            IsKept ? $"Server: [{ChangeMs}-1-0]" : range);
+            InvariantHolds ? "The clock reaches a new millisecond" : "The same milliseconds come again",
+            InvariantHolds ? $"Server: [{ChangeMs}-1-0]" : range);
     }
 
     private IEnumerable<Snapshot> NarrateRandom()
@@ -134,7 +134,7 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
             caption,
             $"{caption}.",
             Verdict.Reason,
-            action, $"{JoinNames(Servers)} -> Database: IDs", $"Database: {note}{MarkWrong(!IsKept)}");
+            action, $"{JoinNames(Servers)} -> Database: IDs", $"Database: {note}{MarkWrong(!InvariantHolds)}");
     }
 
     private string Cause => Settings.Text("scheme") switch
@@ -150,7 +150,7 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
 
     private string Odds => GetFact("odds") switch
     {
-        _ when IsKept => "under 1 in a billion",
+        _ when InvariantHolds => "under 1 in a billion",
         < 0.0001 and var odds => $"1 in {Prose.FormatNumber(1 / odds)}",
         > 0.9999 => "over 99.99%",
         var odds => Prose.FormatPercent(Math.Round(odds, 4)),

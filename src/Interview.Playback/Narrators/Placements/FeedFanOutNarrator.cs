@@ -30,10 +30,10 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         $"Feeds take {Prose.FormatNumber((double)Model.Operations)} operations a second, "
-            + $"and the store {(IsKept ? "keeps up" : "falls behind")}.",
+            + $"and the store {(InvariantHolds ? "keeps up" : "falls behind")}.",
         $"[0|{Prose.FormatNumber((double)Model.Inserts)} inserts] + "
             + $"[1|{Prose.FormatNumber((double)Model.Lookups)} lookups] "
-            + $"{(IsKept ? '≤' : '>')} {Settings.Highlight("capacity", "/s")}",
+            + $"{(InvariantHolds ? '≤' : '>')} {Settings.Highlight("capacity", "/s")}",
         new("Largest fan-out", $"{FormatCompact(GetFact("largest-post"))} inserts"),
         new("Accounts pulled", FormatCompact(Model.Sizes.Where(size => size.IsPulled).Sum(size => size.Accounts))),
         new(
@@ -55,14 +55,14 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
         yield return CreateStep(
             null,
             $"In total, that's {Prose.FormatNumber((double)Model.Operations)} operations a second, "
-            + $"and the store {(IsKept ? "keeps up" : "falls behind")}.",
+            + $"and the store {(InvariantHolds ? "keeps up" : "falls behind")}.",
             double.IsNaN(GetFact("cheapest-threshold"))
                 ? "Here, it's cheapest to copy every post."
                 : $"It's cheapest to look up accounts with {Prose.FormatNumber(GetFact("cheapest-threshold"))} "
                     + "followers or more: they post more often than their followers open the feed.",
             $"{JoinNames(Feeds)} -> Feed store: load",
             $"Feed store: gets {FormatCompact((double)Model.Operations)}/s, "
-                + $"handles\u00a0{FormatCompact(Model.Capacity)}/s{MarkWrong(!IsKept)}");
+                + $"handles\u00a0{FormatCompact(Model.Capacity)}/s{MarkWrong(!InvariantHolds)}");
     }
 
     private Moment NarrateGroup(AccountSize[] group)

@@ -93,7 +93,7 @@ internal sealed class GeoSearchNarrator : Narrator
                 ? "It only stops once no other cell can have a nearer one, "
                     + $"after {Prose.FormatNumber(GetFact("cells"))} cells on average."
                 : $"It stops at {(Model.LastRing == 0 ? "that cell" : "those nine cells")}, and the nearest {Item} is "
-                    + $"{(IsKept ? "rarely" : "too often")} outside. You allow 1% of searches to miss.");
+                    + $"{(InvariantHolds ? "rarely" : "too often")} outside. You allow 1% of searches to miss.");
     }
 
     private MapScene.MapPin CreatePin(FreeDriver driver, double x, double y) => new(

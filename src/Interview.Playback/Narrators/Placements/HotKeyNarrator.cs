@@ -54,10 +54,10 @@ internal sealed class HotKeyNarrator : Narrator
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         $"The busiest {Node} gets {FormatShare("hottest-share")} of all {Request.Plural}, "
-            + (IsKept ? "and keeps up." : "and is overloaded."),
+            + (InvariantHolds ? "and keeps up." : "and is overloaded."),
         $"[5|{Prose.FormatPercent(Model.Loads.GetHotKeyLoad(Model.Loads.Hottest))} {HotItems}] + "
             + $"[0|{Prose.FormatPercent(Model.Loads.GetOtherKeysLoad(Model.Loads.Hottest))} other {Item.Plural}] "
-            + $"{(IsKept ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
+            + $"{(InvariantHolds ? '≤' : '>')} [headroom|{Prose.FormatPercent(Math.Min(1, Model.Capacity))} capacity]",
         new("Hot key's traffic", FormatShare("top-share")),
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),
         new("Busiest vs. capacity", $"{Prose.FormatNumber(Model.Loads.HottestShare.Value / Model.Capacity)}×"))
@@ -78,10 +78,10 @@ internal sealed class HotKeyNarrator : Narrator
         yield return NarrateAt(
             End,
             "The busiest shard gets "
-                + $"{FormatShare("hottest-share")}{(IsKept ? ", and keeps up" : ", and that's too much")}.",
+                + $"{FormatShare("hottest-share")}{(InvariantHolds ? ", and keeps up" : ", and that's too much")}.",
             $"That's {(GetFact("times-fair") < 1.005 ? "" : $"{Prose.FormatNumber(GetFact("times-fair"))} times ")}its "
                 + "fair share"
-                + (IsKept ? ", and within its capacity." : ". A hash spreads keys, not popularity."));
+                + (InvariantHolds ? ", and within its capacity." : ". A hash spreads keys, not popularity."));
     }
 
     private string Rule => Settings.Text("remedy") switch

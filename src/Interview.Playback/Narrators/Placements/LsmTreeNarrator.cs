@@ -10,7 +10,7 @@ internal sealed class LsmTreeNarrator : Narrator
 
     private double End => Merges.Length + 2;
 
-    private string Result => IsKept
+    private string Result => InvariantHolds
         ? $"Each byte is written {Prose.FormatNumber(GetFact("write-amplification"))} times."
         : $"Writes are throttled after {Prose.FormatTime(GetFact("stall"))}.";
 
@@ -31,7 +31,7 @@ internal sealed class LsmTreeNarrator : Narrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        IsKept
+        InvariantHolds
             ? "The disk keeps up with compaction, so writes run at full speed."
             : $"Compaction falls behind, and writes are throttled after {Prose.FormatTime(GetFact("stall"))}.",
         $"{Settings.Highlight("rate", " MB/s")} × {Prose.FormatNumber(GetFact("write-amplification"))} writes per byte "
@@ -57,8 +57,8 @@ internal sealed class LsmTreeNarrator : Narrator
         yield return NarrateAt(
             End,
             $"The disk has to write {Prose.FormatNumber(GetFact("needed"))} MB a "
-            + $"second{(IsKept ? ", and keeps up" : ", and can't keep up")}.",
-            IsKept
+            + $"second{(InvariantHolds ? ", and keeps up" : ", and can't keep up")}.",
+            InvariantHolds
                 ? Result
                 : $"Each byte is written {Prose.FormatNumber(GetFact("write-amplification"))} times. After "
                     + $"{Prose.FormatTime(GetFact("stall"))}, "

@@ -107,7 +107,7 @@ internal sealed class RingNarrator : Narrator
             _ => $"all {(Placement.Adds ? "to" : "from")} {ChangedServer}, and the load stays balanced",
         };
         return new(
-            IsKept ? Outcome.Holds : Outcome.Breaks,
+            InvariantHolds ? Outcome.Holds : Outcome.Breaks,
             $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} {Item.Plural} move, {detail}.",
             $"Ideal: 1 ÷ {(Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n"))} "
                 + $"{Equation.FormatResult(100 * IdealShare)}% move. Here: [scheme|{FormatShare(Moved)}]",

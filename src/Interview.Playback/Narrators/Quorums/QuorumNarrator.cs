@@ -144,10 +144,10 @@ internal sealed class QuorumNarrator : Narrator
             R == 1 ? "Any replica may answer." : $"Any {R} replicas may answer, and the newest answer wins.");
         yield return NarrateAt(
             Events[^1],
-            IsKept ? "The read sees the write." : "Only the old value comes back. The read missed the write.",
+            InvariantHolds ? "The read sees the write." : "Only the old value comes back. The read missed the write.",
             $"The write is on {Prose.FormatCount(Placement.Holders, "replica")}, and the read asks {R}. "
             + $"That's {Placement.QuorumSum}, "
-            + (IsKept
+            + (InvariantHolds
                 ? $"more than N = {N}, so the two have to overlap."
                 : $"and only a sum above N = {N} guarantees an overlap."));
     }
@@ -175,9 +175,9 @@ internal sealed class QuorumNarrator : Narrator
     };
 
     private string FormatSum() => Placement.StandIns == 0
-        ? $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {(IsKept ? "" : "not ")}greater than [n|N = {N}]"
+        ? $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {(InvariantHolds ? "" : "not ")}greater than [n|N = {N}]"
         : $"[w|W − stand-ins] + [r|R] = [w|{W} − {Placement.StandIns}] + [r|{R}] = {Placement.QuorumSum} "
-            + $"{(IsKept ? ">" : "≤")} [n|N = {N}]";
+            + $"{(InvariantHolds ? ">" : "≤")} [n|N = {N}]";
 
     private string FormatShortage()
     {

@@ -70,7 +70,7 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
         };
     }
 
-    protected override ScenarioResult Conclude(ScenarioResult result) => IsKept switch
+    protected override ScenarioResult Conclude(ScenarioResult result) => InvariantHolds switch
     {
         true when GetFact("twice") > 0 => new(
             Outcome.Lucky,

@@ -57,7 +57,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         return client == 0 && HasSetting("crash") ? [claim, "publish; restart", claim, Finish] : [claim, Finish];
     }
 
-    protected override ScenarioResult Conclude(ScenarioResult result) => IsKept && HasSetting("crash")
+    protected override ScenarioResult Conclude(ScenarioResult result) => InvariantHolds && HasSetting("crash")
         ? new(
             Outcome.Holds,
             $"Despite the crash, every {Item} arrives at least once.",

@@ -32,7 +32,7 @@ internal abstract class RaceNarrator : Narrator
     protected virtual bool MatchesModel => true;
 
     /// <summary>The order to open on: the scenario's failing run, or null to let the race choose one.</summary>
-    protected virtual Sequence<int>? OpeningOrder => IsKept ? null : Replay(Run.Id.Choices)?.Order;
+    protected virtual Sequence<int>? OpeningOrder => InvariantHolds ? null : Replay(Run.Id.Choices)?.Order;
 
     /// <summary>Says what the picture leaves out, or null if it shows the whole run.</summary>
     protected virtual string? ExcerptNote => null;

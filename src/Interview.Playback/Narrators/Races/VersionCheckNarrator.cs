@@ -22,7 +22,7 @@ internal sealed class VersionCheckNarrator : RaceNarrator
         success "Every change is saved, but that can take {{ClientCount * (ClientCount + 1) / 2}} attempts."
         """;
 
-    protected override bool MatchesModel => ExcerptNote is null && (MaxRetries == 0 || IsKept);
+    protected override bool MatchesModel => ExcerptNote is null && (MaxRetries == 0 || InvariantHolds);
 
     /// <summary>The clients take turns, which is what rounds are.</summary>
     protected override Sequence<int>? OpeningOrder => Sequence.Of<int>([]);
@@ -76,7 +76,7 @@ internal sealed class VersionCheckNarrator : RaceNarrator
             return result;
         }
 
-        if (IsKept)
+        if (InvariantHolds)
         {
             var attempts = Prose.FormatNumber(GetFact("attempts"));
             return new(

@@ -92,7 +92,7 @@ internal sealed class LwwSkewModel
     {
         var last = new LwwTry(Delay, StampB, LaterSurvives);
         yield return last;
-        for (var number = 2; number <= maxTries && !last.IsKept; number++)
+        for (var number = 2; number <= maxTries && !last.Survives; number++)
         {
             // By now, B has merged A's write, so a hybrid clock has seen its timestamp.
             var reading = Ticks(number * Delay);
@@ -123,4 +123,4 @@ internal sealed class LwwSkewModel
 
 /// <summary>One of B's writes.</summary>
 /// <param name="At">The true time of the write, in seconds.</param>
-internal sealed record LwwTry(decimal At, string Stamp, bool IsKept);
+internal sealed record LwwTry(decimal At, string Stamp, bool Survives);

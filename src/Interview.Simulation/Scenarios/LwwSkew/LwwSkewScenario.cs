@@ -114,7 +114,7 @@ public sealed class LwwSkewScenario : IPlayableScenario
             .Fact("loss-window", new DecimalValue((double)model.LossWindow, model.LossWindow.Scale), WindowStep(model))
             .Fact("stamp-a", new WordValue(model.StampA), SourceStep(model, "A", model.StampA))
             .Fact("stamp-b", new WordValue(model.StampB), SourceStep(model, "B", model.StampB))
-            .Fact("lost-writes", new WholeValue(model.Tries.Count(attempt => !attempt.IsKept)))
+            .Fact("lost-writes", new WholeValue(model.Tries.Count(attempt => !attempt.Survives)))
             .Fact("kept-at", GetKeptAt(model), new FormulaStep("The first try that outranks A's write", model.StampA))
             .Verdict("later-survives", model.LaterSurvives, Explain(model))
             .Build(LwwSkewTrace.Build(model));
@@ -123,7 +123,7 @@ public sealed class LwwSkewScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new LwwSystem(new LwwSkewModel(settings)).ToModel();
 
-    private static FactValue GetKeptAt(LwwSkewModel model) => model.Tries[^1] is { IsKept: true } kept
+    private static FactValue GetKeptAt(LwwSkewModel model) => model.Tries[^1] is { Survives: true } kept
         ? new DecimalValue((double)kept.At, kept.At.Scale)
         : new WordValue("never");
 

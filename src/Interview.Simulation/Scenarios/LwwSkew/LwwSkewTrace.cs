@@ -51,7 +51,7 @@ internal static class LwwSkewTrace
     {
         trace.AtMicroseconds = (long)(attempt.At * MicrosecondsPerSecond);
         var writes = $"B writes again, stamped {attempt.Stamp}";
-        if (!attempt.IsKept)
+        if (!attempt.Survives)
         {
             trace.Add(B, TraceEventKind.Local, $"{writes}, and that write is lost, too.");
             trace.SetData(attempt);

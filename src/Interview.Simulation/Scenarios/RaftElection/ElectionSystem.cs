@@ -23,14 +23,14 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override ImmutableArray<Promise<ElectionState>> Promises =>
     [
-        new("one-leader", state => state.Standing.Count(value => Leads(state, value)) <= 1, _ => "Two servers lead."),
+        new("one-leader", state => state.Candidates.Count(value => Leads(state, value)) <= 1, _ => "Two servers lead."),
         new(
             "leader-complete",
-            state => state.Standing.All(value => !Leads(state, value) || _isComplete[value]),
+            state => state.Candidates.All(value => !Leads(state, value) || _isComplete[value]),
             _ => "The leader lacks a committed entry."),
         new(
             "quick-election",
-            state => !IsOver(state) || state.Standing.Any(value => Leads(state, value)),
+            state => !IsOver(state) || state.Candidates.Any(value => Leads(state, value)),
             _ => "The round ends without a leader."),
     ];
 
@@ -46,16 +46,16 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override IEnumerable<GuardedCommand<ElectionState>> Commands(ElectionState state)
     {
-        if (state.Standing.Any(value => Leads(state, value)))
+        if (state.Candidates.Any(value => Leads(state, value)))
         {
             return [];
         }
 
         return
         [
-            .. model.Up.Where(server => state.Standing.IndexOf(server) < 0)
+            .. model.Up.Where(server => state.Candidates.IndexOf(server) < 0)
                 .Select(server => StartElection(state, server)),
-            .. state.Standing.SelectMany(candidate => model.Up
+            .. state.Candidates.SelectMany(candidate => model.Up
                 .Where(voter => (state.UnderWay & Bit(candidate, voter)) != 0)
                 .SelectMany(voter => Request(state, candidate, voter))),
         ];
@@ -71,12 +71,12 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
     /// Determines whether the round has ended. A lone candidate's round with a lost request doesn't count.
     /// </summary>
     private static bool IsOver(ElectionState state) =>
-        state.Standing.Count > 0 && state.UnderWay == 0 && (state.Losses > 0 || state.Standing.Count > 1);
+        state.Candidates.Count > 0 && state.UnderWay == 0 && (state.Losses > 0 || state.Candidates.Count > 1);
 
     private string RoleOf(ElectionState state, int server) =>
         server < model.FirstUp ? "down"
         : Leads(state, server) ? "leader"
-        : state.Standing.IndexOf(server) >= 0 ? "candidate"
+        : state.Candidates.IndexOf(server) >= 0 ? "candidate"
         : "follower";
 
     private GuardedCommand<ElectionState> StartElection(ElectionState state, int server)
@@ -90,7 +90,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         var others = model.Up.Where(value => value != server).ToArray();
         var next = state with
         {
-            Standing = state.Standing.Add(server),
+            Candidates = state.Candidates.Add(server),
             Votes = state.Votes.With(server, server),
             UnderWay = others.Aggregate(state.UnderWay, (bits, voter) => bits | Bit(server, voter)),
         };
@@ -107,14 +107,14 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         });
     }
 
-    private string? WhyNot(ElectionState state, int server) => state.Standing.Count switch
+    private string? WhyNot(ElectionState state, int server) => state.Candidates.Count switch
     {
         _ when state.Votes[server] >= 0 => "It has voted in this term and is waiting for the result.",
         0 => null,
         _ when model.DelayMs == 0 => "The candidate's request arrives immediately.",
         _ when model.IsQuick => "Over 99% of first rounds have a winner, and this run is one of them.",
         var count when count == MaxCandidates => "There are already enough candidates to split the vote.",
-        _ when state.Standing.Any(value => (state.UnderWay & Bit(value, server)) == 0) =>
+        _ when state.Candidates.Any(value => (state.UnderWay & Bit(value, server)) == 0) =>
             "It has heard from a candidate and reset its election timer.",
         _ => null,
     };

@@ -4,9 +4,9 @@ using Interview.Simulation.Kernel;
 namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>The candidates and votes in an election's first round, with random timeouts.</summary>
-/// <param name="Standing">The candidates and their timeouts in microseconds, earliest first.</param>
+/// <param name="Candidates">The candidates and their timeouts in microseconds, earliest first.</param>
 /// <param name="Votes">The candidate that each server voted for, or -1 for none.</param>
-internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> Standing, ImmutableArray<int> Votes)
+internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> Candidates, ImmutableArray<int> Votes)
 {
     private const int MaxDraws = 5_000;
 
@@ -26,7 +26,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> S
     /// <summary>Returns the server with a majority of the votes, or -1 if there is none.</summary>
     public int Winner(RaftElectionModel model)
     {
-        foreach (var (server, _) in Standing)
+        foreach (var (server, _) in Candidates)
         {
             if (Votes.AsSpan().Count(server) >= model.Majority)
             {

@@ -51,7 +51,7 @@ internal sealed class RaftElectionTrace
         var requests = new Dictionary<(int From, int To), int>();
         var arrivals = new List<(long At, int Order, Action Tell)>();
         var delay = _model.DelayMs * 1000L;
-        foreach (var (candidate, at) in _round.Standing)
+        foreach (var (candidate, at) in _round.Candidates)
         {
             arrivals.Add((at, 0, () => Send(candidate, at, requests)));
             foreach (var voter in GetShownVoters(candidate))
@@ -66,14 +66,14 @@ internal sealed class RaftElectionTrace
         }
     }
 
-    private bool ShowsAll => _round.Standing.Length * (_model.Up.Length - 1) <= MaxRequests;
+    private bool ShowsAll => _round.Candidates.Length * (_model.Up.Length - 1) <= MaxRequests;
 
     /// <summary>Returns the voters shown for a candidate: all live peers, unless the trace is abridged.</summary>
     private IEnumerable<int> GetShownVoters(int candidate) => _model.Up.Where(voter =>
         voter != candidate
         && (ShowsAll
-            || candidate == _round.Standing[0].Server
-            || _round.Standing.All(item => item.Server != voter)));
+            || candidate == _round.Candidates[0].Server
+            || _round.Candidates.All(item => item.Server != voter)));
 
     private void Send(int candidate, long at, Dictionary<(int From, int To), int> requests)
     {
@@ -118,11 +118,11 @@ internal sealed class RaftElectionTrace
     private void Count()
     {
         var winner = _round.Winner(_model);
-        _trace.AtMicroseconds = _round.Standing[^1].At + (2 * _model.DelayMs * 1000L);
+        _trace.AtMicroseconds = _round.Candidates[^1].At + (2 * _model.DelayMs * 1000L);
         if (!ShowsAll)
         {
             _trace.Add(
-                _round.Standing[0].Server,
+                _round.Candidates[0].Server,
                 TraceEventKind.Local,
                 "The other candidates ask each other, too, and get no vote: each has voted for itself.");
         }
@@ -139,11 +139,11 @@ internal sealed class RaftElectionTrace
         }
 
         var kind = _model.IsQuick ? TraceEventKind.Local : TraceEventKind.Violation;
-        var counts = _round.Standing
+        var counts = _round.Candidates
             .Select(item => item.Server)
             .Select(value => $"{RaftElectionModel.Name(value)} has {_round.Votes.Count(vote => vote == value)}");
         _trace.Add(
-            _round.Standing[0].Server,
+            _round.Candidates[0].Server,
             kind,
             $"No server leads term {_term}: {string.Join(", ", counts)}, and {_model.Majority} votes are needed. "
             + "All wait again.");

@@ -26,7 +26,7 @@ internal sealed class ScorecardForm
     public int Version { get; set; }
 
     /// <summary>Fills in a submitted scorecard, or creates an empty form.</summary>
-    public static ScorecardForm FromScorecard(Scorecard? scorecard, ImmutableArray<InterviewItem> items)
+    public static ScorecardForm FromScorecard(Scorecard? scorecard, ImmutableArray<LiveInterviewItem> items)
     {
         if (scorecard is null)
         {
@@ -44,7 +44,7 @@ internal sealed class ScorecardForm
     }
 
     /// <summary>Reads the fields that a browser saved as a draft.</summary>
-    public static ScorecardForm FromDraft(string json, ImmutableArray<InterviewItem> items)
+    public static ScorecardForm FromDraft(string json, ImmutableArray<LiveInterviewItem> items)
     {
         var fields = JsonSerializer.Deserialize<Dictionary<string, string[]>>(json)!;
         var places = Enumerable.Range(0, items.Length).ToList();
@@ -62,7 +62,7 @@ internal sealed class ScorecardForm
 
     /// <summary>Adds a newer version's texts and points. Where only one choice fits, the newer one wins.</summary>
     /// <returns>Whether anything changed.</returns>
-    public bool Merge(ScorecardForm newer, ImmutableArray<InterviewItem> items)
+    public bool Merge(ScorecardForm newer, ImmutableArray<LiveInterviewItem> items)
     {
         var before = Serialize();
         var answers = items.Select((item, place) => Merge(ToAnswer(item, place), newer.ToAnswer(item, place), item));
@@ -84,7 +84,7 @@ internal sealed class ScorecardForm
     public bool IsChecked(int place, int point) => Found?.Contains($"{place} {point}", StringComparer.Ordinal) == true;
 
     /// <summary>Returns null without a recommendation.</summary>
-    public Scorecard? ToScorecard(ImmutableArray<InterviewItem> items) =>
+    public Scorecard? ToScorecard(ImmutableArray<LiveInterviewItem> items) =>
         FormText.ParseEnum<Recommendation>(Recommendation) is { } recommendation
             ? new Scorecard([.. items.Select(ToAnswer)], recommendation, FormText.NormalizeLines(Summary))
             {
@@ -92,7 +92,7 @@ internal sealed class ScorecardForm
             }
             : null;
 
-    private static ScorecardAnswer Merge(ScorecardAnswer own, ScorecardAnswer newer, InterviewItem item)
+    private static ScorecardAnswer Merge(ScorecardAnswer own, ScorecardAnswer newer, LiveInterviewItem item)
     {
         var notes = Merge(own.Notes, newer.Notes);
         if (newer.Found is not { } found)
@@ -122,7 +122,7 @@ internal sealed class ScorecardForm
         _ => "Yes",
     };
 
-    private void SetAnswers(ImmutableArray<ScorecardAnswer> answers, ImmutableArray<InterviewItem> items)
+    private void SetAnswers(ImmutableArray<ScorecardAnswer> answers, ImmutableArray<LiveInterviewItem> items)
     {
         var marked = new List<string>();
         Notes = [];
@@ -148,7 +148,7 @@ internal sealed class ScorecardForm
         Found = [.. marked];
     }
 
-    private ScorecardAnswer ToAnswer(InterviewItem item, int place)
+    private ScorecardAnswer ToAnswer(LiveInterviewItem item, int place)
     {
         var notes = FormText.NormalizeLines(Notes?.GetValueOrDefault(place));
         var marked = Enumerable.Range(0, item.Criteria + 1).Where(point => IsChecked(place, point)).ToImmutableArray();

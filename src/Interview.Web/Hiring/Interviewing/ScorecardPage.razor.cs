@@ -7,10 +7,10 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Hiring.Interviewing;
 
 /// <summary>A live interview's page: its link, its controls, and the member's own scorecard.</summary>
-public sealed partial class ScorecardPage(Scorecards scorecards, InterviewKits kits, FormDrafts drafts)
+public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKits kits, FormDrafts drafts)
 {
     private LiveInterview? _interview;
-    private InterviewKit? _kit;
+    private LiveInterviewKit? _kit;
     private string? _error;
 
     /// <summary>The interview's ID.</summary>
@@ -20,7 +20,7 @@ public sealed partial class ScorecardPage(Scorecards scorecards, InterviewKits k
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
-    private string Url => InterviewText.GetUrl(Id, InterviewId);
+    private string Url => LiveInterviewText.GetUrl(Id, InterviewId);
 
     // Someone who was taken off the panel while writing still gets their text back.
     private bool HasForm => _interview!.IsOnPanel || HttpMethods.IsPost(Context.Request.Method);
@@ -88,5 +88,5 @@ public sealed partial class ScorecardPage(Scorecards scorecards, InterviewKits k
     }
 
     private void OpenCandidatePage() =>
-        Navigation.NavigateTo($"{InterviewText.GetReportUrl(Id, _interview!.Candidate)}#scorecards");
+        Navigation.NavigateTo($"{LiveInterviewText.GetReportUrl(Id, _interview!.Candidate)}#scorecards");
 }

@@ -50,7 +50,7 @@ internal static class ScreenEndpoints
         Guid interview,
         [FromForm] string? show,
         CandidateScreens screens,
-        InterviewControls controls,
+        LiveInterviewControls controls,
         HttpContext context)
     {
         var user = context.GetMemberId();

@@ -24,12 +24,12 @@ internal sealed record ScreenState(string Shown, double? Seconds, bool ShowsBoar
     {
         var place = screen.Place?.ToString(CultureInfo.InvariantCulture) ?? "";
         var shown = screen.ShowsWidget ? $"{place} widget" : place;
-        var isOver = screen.Status is InterviewStatus.Ended or InterviewStatus.Canceled;
+        var isOver = screen.Status is LiveInterviewStatus.Ended or LiveInterviewStatus.Canceled;
         return new ScreenState(shown, screen.Elapsed?.TotalSeconds, screen.ShowsBoard, isOver)
         {
             View = isOver ? $"{screen.Status}" : $"{shown}, {screen.ShowsBoard}",
             BoardNumber = screen.Board.Number,
-            Link = screen.Key is { } key ? InterviewText.GetScreenUrl(key) : null,
+            Link = screen.Key is { } key ? LiveInterviewText.GetScreenUrl(key) : null,
         };
     }
 }

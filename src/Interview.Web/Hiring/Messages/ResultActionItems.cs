@@ -18,9 +18,9 @@ internal sealed class ResultActionItems(AssessmentReports reports)
         var errands = new List<ActionItem>();
         foreach (var assessment in newestFirst.Where(item => item.Started > 0).Take(MaxAssessments))
         {
-            if (await reports.GetStanding(user, team, assessment.Id) is { } standing)
+            if (await reports.GetOverview(user, team, assessment.Id) is { } overview)
             {
-                errands.AddRange(ListForAssessment(assessment, standing, $"/teams/{team}/assessments/{assessment.Id}"));
+                errands.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
             }
         }
 
@@ -28,15 +28,15 @@ internal sealed class ResultActionItems(AssessmentReports reports)
     }
 
     private static IEnumerable<ActionItem> ListForAssessment(
-        Assessment assessment, AssessmentStanding standing, string address)
+        Assessment assessment, AssessmentOverview overview, string address)
     {
-        var open = standing.Ranking.Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
+        var open = overview.Ranking.Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
         if (open == 0)
         {
             yield break;
         }
 
-        var items = standing.Statistics.Items;
+        var items = overview.Statistics.Items;
         foreach (var item in items.Where(report => report is { CommonMistake: not null, Correction: null }))
         {
             var text = $"Check the answer key for “{item.Question.Title}”";

@@ -97,7 +97,7 @@ internal static class CandidateFileText
 
     private static IEnumerable<Line> DescribeInterview(CandidateFile file, LiveInterview interview)
     {
-        yield return ("Status", InterviewText.GetLabel(interview.Status));
+        yield return ("Status", LiveInterviewText.GetLabel(interview.Status));
         if (Whiteboard.Parse(file.Boards.GetValueOrDefault(interview.Id, "")) is { Area: not null } board)
         {
             var arrowLabels = board.Arrows.Where(arrow => arrow.Text.Length > 0)
@@ -107,12 +107,12 @@ internal static class CandidateFileText
 
         foreach (var card in interview.Scorecards)
         {
-            var sum = $"{InterviewText.GetLabel(card.Recommendation)}: {InterviewText.DescribeTotal(interview, card)}";
+            var sum = $"{LiveInterviewText.GetLabel(card.Recommendation)}: {LiveInterviewText.DescribeTotal(interview, card)}";
             yield return ($"Scorecard{FormatByline(card.By)}", $"{sum}\n{card.Summary}");
-            yield return ("Remarks", string.Join(' ', InterviewText.ListCaveats(card)));
+            yield return ("Remarks", string.Join(' ', LiveInterviewText.ListCaveats(card)));
             foreach (var (answer, item) in card.Answers.Zip(interview.Items))
             {
-                yield return (item.Title, $"{InterviewText.DescribePoints(answer, item)}\n{answer.Notes}");
+                yield return (item.Title, $"{LiveInterviewText.DescribePoints(answer, item)}\n{answer.Notes}");
             }
         }
     }

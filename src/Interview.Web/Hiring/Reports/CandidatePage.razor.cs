@@ -21,7 +21,7 @@ public sealed partial class CandidatePage
 {
     private const int MinQuestionsPerRow = 2;
 
-    private readonly List<ReportedInterview> _rooms = [];
+    private readonly List<ReportedMock> _rooms = [];
     private readonly List<DecisionEntry> _otherDecisions = [];
     private IReadOnlyList<DecisionEntry> _decisions = [];
     private CandidateProfile? _profile;
@@ -48,7 +48,7 @@ public sealed partial class CandidatePage
 
     [Inject] private CandidateDecisions Decisions { get; set; } = null!;
 
-    [Inject] private CandidateInterviews Rooms { get; set; } = null!;
+    [Inject] private CandidateMocks Rooms { get; set; } = null!;
 
     [Inject] private Scorecards Scorecards { get; set; } = null!;
 
@@ -86,7 +86,7 @@ public sealed partial class CandidatePage
         [.. _profile!.Records.Where(other => other.TestTitle is not null && (other != _record || _report is null))];
 
     private List<Guid> UsedSets =>
-        [.. _liveInterviews.Where(held => held.Status != InterviewStatus.Canceled).Select(held => held.Set)];
+        [.. _liveInterviews.Where(held => held.Status != LiveInterviewStatus.Canceled).Select(held => held.Set)];
 
     private ImmutableArray<Evidence> ClockChanges =>
         _report!.Evidence.RemoveAll(evidence => !Evidence.ClockChanges.Contains(evidence.Kind));
@@ -196,7 +196,7 @@ public sealed partial class CandidatePage
         _report = await Reports.GetReport(User, Id, CandidateId);
         foreach (var room in await Rooms.ListForCandidate(User, Id, CandidateId) ?? [])
         {
-            _rooms.Add(new ReportedInterview(room, await MockReports.Build(room.Session, Context.RequestAborted)));
+            _rooms.Add(new ReportedMock(room, await MockReports.Build(room.Session, Context.RequestAborted)));
         }
     }
 

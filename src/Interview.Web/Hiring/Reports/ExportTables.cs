@@ -15,7 +15,7 @@ internal sealed class ExportTables(
     QuestionBank bank,
     AssessmentReports reports,
     AttemptTimes attempts,
-    CandidateInterviews interviews,
+    CandidateMocks interviews,
     CandidateProfiles profiles,
     Scorecards scorecards)
 {
@@ -42,13 +42,13 @@ internal sealed class ExportTables(
             BuildCandidatesTable(ranking, times),
             BuildQuestionsTable(statistics.Items),
             BuildOptionsTable(statistics.Items),
-            BuildInterviewsTable(InterviewResult.List(bank, ranking, allInterviews)),
+            BuildInterviewsTable(CandidateMockResult.List(bank, ranking, allInterviews)),
             .. ScorecardTables.Build(liveInterviews ?? []),
         ];
     }
 
     /// <summary>Builds the interviews table, with one row per stage.</summary>
-    private static ExportTable BuildInterviewsTable(ImmutableArray<InterviewResult> results) => ExportTable.Of(
+    private static ExportTable BuildInterviewsTable(ImmutableArray<CandidateMockResult> results) => ExportTable.Of(
         "interviews",
         "Interviews",
         results.SelectMany(result => result.Stages, (result, stage) => (Result: result, Stage: stage)),

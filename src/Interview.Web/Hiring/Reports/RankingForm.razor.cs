@@ -19,7 +19,7 @@ public sealed partial class RankingForm
 
     /// <summary>The assessment's results.</summary>
     [Parameter, EditorRequired]
-    public required AssessmentStanding Standing { get; set; }
+    public required AssessmentOverview Overview { get; set; }
 
     /// <summary>The filter and sort order.</summary>
     [Parameter, EditorRequired]
@@ -57,10 +57,10 @@ public sealed partial class RankingForm
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        var byEmail = Standing.Ranking.ToLookup(candidate => candidate.Email, StringComparer.OrdinalIgnoreCase);
+        var byEmail = Overview.Ranking.ToLookup(candidate => candidate.Email, StringComparer.OrdinalIgnoreCase);
         _rows =
         [
-            .. from candidate in Standing.Ranking
+            .. from candidate in Overview.Ranking
                let step = CandidateNextStep.Choose(candidate)
                let attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count()
                let note = attempts > 1 ? $" ({attempts} attempts)" : ""
@@ -79,7 +79,7 @@ public sealed partial class RankingForm
             return;
         }
 
-        var candidates = Standing.Ranking.IntersectBy(Selected, row => row.Id);
+        var candidates = Overview.Ranking.IntersectBy(Selected, row => row.Id);
         if (ShownResults.FindChange(Shown, candidates, decision) is { } change)
         {
             _error = change;

@@ -14,9 +14,9 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
 
     /// <summary>Lists all of an assessment's issues, starting with the viewer's own work.</summary>
     internal static IEnumerable<ScoringIssue> List(
-        AssessmentStanding standing, IReadOnlyDictionary<string, Exposure> seen)
+        AssessmentOverview overview, IReadOnlyDictionary<string, Exposure> seen)
     {
-        var questions = standing.Statistics.Items
+        var questions = overview.Statistics.Items
             .OrderBy(item => item is { CommonMistake: null, Misscored: 0 }
                 && seen.GetValueOrDefault(item.Question.Id)?.Leak is null)
             .Select(item => FindForItem(item, seen.GetValueOrDefault(item.Question.Id)))
@@ -25,7 +25,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
         var more = questions.Count - MaxSeparateQuestions;
         return
         [
-            .. ListGradingIssues(standing),
+            .. ListGradingIssues(overview),
             .. questions.Take(MaxSeparateQuestions),
             .. more > 0
                 ? [new($"Look at {PluralText.Format(more, "more question", "more questions")}", "", "/questions")]
@@ -50,19 +50,19 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
         };
     }
 
-    private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentStanding standing)
+    private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentOverview overview)
     {
-        var isForReader = standing.Waiting > 0 && (standing.Marks || standing.HasSingleGrader);
+        var isForReader = overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader);
         if (isForReader)
         {
             yield return new(
-                $"Grade {PluralText.Format(standing.Waiting, "answer", "answers")}",
-                standing.Marks
+                $"Grade {PluralText.Format(overview.Waiting, "answer", "answers")}",
+                overview.Marks
                     ? "Until then, you don't see what others gave these candidates."
                     : "Those candidates' scores aren't final yet.",
                 "/mark");
         }
-        else if (standing.Unfinished - standing.Disputed is > 0 and var unmarked)
+        else if (overview.Unfinished - overview.Disputed is > 0 and var unmarked)
         {
             yield return new(
                 $"{PluralText.Format(unmarked, "answer needs", "answers need")} grading",
@@ -70,10 +70,10 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
                 "/marking");
         }
 
-        if (standing.Disputed > 0 && !isForReader)
+        if (overview.Disputed > 0 && !isForReader)
         {
             yield return new(
-                $"Ask a third reviewer about {PluralText.Format(standing.Disputed, "answer", "answers")}",
+                $"Ask a third reviewer about {PluralText.Format(overview.Disputed, "answer", "answers")}",
                 "Two reviewers differ by half the points or more.",
                 "/marking");
         }

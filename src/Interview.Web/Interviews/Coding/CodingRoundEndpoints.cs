@@ -55,7 +55,7 @@ internal static class CodingRoundEndpoints
         var user = await context.EnsureVisitor(visitors);
         var level = (await settings.Get(user)).Level ?? InterviewLevel.Senior;
         var length = FormText.ParseInt(minutes) is { } sent && Lengths.Contains(sent) ? sent : DefaultMinutes;
-        var exercise = named ?? PickExercise(bank, await attempts.GetStandings(user), level, length);
+        var exercise = named ?? PickExercise(bank, await attempts.GetStatuses(user), level, length);
         var partner = RoomEndpoints.ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
         return await RoomEndpoints.CreateRoom(sessions, user, exercise.Id, level, length, partner);
     }

@@ -17,7 +17,7 @@ internal sealed class MockReportBuilder(
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
-    public async Task<InterviewReport?> Build(MockSession? session, CancellationToken cancel)
+    public async Task<MockReport?> Build(MockSession? session, CancellationToken cancel)
     {
         var papers = session is null ? null : await documents.Load(session, cancel: cancel);
         if (session is null || Round.Of(bank, session, papers) is not { } round)
@@ -47,7 +47,7 @@ internal sealed class MockReportBuilder(
         };
     }
 
-    private InterviewReport BuildGradedReport(
+    private MockReport BuildGradedReport(
         Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
         var (mock, session) = (round.Mock, round.Session);
@@ -55,7 +55,7 @@ internal sealed class MockReportBuilder(
         var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
         var events = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
-        return new InterviewReport(
+        return new MockReport(
             mock,
             session,
             times.Total,

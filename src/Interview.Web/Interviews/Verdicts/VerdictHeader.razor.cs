@@ -9,7 +9,7 @@ namespace Interview.Web.Interviews.Verdicts;
 public sealed partial class VerdictHeader
 {
     /// <summary>The round's report.</summary>
-    [Parameter, EditorRequired] public required InterviewReport Report { get; set; }
+    [Parameter, EditorRequired] public required MockReport Report { get; set; }
 
     /// <summary>Whether the review form is shown instead of the results.</summary>
     [Parameter] public bool IsReviewing { get; set; }

@@ -18,7 +18,7 @@ internal sealed partial class ExerciseProgress(
 
     /// <summary>Loads a visitor's progress. A visitor without an ID has attempted nothing.</summary>
     public static async Task<ExerciseProgress> Load(QuestionBank bank, CodeAttempts attempts, Guid? user) => new(
-        bank, user is { } id ? await attempts.GetStandings(id) : ImmutableDictionary<string, ExerciseStatus>.Empty);
+        bank, user is { } id ? await attempts.GetStatuses(id) : ImmutableDictionary<string, ExerciseStatus>.Empty);
 
     /// <summary>Whether it's about processes that share only services, rather than threads that share memory.</summary>
     public static bool IsDistributed(CodeQuestion exercise) =>

@@ -52,7 +52,7 @@ internal static class AppFeatures
         services
             .AddToday()
             .AddPerBank<CurveballPicker>()
-            .AddPerBank<InterviewLoader>()
+            .AddPerBank<ShortInterviewLoader>()
             .AddScenarios()
             .AddPractice()
             .AddCode()

@@ -12,19 +12,19 @@ namespace Interview.Web.Study.Speaking;
 /// <summary>Chooses a ten-minute interview's curveball from those that its guide names.</summary>
 internal sealed class CurveballPicker(QuestionBank bank, MockSummaries summaries, ShortInterviews interviews)
 {
-    private IEnumerable<InterviewCurveball> All =>
+    private IEnumerable<ShortInterviewCurveball> All =>
         from mock in bank.Mocks
         from script in bank.Scripts.GetScript(mock).Curveballs.Index()
         where script.Item.Options.Any(fix => fix.Holds)
-        select new InterviewCurveball(mock, script.Index, script.Item, Variant: 0);
+        select new ShortInterviewCurveball(mock, script.Index, script.Item, Variant: 0);
 
     /// <summary>Returns null if the content no longer has the curveball.</summary>
-    public InterviewCurveball? Find(SeenCurveball seen) => All
+    public ShortInterviewCurveball? Find(SeenCurveball seen) => All
         .Select(curveball => curveball with { Variant = seen.Variant })
         .FirstOrDefault(curveball => curveball.HasPrediction && curveball.Key == seen);
 
     /// <summary>Picks one that has an unseen prediction and isn't in an upcoming mock, or returns null.</summary>
-    public async Task<InterviewCurveball?> Pick(Guide guide, DailyPlan day, IReadOnlyList<SeenCurveball> seen)
+    public async Task<ShortInterviewCurveball?> Pick(Guide guide, DailyPlan day, IReadOnlyList<SeenCurveball> seen)
     {
         if (guide.Interview is not { Mock: { } mock, Curveballs: var titles })
         {
@@ -58,7 +58,7 @@ internal sealed class CurveballPicker(QuestionBank bank, MockSummaries summaries
 }
 
 /// <summary>A mock's curveball, with the prediction to ask.</summary>
-internal sealed record InterviewCurveball(MockInterview Mock, int Index, Curveball Script, int Variant)
+internal sealed record ShortInterviewCurveball(MockInterview Mock, int Index, Curveball Script, int Variant)
 {
     public MockPrompt Prompt => Mock.Stages[^1].Prompts[Index];
 

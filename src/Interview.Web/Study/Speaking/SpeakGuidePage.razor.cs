@@ -17,7 +17,7 @@ namespace Interview.Web.Study.Speaking;
 public sealed partial class SpeakGuidePage(
     ShortInterviews interviews, PracticeCards cards, VisitorAccounts visitors, NavigationManager navigation)
 {
-    private InterviewState? _state;
+    private ShortInterviewState? _state;
     private string? _error;
 
     /// <summary>The topic's module.</summary>
@@ -29,7 +29,7 @@ public sealed partial class SpeakGuidePage(
     public required string Name { get; set; }
 
     [Inject]
-    private InterviewLoader Loader { get; set; } = null!;
+    private ShortInterviewLoader Loader { get; set; } = null!;
 
     [Inject]
     private VisitorDay VisitorDay { get; set; } = null!;
@@ -70,9 +70,9 @@ public sealed partial class SpeakGuidePage(
         return _state!.Step switch
         {
             _ when StepKey != _state.Key => Reload(),
-            InterviewStep.Opening or InterviewStep.FollowUp => SaveText(),
-            InterviewStep.OpeningRating when _state.Opening is { } question => SavePoints(question),
-            InterviewStep.Summary => Save(new ShortInterview(_state.Topic.Slug, _state.Saved.Number + 1)),
+            ShortInterviewStep.Opening or ShortInterviewStep.FollowUp => SaveText(),
+            ShortInterviewStep.OpeningRating when _state.Opening is { } question => SavePoints(question),
+            ShortInterviewStep.Summary => Save(new ShortInterview(_state.Topic.Slug, _state.Saved.Number + 1)),
             _ when _state.Options.Contains(option, StringComparer.Ordinal) =>
                 SaveAnswer(option, _state.IsMiss(option)),
             _ => Reload(),
@@ -94,7 +94,7 @@ public sealed partial class SpeakGuidePage(
 
     private async Task SavePoints(OpenQuestion question)
     {
-        var text = _state!.Saved.Find(InterviewStep.Opening)!.Text;
+        var text = _state!.Saved.Find(ShortInterviewStep.Opening)!.Text;
         var submission = OpenQuestion.Submission(string.Join(',', Points ?? []), text);
         if (question.Read(submission).Response is { } response)
         {
@@ -115,7 +115,7 @@ public sealed partial class SpeakGuidePage(
             openedAt = DateTimeOffset.FromUnixTimeSeconds(seconds);
         }
 
-        return Save(InterviewTiming.TimeLastAnswer(_state!.WithAnswer(text, isMissed), openedAt, Time.GetUtcNow()));
+        return Save(ShortInterviewTiming.TimeLastAnswer(_state!.WithAnswer(text, isMissed), openedAt, Time.GetUtcNow()));
     }
 
     private async Task Save(ShortInterview interview)

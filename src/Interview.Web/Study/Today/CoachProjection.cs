@@ -17,7 +17,7 @@ namespace Interview.Web.Study.Today;
 internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken, AnswerLog log, TimeProvider time)
 {
     private readonly AnswerProjection<State> _projection =
-        new(log, time, state => state.Summary.Size + state.Standing.SeenOn.Count + state.Activities.Count);
+        new(log, time, state => state.Summary.Size + state.Progress.SeenOn.Count + state.Activities.Count);
 
     /// <summary>Reads the summary of all answers, and the history that follows from them.</summary>
     /// <param name="user">The learner.</param>
@@ -41,14 +41,14 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
                     where exercise is not null
                     select new StudyAction(answer.Day, StudyActionKind.Coded, exercise.Name);
         var history = new StudyHistory(ListReviews(recent), [.. spoken.ListActivities(activities), .. coded], []);
-        return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Standing });
+        return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Progress });
 
         State Apply(State state, IReadOnlyList<PastAnswer> answers)
         {
-            var standing = state.Standing.Copy(start.Syllabus, start.Goal);
-            ListReviews(answers).ForEach(standing.Apply);
+            var progress = state.Progress.Copy(start.Syllabus, start.Goal);
+            ListReviews(answers).ForEach(progress.Apply);
             var kept = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
-            return new State(state.Summary.Add(answers), standing, kept);
+            return new State(state.Summary.Add(answers), progress, kept);
         }
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers) => [.. answers.Select(Convert)];
@@ -105,5 +105,5 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         ? spoken.IsSpoken(answer.Question)
         : answer.Score >= 1 && bank.Find(answer.Question) is CodeQuestion;
 
-    private sealed record State(AnswerSummary Summary, StudyProgress Standing, List<DayAnswer> Activities);
+    private sealed record State(AnswerSummary Summary, StudyProgress Progress, List<DayAnswer> Activities);
 }

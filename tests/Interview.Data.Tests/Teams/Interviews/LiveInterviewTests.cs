@@ -32,7 +32,7 @@ public abstract class LiveInterviewTests(Database database)
 
     private static CancellationToken Cancel => Learner.Cancel;
 
-    private InterviewControls Controls => Get<InterviewControls>();
+    private LiveInterviewControls Controls => Get<LiveInterviewControls>();
 
     private CandidateScreens Screens => Get<CandidateScreens>();
 
@@ -116,7 +116,7 @@ public abstract class LiveInterviewTests(Database database)
         await Controls.SetPanel(_team.Owner, _team.Id, _interview.Id, [_team.Viewer], Cancel);
         await Get<CandidateProfiles>().Merge(_team.Owner, _team.Id, candidate, _interview.Candidate.Id, Cancel);
 
-        Assert.NotNull(await Get<InterviewKits>().GetForInterview(_team.Viewer, _team.Id, _interview.Id, Cancel));
+        Assert.NotNull(await Get<LiveInterviewKits>().GetForInterview(_team.Viewer, _team.Id, _interview.Id, Cancel));
         Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Viewer, Half));
         Assert.Null((await Read(_team.Viewer)).Candidate.Decision);
         var profile = Assert.Single((await Get<CandidateProfiles>().ListForTeam(_team.Viewer, _team.Id, Cancel))!);
@@ -169,14 +169,14 @@ public abstract class LiveInterviewTests(Database database)
     public async Task A_canceled_interview_takes_no_scorecard_and_can_be_set_up_again()
     {
         await Start();
-        var again = new NewInterview([_team.Owner]) { Candidate = _interview.Candidate.Id };
+        var again = new NewLiveInterview([_team.Owner]) { Candidate = _interview.Candidate.Id };
         var refused = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, again, Cancel);
 
         await Controls.Cancel(_team.Reviewer, _team.Id, _interview.Id, Cancel);
 
         Assert.Equal(TeamOutcome.AlreadyInterviewed, refused.Outcome);
         Assert.Equal(TeamOutcome.InterviewCanceled, await Submit(_team.Owner, Half));
-        Assert.Equal(InterviewStatus.Canceled, (await Screens.Find(_interview.Key!, Cancel))!.Status);
+        Assert.Equal(LiveInterviewStatus.Canceled, (await Screens.Find(_interview.Key!, Cancel))!.Status);
         Assert.True((await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, again, Cancel)).Succeeded);
         Assert.Contains(TeamAction.CanceledInterview, await ListActions());
     }
@@ -223,11 +223,11 @@ public abstract class LiveInterviewTests(Database database)
         await db.LiveInterviews.Where(row => row.Id == _interview.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CreatedBy, (Guid?)null), Cancel);
 
-        await LegacyInterviewPanels.Create(db, Cancel);
+        await LegacyLiveInterviewPanels.Create(db, Cancel);
 
         var interview = await Read(_team.Reviewer);
         Assert.Equal([_team.Owner, _team.Curator], interview.Panel.Select(member => member.Id));
-        Assert.Equal(InterviewStatus.Ended, interview.Status);
+        Assert.Equal(LiveInterviewStatus.Ended, interview.Status);
         Assert.False(Assert.Single(interview.Scorecards).HasJoinedLate);
     }
 
@@ -253,7 +253,7 @@ public abstract class LiveInterviewTests(Database database)
         Assert.Equal($"{_team.Id:n}/b", (await Screens.Find(_interview.Key!, Cancel))!.Question!.Id);
 
         await Submit(_team.Curator, Half);
-        var ended = new CandidateScreen(TimeSpan.FromHours(3)) { Status = InterviewStatus.Ended };
+        var ended = new CandidateScreen(TimeSpan.FromHours(3)) { Status = LiveInterviewStatus.Ended };
         Assert.Equal(ended, await Screens.Find(_interview.Key!, Cancel));
     }
 
@@ -289,7 +289,7 @@ public abstract class LiveInterviewTests(Database database)
         _set = await _team.Publishes(
             new FixedPart(database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a")).Id),
             new FixedPart(database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/b")).Id));
-        var request = new NewInterview([_team.Owner, _team.Curator]) { Name = "Some Name" };
+        var request = new NewLiveInterview([_team.Owner, _team.Curator]) { Name = "Some Name" };
         await Get<LiveInterviews>().Start(_team.Reviewer, _team.Id, _set, request, Cancel);
         _interview = await Read(_team.Reviewer);
     }

@@ -22,7 +22,7 @@ public abstract class LineTests(Database database)
         await round.Service<CandidateDecisions>()
             .Decide(round.Team.Owner, round.Team.Id, udo, Decision.Decline, "Below the line", round.Later);
 
-        var first = await round.Standing();
+        var first = await round.Overview();
         Assert.Equal((13.07, 2.97, 4.03, .832), Figures(first.Scale));
         Assert.Equal(
             [6, 6, 10], Enum.GetValues<ScoreGroup>().Select(group => first.Ranking.Count(c => c.Group == group)));
@@ -37,13 +37,13 @@ public abstract class LineTests(Database database)
             [round.Attempts[7].Candidate, udo],
             preview.Changes.Where(change => change.ChangesGroup).Select(change => change.Candidate));
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(both));
-        var corrected = await round.Standing();
+        var corrected = await round.Overview();
         Assert.Equal(.862, corrected.Scale.Reliability!.Value, .0005);
         Assert.Equal(Decision.Open, corrected.Ranking.Single(candidate => candidate.Id == udo).Decision);
         Assert.All(corrected.Statistics.Items, item => Assert.Null(item.CommonMistake));
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(doubted, 1));
-        Assert.Equal(first.Ranking, (await round.Standing()).Ranking.AsEnumerable());
+        Assert.Equal(first.Ranking, (await round.Overview()).Ranking.AsEnumerable());
 
         var without = (await round.Previews(new(doubted.ContentHash, "") { LeavesOut = true }))!;
         Assert.Equal(7, without.Changes.Count(change => change.Totals.After < change.Totals.Before));
@@ -59,11 +59,11 @@ public abstract class LineTests(Database database)
         await round.Estimates(team.Curator, 7, 3);
         await round.Estimates(team.Reviewer, 9);
         Assert.Empty((await Sheet(round, team.Owner)).Others);
-        Assert.Null((await round.Standing()).Scale.Line);
+        Assert.Null((await round.Overview()).Scale.Line);
 
         await round.Estimates(team.Reviewer, 9, 6);
 
-        var (sheet, scale) = (await Sheet(round, team.Owner), (await round.Standing()).Scale);
+        var (sheet, scale) = (await Sheet(round, team.Owner), (await round.Overview()).Scale);
         Assert.Equal([false, true], sheet.Slots.Select(slot => slot.IsDisputed));
         Assert.Equal([3, 6], sheet.Slots[1].Others.Order());
         Assert.Equal((1.3, false), (Math.Round(scale.Line!.Value, 9), scale.FollowsScores));
@@ -91,7 +91,7 @@ public abstract class LineTests(Database database)
 
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, Learner.Cancel))![0];
         Assert.Equal((TeamAction.Estimated, "when there were scores to see"), (entry.Act, entry.Detail));
-        Assert.True((await round.Standing()).Scale.FollowsScores);
+        Assert.True((await round.Overview()).Scale.FollowsScores);
     }
 
     [Fact]
@@ -107,17 +107,17 @@ public abstract class LineTests(Database database)
             await round.AddAttempt([answer], isColleague: true);
         }
 
-        Assert.True((await round.Standing()).Trial is { Finished: 4, Points: [], MedianTime: null });
+        Assert.True((await round.Overview()).Trial is { Finished: 4, Points: [], MedianTime: null });
 
         var last = await round.AddAttempt(["1"], isColleague: true);
 
-        var standing = await round.Standing();
-        Assert.True(standing.Trial is { Points: [0, 0, 1, 1, 1], Reaching: 3, CastsDoubt: true });
-        Assert.Equal(60, (int)standing.Trial.MedianTime!.Value.TotalSeconds);
-        Assert.True(standing is { Ranking: [], Statistics.Items: [], Scale.People: 0 });
+        var overview = await round.Overview();
+        Assert.True(overview.Trial is { Points: [0, 0, 1, 1, 1], Reaching: 3, CastsDoubt: true });
+        Assert.Equal(60, (int)overview.Trial.MedianTime!.Value.TotalSeconds);
+        Assert.True(overview is { Ranking: [], Statistics.Items: [], Scale.People: 0 });
         Assert.Null(await database.TeamReports.GetReport(team.Owner, team.Id, last.Candidate, Learner.Cancel));
         await database.CandidateData.Delete(team.Owner, team.Id, last.Candidate, Learner.Cancel);
-        Assert.Empty((await round.Standing()).Statistics.Items);
+        Assert.Empty((await round.Overview()).Statistics.Items);
     }
 
     [Fact]
@@ -131,11 +131,11 @@ public abstract class LineTests(Database database)
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
 
-        Assert.True((await round.Standing()).Ranking is [{ Points: 2, Highest: 4 }]);
+        Assert.True((await round.Overview()).Ranking is [{ Points: 2, Highest: 4 }]);
         Assert.Equal(
             TeamOutcome.InvalidCorrection, await round.Applies(new(drawn.ContentHash, "") { LeavesOut = true }));
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(drawn, 1));
-        Assert.True((await round.Standing()).Ranking is [{ Points: 1, Highest: 4 }]);
+        Assert.True((await round.Overview()).Ranking is [{ Points: 1, Highest: 4 }]);
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public abstract class LineTests(Database database)
 
         Assert.Equal(
             [(5, 5, true), (5, 300, false)],
-            (await round.Standing()).Ranking.Select(
+            (await round.Overview()).Ranking.Select(
                 candidate => (candidate.Answers, (int)candidate.Took.TotalSeconds, candidate.IsHasty)));
     }
 

@@ -98,8 +98,8 @@ internal sealed class ScriptedRound
         }
     }
 
-    public async Task<AssessmentStanding> Standing(TeamRole reader = TeamRole.Viewer) =>
-        (await Service<AssessmentReports>().GetStanding(Team.As(reader), Team.Id, Id, Later))!;
+    public async Task<AssessmentOverview> Overview(TeamRole reader = TeamRole.Viewer) =>
+        (await Service<AssessmentReports>().GetOverview(Team.As(reader), Team.Id, Id, Later))!;
 
     public async Task<CorrectionPreview?> Previews(CorrectionRequest request) =>
         await Service<Corrections>().Preview(Team.Curator, Team.Id, Id, request, Later);

@@ -78,13 +78,13 @@ public abstract class MarkingTests(Database database)
         var attempt = await round.AddAttempt([Answer]);
         await round.Marks(team.Curator, attempt, 0, 0, 1, 2, 3);
         await round.Marks(team.Reviewer, attempt, 0, 0);
-        Assert.True(await round.Standing() is { Disputed: 1, Ranking: [{ IsFinal: false, ReviewsMissing: 1 }] });
+        Assert.True(await round.Overview() is { Disputed: 1, Ranking: [{ IsFinal: false, ReviewsMissing: 1 }] });
 
         var blind = Assert.Single(Assert.Single(await ListBatches(round, team.Owner)).Answers);
         await round.Marks(team.Owner, attempt, 0, 1);
 
         Assert.True(blind is { Own: null, Item.Score: null });
-        Assert.True(await round.Standing() is { Disputed: 0, Ranking: [{ IsFinal: true, Points: .5 }] });
+        Assert.True(await round.Overview() is { Disputed: 0, Ranking: [{ IsFinal: true, Points: .5 }] });
     }
 
     [Fact]
@@ -158,15 +158,15 @@ public abstract class MarkingTests(Database database)
         Assert.Equal((20, 64, 80, true), (report.Compared, report.Agreed, report.Points, report.IsOneEnough));
         Assert.Equal([0, 16, 0, 0], report.Questions[0].Points.Select(point => point.Differences));
         Assert.Equal(-.8, report.Members.Single(member => member.Id == team.Curator).Lead!.Value, 1e-9);
-        Assert.Equal(1, (await round.Standing()).Unfinished);
+        Assert.Equal(1, (await round.Overview()).Unfinished);
         Assert.Equal(
             TeamOutcome.Succeeded,
             await teams.SetOneReviewer(team.Curator, team.Id, round.Id, isWanted: true, round.Later));
-        Assert.Equal(0, (await round.Standing()).Unfinished);
+        Assert.Equal(0, (await round.Overview()).Unfinished);
     }
 
     private static async Task<RankedCandidate> Seen(ScriptedRound round, TeamRole reader) =>
-        (await round.Standing(reader)).Ranking.Single();
+        (await round.Overview(reader)).Ranking.Single();
 
     private static Task<TeamOutcome> Ask(ScriptedRound round, Guid member, Guid marker, bool isWanted) =>
         round.Service<GradingTeams>().SetGrader(member, round.Team.Id, round.Id, marker, isWanted, round.Later);

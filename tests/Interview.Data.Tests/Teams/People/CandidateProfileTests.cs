@@ -116,7 +116,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     [Theory, InlineData("n/a"), InlineData("Ana <ana@example.org>")]
     public async Task A_placeholder_is_no_address(string email)
     {
-        var request = new NewInterview([_team.Owner]) { Name = "Ana", Email = email };
+        var request = new NewLiveInterview([_team.Owner]) { Name = "Ana", Email = email };
 
         var result = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
 
@@ -133,7 +133,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     private async Task<Guid> StartInterview(string name, string email)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        var request = new NewInterview([_team.Owner]) { Name = name, Email = email };
+        var request = new NewLiveInterview([_team.Owner]) { Name = name, Email = email };
         var started = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
         return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Value), Cancel))![0].Candidate.Id;
     }

@@ -116,17 +116,17 @@ public abstract class CorrectionTests(Database database)
             [("Raft", 1, 0, Decision.Advance), ("FTP", 0, 1, Decision.Open)],
             preview.Changes.Select(change => (change.Answer, (int)change.Before, (int)change.After, change.Decision)));
         Assert.Equal(TeamOutcome.InvalidCorrectionReason, await round.Applies(request, reason: " "));
-        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
+        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Overview());
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
         Assert.Equal(TeamOutcome.InvalidCorrection, await round.Applies(request));
-        Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Standing());
+        Assert.Equal("0 Open, 1 Open, 0 Decline", await round.Overview());
         Assert.Equal(TeamAction.CorrectedQuestion, await round.LastAct());
 
         await round.Decides(Decision.Open, Decision.Advance);
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(1));
         Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
-        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Standing());
+        Assert.Equal("1 Advance, 0 Open, 0 Decline", await round.Overview());
         Assert.Equal(TeamAction.UndidCorrection, await round.LastAct());
     }
 
@@ -137,10 +137,10 @@ public abstract class CorrectionTests(Database database)
         await round.Applies(await round.Corrects(Choice, OtherKey));
 
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(Choice, Asked)));
-        Assert.Equal("1 Open", await round.Standing());
+        Assert.Equal("1 Open", await round.Overview());
         Assert.Equal(TeamOutcome.NotLatestCorrection, await round.Undoes(1));
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
-        Assert.Equal("0 Open", await round.Standing());
+        Assert.Equal("0 Open", await round.Overview());
     }
 
     [Fact]
@@ -157,7 +157,7 @@ public abstract class CorrectionTests(Database database)
         Assert.Equal(("Raft", "The Raft protocol"), (reworded.Part.Text, reworded.Choices.Single().Text));
         Assert.Equal(("Raft", "FTP"), (other.Kept.Single().Answer, other.Changes.Single().Answer));
         Assert.Equal(["Raft", "FTP"], same.Changes.Select(change => change.Answer));
-        Assert.Equal("1 Open, 1 Open", await round.Standing());
+        Assert.Equal("1 Open, 1 Open", await round.Overview());
         Assert.Equal([0.5, 0, 0], (await round.Report()).Options.Select(option => option.Share));
     }
 
@@ -184,11 +184,11 @@ public abstract class CorrectionTests(Database database)
         await db.Corrections.Where(row => row.AssessmentId == round.Assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Entries, (string?)null), Learner.Cancel);
 
-        Assert.Equal(("0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.Equal(("0 Open", 1), (await round.Overview(), (await round.Report()).Misscored));
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
-        Assert.Equal(("1 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.Equal(("1 Open", 0), (await round.Overview(), (await round.Report()).Misscored));
         Assert.Equal(TeamOutcome.Succeeded, await round.Undoes(2));
-        Assert.Equal("0 Open", await round.Standing());
+        Assert.Equal("0 Open", await round.Overview());
     }
 
     [Fact]
@@ -199,11 +199,11 @@ public abstract class CorrectionTests(Database database)
         await round.AddAttempt("2");
         var request = new CorrectionRequest(round.Question.ContentHash, round.Question.ContentHash);
 
-        Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.Equal(("0 Open, 0 Open, 0 Open", 1), (await round.Overview(), (await round.Report()).Misscored));
         var change = Assert.Single((await round.Previews(request)).Changes);
         Assert.Equal(("2", "2,000"), (change.Answer, change.Meant));
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
-        Assert.Equal(("1 Open, 0 Open, 0 Open", 0), (await round.Standing(), (await round.Report()).Misscored));
+        Assert.Equal(("1 Open, 0 Open, 0 Open", 0), (await round.Overview(), (await round.Report()).Misscored));
     }
 
     /// <summary>An assessment with one question, and a candidate for each answer.</summary>
@@ -266,7 +266,7 @@ public abstract class CorrectionTests(Database database)
         public async Task<ItemReport> Report() =>
             (await Database.TeamReports.GetStatistics(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!.Items[0];
 
-        public async Task<string> Standing() => string.Join(
+        public async Task<string> Overview() => string.Join(
             ", ",
             (await Database.TeamReports.GetRanking(Team.Viewer, Team.Id, Assessment, Learner.Cancel))!
                 .OrderBy(candidate => candidate.Number)

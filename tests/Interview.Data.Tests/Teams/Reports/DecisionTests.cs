@@ -51,10 +51,10 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 1, round.Later))![0];
         Assert.Equal((TeamAction.SetPassingScore, "none", "3 of 4 points"), (entry.Act, entry.Before, entry.After));
-        Assert.Equal(3, (await round.Standing()).Scale.Line);
+        Assert.Equal(3, (await round.Overview()).Scale.Line);
 
         await SetPassingScore(round, null);
-        Assert.Equal(2, (await round.Standing()).Scale.Line);
+        Assert.Equal(2, (await round.Overview()).Scale.Line);
     }
 
     [Fact]
@@ -64,13 +64,13 @@ public abstract class DecisionTests(Database database)
         await SetPassingScore(round, 3);
 
         await round.Applies(new(first.ContentHash, "") { LeavesOut = true });
-        Assert.Equal(2.25, (await round.Standing()).Scale.Line);
+        Assert.Equal(2.25, (await round.Overview()).Scale.Line);
 
         await SetPassingScore(round, 1.5);
-        Assert.Equal(1.5, (await round.Standing()).Scale.Line);
+        Assert.Equal(1.5, (await round.Overview()).Scale.Line);
 
         await round.Undoes(first, 1);
-        Assert.Equal(2, (await round.Standing()).Scale.Line);
+        Assert.Equal(2, (await round.Overview()).Scale.Line);
     }
 
     [Fact]
@@ -182,7 +182,7 @@ public abstract class DecisionTests(Database database)
             round.Team.Owner, round.Team.Id, assessment, new(Decision.Decline, "Sorry", [candidate]), round.Later);
 
     private static async Task<string> LoadDecisions(ScriptedRound round) =>
-        string.Join(' ', (await round.Standing()).Ranking.OrderBy(row => row.Number).Select(row => row.Decision));
+        string.Join(' ', (await round.Overview()).Ranking.OrderBy(row => row.Number).Select(row => row.Decision));
 
     private async Task<(ScriptedRound Round, Question First)> Play(params string[] candidates)
     {

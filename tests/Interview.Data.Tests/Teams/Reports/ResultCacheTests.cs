@@ -85,7 +85,7 @@ public abstract class ResultCacheTests(Database database)
                     Describe(await Load(round, node.GetRequiredService<CohortCache>(), reader)));
             }
 
-            foreach (var expected in (await round.Standing()).Ranking)
+            foreach (var expected in (await round.Overview()).Ranking)
             {
                 var result = await node.GetRequiredService<CandidateResults>()
                     .Find(team.Viewer, team.Id, round.Id, expected.Id, Cancel);
@@ -93,7 +93,7 @@ public abstract class ResultCacheTests(Database database)
             }
         }
 
-        var ranking = (await round.Standing()).Ranking;
+        var ranking = (await round.Overview()).Ranking;
         Assert.Equal(2, ranking.Count(candidate => candidate.RanOutOfTime));
         Assert.Equal(1, ranking.Single(candidate => candidate.Id == slow.Candidate).Answers);
         Assert.Single(ranking, candidate => candidate.Decision == Decision.Advance);
@@ -145,7 +145,7 @@ public abstract class ResultCacheTests(Database database)
 
         Assert.Same(before.Cohort.Find(other.Seat.Session), after.Cohort.Find(other.Seat.Session));
         Assert.Equal([3.0, 1.0], after.Ranking.Select(candidate => candidate.Points));
-        Assert.True((await round.Standing(TeamRole.Reviewer)).Ranking
+        Assert.True((await round.Overview(TeamRole.Reviewer)).Ranking
             is [{ Points: 0, Name: null }, { Points: 0, Name: null }]);
     }
 
@@ -174,7 +174,7 @@ public abstract class ResultCacheTests(Database database)
 
     private static string[] Describe(Scoreboard board) =>
     [
-        board.Standing.ToString(),
+        board.Overview.ToString(),
         JsonSerializer.Serialize(board.Scale),
         .. board.Ranking.Select(candidate => candidate.ToString()),
         .. board.Statistics.Items.Select(item => $"{item.ContentHash} {item.Statistics} {item.MedianTime}"),

@@ -1,0 +1,55 @@
+using Interview.Data.Model;
+using Interview.Data.Teams;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Startup;
+
+/// <summary>Gives the live interviews of data format 5, which any reviewer could score, a panel and an end.</summary>
+/// <remarks>It runs at every startup, because an old node still starts interviews during a rolling upgrade.</remarks>
+internal static class LegacyLiveInterviewPanels
+{
+    public static async Task Create(InterviewDb db, CancellationToken cancel)
+    {
+        foreach (var interview in await db.LiveInterviews.Where(row => row.CreatedBy == null).ToListAsync(cancel))
+        {
+            await using var transaction = await db.Database.BeginTransactionAsync(cancel);
+            await Upgrade(db, interview, cancel);
+            await transaction.CommitAsync(cancel);
+            db.ChangeTracker.Clear();
+        }
+    }
+
+    private static async Task Upgrade(InterviewDb db, LiveInterviewRow interview, CancellationToken cancel)
+    {
+        var creator = await db.AuditEntries
+            .Where(entry => entry.Subject == interview.CandidateId && entry.Act == TeamAction.AddedInterview)
+            .Where(entry => entry.At == interview.CreatedAt)
+            .Select(entry => entry.By)
+            .FirstOrDefaultAsync(cancel);
+        var scorecards = await db.Scorecards.Where(card => card.InterviewId == interview.Id).ToListAsync(cancel);
+        var submitted = scorecards.FindAll(card => card.Content is not null);
+        var id = interview.Id.ToString();
+        var panel = await db.Drafts.Where(draft => draft.Text != "" && draft.Name.Contains(id))
+            .Select(draft => draft.UserId)
+            .ToHashSetAsync(cancel);
+
+        // Once others have scored it, a creator who wrote nothing only set it up.
+        if (submitted.Count == 0 && creator != Guid.Empty)
+        {
+            panel.Add(creator);
+        }
+
+        panel.ExceptWith(scorecards.Select(card => card.MemberId));
+        panel.UnionWith(submitted.Select(card => card.MemberId));
+        panel.ExceptWith(await db.PanelMembers.Where(row => row.InterviewId == interview.Id)
+            .Select(row => row.MemberId).ToListAsync(cancel));
+        db.PanelMembers.AddRange(panel.Select(member =>
+            new PanelMemberRow { InterviewId = interview.Id, MemberId = member, AddedAt = interview.CreatedAt }));
+        await db.SaveChangesAsync(cancel);
+
+        // Its screen used to clear by itself, and must not come back. Showing a question resumes the interview.
+        var endedAt = submitted.Max(card => (DateTimeOffset?)card.At) ?? interview.ShownAt;
+        await db.LiveInterviews.Where(row => row.Id == interview.Id).ExecuteUpdateAsync(
+            rows => rows.SetProperty(row => row.CreatedBy, creator).SetProperty(row => row.EndedAt, endedAt), cancel);
+    }
+}

@@ -1,0 +1,142 @@
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Questions.Kinds.Open;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Interviews;
+
+/// <summary>Draws a set's questions for live interviews. Everyone gets the same draw, so that scores compare.</summary>
+public sealed class LiveInterviewKits
+{
+    private readonly TeamAuthorizer _authorizer;
+    private readonly QuestionSets _sets;
+    private readonly QuestionSnapshots _snapshots;
+    private readonly IQuestionSource _bank;
+
+    internal LiveInterviewKits(
+        TeamAuthorizer authorizer, QuestionSets sets, QuestionSnapshots snapshots, IQuestionSource bank)
+    {
+        _authorizer = authorizer;
+        _sets = sets;
+        _snapshots = snapshots;
+        _bank = bank;
+    }
+
+    /// <summary>Returns the questions that the member's next interview would ask.</summary>
+    public Task<TeamResult<LiveInterviewKit>> GetForSet(
+        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read<TeamResult<LiveInterviewKit>>(user, organization, TeamRight.Read, async work =>
+        {
+            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (!await CanPublish(work) && await FindLatestVersion(work, set) is { } version)
+            {
+                return await Draw(work, row, version);
+            }
+
+            return await _sets.Freeze(work, set, cancel) is { Faults.IsEmpty: true } draft
+                ? Draw(row, draft.Set, draft.Questions)
+                : TeamOutcome.SetHasErrors;
+        }, cancel);
+
+    /// <summary>Returns the questions of an interview.</summary>
+    public Task<LiveInterviewKit?> GetForInterview(
+        Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        {
+            if (await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel) is not { } found)
+            {
+                return null;
+            }
+
+            var items = LiveInterviewItem.Deserialize(found.Items);
+            var loaded = await _snapshots.LoadAll(work.Db, items.Select(item => (item.Id, item.ContentHash)), cancel);
+            var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == found.SetId, cancel);
+
+            // An interviewer may have no access to the team's sets.
+            var frozen = await work.Db.SetVersions
+                .Where(row => row.SetId == found.SetId && row.Number == found.Version)
+                .Select(row => row.Frozen)
+                .SingleAsync(cancel);
+            return new LiveInterviewKit(
+                set.Title,
+                FrozenSet.Deserialize(frozen).Definition.Minutes,
+                [.. items.Select(item => (item, loaded[item.ContentHash].Draw(item.Seed)))]);
+        }, cancel);
+
+    /// <summary>Publishes the draft unless that needs approval. Then the latest approved version is used.</summary>
+    internal async Task<TeamResult<int>> EnsureVersion(TeamContext work, Guid set)
+    {
+        if (await CanPublish(work))
+        {
+            return await _sets.EnsurePublished(work, set);
+        }
+
+        return await FindLatestVersion(work, set) is { } version ? version : TeamOutcome.SetNotPublished;
+    }
+
+    internal async Task<LiveInterviewKit> Draw(TeamContext work, QuestionSetRow set, int version)
+    {
+        var frozen = (await QuestionSets.FindVersion(work, set.Id, version, CancellationToken.None))!;
+        var picked = SetSampler.Pick(frozen, GetSeed(set)).SelectMany(items => items);
+        var loaded = await _snapshots.LoadAll(
+            work.Db, picked.Select(item => (item.Question, item.ContentHash)), CancellationToken.None);
+        return Draw(set, frozen, loaded.Values);
+    }
+
+    /// <summary>Lists the stages of a mock interview as questions, or none if there's no such mock.</summary>
+    internal List<Question> ListStages(string mock)
+    {
+        // A stage's title starts with its name, which tells "chat-sizing" from "chat-app-sizing".
+        return [.. _bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
+
+        string GetId(string stageName) => $"mocks/{mock}-{stageName.ToLowerInvariant().Replace(' ', '-')}";
+    }
+
+    /// <summary>Saves snapshots of a mock's stages, and returns them as an interview's items.</summary>
+    internal async Task<IEnumerable<LiveInterviewItem>> SaveStages(TeamContext work, string mock)
+    {
+        var stages = ListStages(mock);
+        await QuestionSnapshots.SaveAll(work.Db, stages);
+        return stages.Select(stage =>
+            new LiveInterviewItem("Task", stage.Id, stage.ContentHash, stage.Seed, stage.Title, 1, CountCriteria(stage))
+            {
+                IsExtra = true,
+            });
+    }
+
+    private static int CountCriteria(Question question) => (question as OpenQuestion)?.Rubric.Length ?? 1;
+
+    private static LiveInterviewKit Draw(QuestionSetRow set, FrozenSet frozen, IEnumerable<Question> questions)
+    {
+        var byHash = questions.ToLookup(question => question.ContentHash, StringComparer.Ordinal);
+        var sections = frozen.Definition.Sections;
+        var drawn =
+            from section in SetSampler.Pick(frozen, GetSeed(set)).Index()
+            from picked in section.Item
+            let question = byHash[picked.ContentHash].First().Draw(GetSeed(set))
+            let item = new LiveInterviewItem(
+                sections[section.Index].Title,
+                picked.Question,
+                picked.ContentHash,
+                question.Seed,
+                question.Title,
+                frozen.GetPoints(section.Index, picked),
+                CountCriteria(question))
+            select (item, question);
+        return new LiveInterviewKit(set.Title, frozen.Definition.Minutes, [.. drawn]);
+    }
+
+    private static ulong GetSeed(QuestionSetRow set) => BitConverter.ToUInt64(set.Id.ToByteArray(), sizeof(ulong));
+
+    private static async Task<bool> CanPublish(TeamContext work) =>
+        work.Role.Allows(TeamRight.Review) && !await SetReviews.AreRequired(work);
+
+    private static Task<int?> FindLatestVersion(TeamContext work, Guid set) =>
+        work.Db.SetVersions.Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
+}

@@ -1,0 +1,54 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.People;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Interviews;
+
+/// <summary>Determines who interviews, and whose scorecard is missing.</summary>
+/// <remarks>Until an interviewer submits theirs, they see neither the other scorecards nor the decision.</remarks>
+internal static class LiveInterviewPanels
+{
+    public static Task<bool> Includes(TeamContext work, Guid interview) =>
+        work.Db.PanelMembers.AnyAsync(row => row.InterviewId == interview && row.MemberId == work.User);
+
+    /// <summary>Queries the interviews that the member can run. They have its link, and control its screen.</summary>
+    public static IQueryable<LiveInterviewRow> QueryControlled(TeamContext work)
+    {
+        if (work.Role.Allows(TeamRight.Review))
+        {
+            return work.QueryInterviews();
+        }
+
+        return work.QueryInterviews().Where(
+            row => work.Db.PanelMembers.Any(member => member.InterviewId == row.Id && member.MemberId == work.User));
+    }
+
+    /// <summary>Queries the interviewers who haven't submitted, apart from those who have left the team.</summary>
+    public static IQueryable<PanelMemberRow> QueryMissing(TeamContext work) => work.Db.PanelMembers
+        .Where(row => work.Db.Members.Any(
+            member => member.OrganizationId == work.Organization && member.UserId == row.MemberId))
+        .Where(row => !work.Db.Scorecards.Any(
+            card => card.InterviewId == row.InterviewId && card.MemberId == row.MemberId && card.Content != null));
+
+    /// <summary>Lists all records of the people whom the member still has to score.</summary>
+    public static async Task<HashSet<Guid>> ListUnscoredCandidates(TeamContext work, CancellationToken cancel)
+    {
+        var owed = QueryMissing(work).Where(row => row.MemberId == work.User).Select(row => row.InterviewId);
+        var candidates = await work.QueryInterviews()
+            .Where(row => row.CanceledAt == null && owed.Contains(row.Id))
+            .Select(row => row.CandidateId)
+            .ToListAsync(cancel);
+        return candidates.Count == 0 ? [] : [.. await CandidateIdentity.ListRecords(work, candidates)];
+    }
+
+    public static async Task<bool> AreAllMembers(TeamContext work, List<Guid> ids)
+    {
+        var members = work.Db.Members.Where(row => row.OrganizationId == work.Organization);
+        return await members.CountAsync(row => ids.Contains(row.UserId)) == ids.Count;
+    }
+
+    /// <summary>Adds interviewers. The caller saves them.</summary>
+    public static void Add(TeamContext work, Guid interview, IEnumerable<Guid> members) =>
+        work.Db.PanelMembers.AddRange(members.Select(
+            member => new PanelMemberRow { InterviewId = interview, MemberId = member, AddedAt = work.Now }));
+}

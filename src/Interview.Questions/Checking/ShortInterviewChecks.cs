@@ -1,0 +1,64 @@
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds.TrueFalse;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Checking;
+
+/// <summary>Checks that the questions and curveballs that a guide names for its interview can be asked.</summary>
+internal static class ShortInterviewChecks
+{
+    public static void Check(ReadGuide read, BankContent content, FaultList faults)
+    {
+        if (read.Guide is not { Interview: { } interview, Topic: var topic })
+        {
+            return;
+        }
+
+        var line = read.InterviewLine;
+        var opening = content.Questions.Find(interview.Opening)?.Question;
+        if (opening is not OpenQuestion || opening.Topic != topic)
+        {
+            faults.Add(
+                line, $"\"{interview.Opening}\" isn't an open question on this topic.", "Correct it, or write one.");
+        }
+
+        foreach (var id in interview.Checks)
+        {
+            var check = content.Questions.Find(id)?.Question;
+            if (check is not (ChoiceQuestion or NumericQuestion or TrueFalseQuestion) || check.Topic != topic)
+            {
+                faults.Add(
+                    line,
+                    $"\"{id}\" isn't a choice, numeric, or true-false question on this topic.",
+                    "Correct it, or remove it.");
+            }
+        }
+
+        CheckCurveballs(interview, line, content, faults);
+    }
+
+    private static void CheckCurveballs(ShortInterviewScript interview, int line, BankContent content, FaultList faults)
+    {
+        if (interview.Mock is null)
+        {
+            return;
+        }
+
+        if (content.Mocks.Find(interview.Mock)?.Mock is not { } mock)
+        {
+            faults.Add(line, $"There is no mock interview \"{interview.Mock}\".", "Correct it, or remove it.");
+            return;
+        }
+
+        var titles = mock.Stages[^1].Prompts.Select(prompt => prompt.Question.Trim('"'));
+        foreach (var title in interview.Curveballs.Except(titles, StringComparer.Ordinal))
+        {
+            faults.Add(
+                line,
+                $"The mock \"{interview.Mock}\" has no curveball \"{title}\".",
+                "Copy a heading from its \"What if\" section.");
+        }
+    }
+}

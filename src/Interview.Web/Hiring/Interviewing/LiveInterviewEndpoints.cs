@@ -1,0 +1,89 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Members;
+using Interview.Web.Hiring.Reports;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Interview.Web.Hiring.Interviewing;
+
+/// <summary>The endpoints that change live interviews, and download their kits and scorecards.</summary>
+internal static class LiveInterviewEndpoints
+{
+    public static void MapInterviews(this IEndpointRouteBuilder team)
+    {
+        team.MapPost("/interviews/{interview:guid}/panel", SetPanel);
+        team.MapPost("/interviews/{interview:guid}/link", ReplaceLink);
+        team.MapPost("/interviews/{interview:guid}/cancel", Cancel);
+        team.MapGet("/scorecards.{format}", ExportTeam);
+        team.MapGet("/sets/{set:guid}/kit.html", DownloadKit);
+        team.MapGet("/sets/{set:guid}/scorecards.{format}", ExportSet);
+    }
+
+    private static async Task<IResult> SetPanel(
+        Guid organization, Guid interview, [FromForm] Guid[]? panel, LiveInterviewControls controls, HttpContext context)
+    {
+        var outcome = await controls.SetPanel(context.GetMemberId(), organization, interview, [.. panel ?? []]);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+    }
+
+    private static async Task<IResult> ReplaceLink(
+        Guid organization, Guid interview, [FromForm] string? _, LiveInterviewControls controls, HttpContext context)
+    {
+        var outcome = await controls.ReplaceLink(context.GetMemberId(), organization, interview);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+    }
+
+    private static async Task<IResult> Cancel(
+        Guid organization, Guid interview, [FromForm] string? sure, LiveInterviewControls controls, HttpContext context)
+    {
+        if (sure != "on")
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await controls.Cancel(context.GetMemberId(), organization, interview);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+    }
+
+    private static async Task<IResult> DownloadKit(
+        Guid organization, Guid set, string? answers, LiveInterviewKits kits, AuditLog log, HttpContext context)
+    {
+        var kit = await kits.GetForSet(context.GetMemberId(), organization, set, context.RequestAborted);
+        if (!kit.Succeeded)
+        {
+            return kit.Outcome.RedirectOrNotFound("/");
+        }
+
+        await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set);
+        context.Response.Headers.CacheControl = "no-store";
+        context.Response.Headers.ContentDisposition =
+            $"attachment; filename=interview-kit{(answers == "no" ? "" : "-with-answers")}.html";
+        return new RazorComponentResult<KitFile>(new { Kit = kit.Value, HasAnswers = answers != "no" });
+    }
+
+    private static Task<IResult> ExportTeam(
+        Guid organization, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
+        Export(organization, set: null, format, scorecards, log, context);
+
+    private static Task<IResult> ExportSet(
+        Guid organization, Guid set, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
+        Export(organization, set, format, scorecards, log, context);
+
+    private static async Task<IResult> Export(
+        Guid organization, Guid? set, string format, Scorecards scorecards, AuditLog log, HttpContext context)
+    {
+        var user = context.GetMemberId();
+        var tables = ScorecardTables.Build(await scorecards.List(user, organization, new(Set: set)) ?? []);
+        context.Response.Headers.CacheControl = "no-store";
+        if (ResultExportEndpoints.Serialize(tables, format, tables[0]) is not var (bytes, type))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await log.RecordDownload(user, organization, set ?? organization, Download.Results);
+        return outcome == TeamOutcome.Succeeded
+            ? TypedResults.File(bytes, type, $"scorecards.{format}")
+            : TypedResults.NotFound();
+    }
+}

@@ -1,0 +1,102 @@
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.People;
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Web.Shared.Controls;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Hiring.Interviewing;
+
+/// <summary>Sets up a live interview. It asks for the candidate and the set unless its page has them.</summary>
+public sealed partial class StartLiveInterviewForm(
+    LiveInterviews interviews, CandidateProfiles profiles, QuestionSets sets, QuestionBank bank)
+{
+    private const string FormName = "start-interview";
+    private const string NewPerson = "new";
+
+    private IReadOnlyList<SetSummary> _sets = [];
+    private IReadOnlyList<CandidateProfile> _similar = [];
+    private string? _error;
+
+    /// <summary>The team.</summary>
+    [Parameter, EditorRequired] public required Organization Team { get; set; }
+
+    /// <summary>The set to ask, or null to offer a choice.</summary>
+    [Parameter] public Guid? Set { get; set; }
+
+    /// <summary>The candidate, or null to ask for a name.</summary>
+    [Parameter] public Guid? Candidate { get; set; }
+
+    /// <summary>Whether the form starts out expanded.</summary>
+    [Parameter] public bool IsOpen { get; set; }
+
+    /// <summary>The sets that the candidate has already been asked.</summary>
+    [Parameter] public IReadOnlyList<Guid> UsedSets { get; set; } = [];
+
+    [SupplyParameterFromForm(Name = "name", FormName = FormName)] private string? Name { get; set; }
+
+    [SupplyParameterFromForm(Name = "email", FormName = FormName)] private string? Email { get; set; }
+
+    [SupplyParameterFromForm(Name = "set", FormName = FormName)] private string? ChosenSet { get; set; }
+
+    [SupplyParameterFromForm(Name = "mock", FormName = FormName)] private string? Mock { get; set; }
+
+    [SupplyParameterFromForm(Name = "same", FormName = FormName)] private string? SamePerson { get; set; }
+
+    [SupplyParameterFromForm(Name = "panel", FormName = FormName)] private Guid[]? Panel { get; set; }
+
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    private Guid User => Context.GetMemberId();
+
+    private bool IsPosted => (Name ?? ChosenSet) is not null;
+
+    private IEnumerable<SelectOption> Tasks => bank.Mocks.OrderBy(mock => mock.Rank ?? int.MaxValue)
+        .Select(mock => new SelectOption(mock.Slug, mock.Title))
+        .Prepend(new SelectOption("", "None"));
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        if (Set is null)
+        {
+            _sets = [.. (await sets.ListForTeam(User, Team.Id) ?? []).ExceptBy(UsedSets, set => set.Id)];
+        }
+    }
+
+    private async Task Start()
+    {
+        if (Candidate is null && SamePerson is null && !await IsEmailKnown())
+        {
+            _similar = await profiles.ListSimilar(User, Team.Id, Name ?? "") ?? [];
+            if (_similar.Count > 0)
+            {
+                _error = "Nothing is saved yet: your team has a candidate with a similar name.";
+                return;
+            }
+        }
+
+        var request = new NewLiveInterview(Panel ?? [])
+        {
+            Candidate = Guid.TryParse(SamePerson, out var known) ? known : Candidate,
+            Name = Name ?? "",
+            Email = Email ?? "",
+            Mock = string.IsNullOrEmpty(Mock) ? null : Mock,
+        };
+        var set = Guid.TryParse(ChosenSet, out var chosen) ? chosen : Set.GetValueOrDefault();
+        var started = await interviews.Start(User, Team.Id, set, request);
+        if (!started.Succeeded)
+        {
+            _error = TeamRefusals.DescribeForTeam(started.Outcome);
+            return;
+        }
+
+        Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, started.Value));
+    }
+
+    private async Task<bool> IsEmailKnown() =>
+        !string.IsNullOrWhiteSpace(Email) && await profiles.ListSimilar(User, Team.Id, Email) is [_, ..];
+}
