@@ -88,7 +88,8 @@ internal sealed class ModuleFolder(string path)
         {
             foreach (var name in names)
             {
-                var (target, old) = (GetTarget(name), Path.Combine(scratch, $"{name}.old"));
+                var target = GetTarget(name);
+                var old = Path.Combine(scratch, $"{name}.old");
                 if (File.Exists(target))
                 {
                     File.Move(target, old);

@@ -14,7 +14,9 @@ internal sealed class ReadingProgress : IProgress<int>
 
     private ReadingProgress(TextWriter output, TimeProvider clock)
     {
-        (_output, _clock, _last) = (output, clock, clock.GetTimestamp());
+        _output = output;
+        _clock = clock;
+        _last = clock.GetTimestamp();
     }
 
     /// <summary>Creates a progress reporter, or returns null if the file is too small to need one.</summary>

@@ -19,9 +19,12 @@ internal static class SavedFile
         {
             var text =
                 SavedText.Read(ReadBytes(path, limit), (line, note) => notes.WriteLine($"{path}:{line}: {note}"));
-            return text.Contains('\0', StringComparison.Ordinal)
-                ? throw new FormatException($"{path}: This isn't a text file.")
-                : text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+            if (text.Contains('\0', StringComparison.Ordinal))
+            {
+                throw new FormatException($"{path}: This isn't a text file.");
+            }
+
+            return text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
         }
         catch (UnreadableException e)
         {
@@ -42,8 +45,11 @@ internal static class SavedFile
         using var stream = File.OpenRead(path);
         var bytes = new byte[MaxBytes + 1];
         var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-        return length <= MaxBytes
-            ? bytes[..length]
-            : throw new FormatException($"{path}: The file is larger than 1 MB. {limit}");
+        if (length <= MaxBytes)
+        {
+            return bytes[..length];
+        }
+
+        throw new FormatException($"{path}: The file is larger than 1 MB. {limit}");
     }
 }

@@ -58,9 +58,15 @@ internal static class SavedTable
 
         return columns.ToDictionary(column => column, GetCell, StringComparer.Ordinal);
 
-        string GetCell(string column) => cells.ElementAtOrDefault(names.IndexOf(column)) is { Length: > 0 } cell
-            ? Formula.Unguard(cell)
-            : throw new FormatException($"{location}: The column \"{column}\" is empty.");
+        string GetCell(string column)
+        {
+            if (cells.ElementAtOrDefault(names.IndexOf(column)) is not { Length: > 0 } cell)
+            {
+                throw new FormatException($"{location}: The column \"{column}\" is empty.");
+            }
+
+            return Formula.Unguard(cell);
+        }
     }
 }
 

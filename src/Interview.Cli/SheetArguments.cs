@@ -45,8 +45,13 @@ internal sealed class SheetArguments
         arguments.GetValue(_columns)?.Split(',').Select(ParseRole).ToList(),
         arguments.GetValue(_key));
 
-    private static ColumnRole ParseRole(string name) =>
-        !name.Any(char.IsDigit) && Enum.TryParse<ColumnRole>(name, ignoreCase: true, out var role)
-            ? role
-            : throw new FormatException($"\"{name}\" isn't a column role. Use {RoleNames}.");
+    private static ColumnRole ParseRole(string name)
+    {
+        if (!name.Any(char.IsDigit) && Enum.TryParse<ColumnRole>(name, ignoreCase: true, out var role))
+        {
+            return role;
+        }
+
+        throw new FormatException($"\"{name}\" isn't a column role. Use {RoleNames}.");
+    }
 }

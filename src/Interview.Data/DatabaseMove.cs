@@ -123,7 +123,8 @@ public static class DatabaseMove
         foreach (var table in TableCopier.CreateAll(from.Model))
         {
             await table.Copy(from, to, cancel);
-            var (expected, copied) = (await table.Count(from, cancel), await table.Count(to, cancel));
+            var expected = await table.Count(from, cancel);
+            var copied = await table.Count(to, cancel);
             if (copied != expected)
             {
                 throw new DatabaseUnavailableException(

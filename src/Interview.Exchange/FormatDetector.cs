@@ -53,17 +53,45 @@ internal static partial class FormatDetector
         ColumnNames.IsHeader(
             new TableRow(1, [.. line.Split(separator, TableLimits.MaxColumns).Select(CsvDialect.NameOf)]))));
 
-    private static string DetectText(string text) => text switch
+    private static string DetectText(string text)
     {
-        _ when XmlRegex().IsMatch(text) => "moodle",
-        _ when text.TrimStart().StartsWith("---", StringComparison.Ordinal) => "markdown",
-        _ when AnkiSettings.Parse(text).AreGiven || CsvDialect.Detect(text) is not null || IsTable(text) => "csv",
-        _ when MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !HasTabs(text) => "markdown",
-        _ when AikenRegex().Count(text) > GiftRegex().Count(text) => "aiken",
-        _ when HasTabs(text) && GiftRegex().Count(text) * 2 <= text.AsSpan().Count('\n') => "csv",
-        _ when GiftRegex().IsMatch(text) => "gift",
-        _ => MarkdownList.Detect(text, new ImportCollector()) is null ? "csv" : "markdown",
-    };
+        if (XmlRegex().IsMatch(text))
+        {
+            return "moodle";
+        }
+
+        if (text.TrimStart().StartsWith("---", StringComparison.Ordinal))
+        {
+            return "markdown";
+        }
+
+        if (AnkiSettings.Parse(text).AreGiven || CsvDialect.Detect(text) is not null || IsTable(text))
+        {
+            return "csv";
+        }
+
+        if (MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !HasTabs(text))
+        {
+            return "markdown";
+        }
+
+        if (AikenRegex().Count(text) > GiftRegex().Count(text))
+        {
+            return "aiken";
+        }
+
+        if (HasTabs(text) && GiftRegex().Count(text) * 2 <= text.AsSpan().Count('\n'))
+        {
+            return "csv";
+        }
+
+        if (GiftRegex().IsMatch(text))
+        {
+            return "gift";
+        }
+
+        return MarkdownList.Detect(text, new ImportCollector()) is null ? "csv" : "markdown";
+    }
 
     private static bool HasTabs(string text)
     {

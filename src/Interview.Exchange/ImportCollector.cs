@@ -136,9 +136,17 @@ internal sealed class ImportCollector(
     public static string QuoteName(string name)
     {
         var words = string.Join(' ', name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        return words.Length == 0 ? "A question"
-            : words.Length <= MaxNameLength ? $"\"{words}\""
-            : $"\"{words[..MaxNameLength].TrimEnd()}…\"";
+        if (words.Length == 0)
+        {
+            return "A question";
+        }
+
+        if (words.Length <= MaxNameLength)
+        {
+            return $"\"{words}\"";
+        }
+
+        return $"\"{words[..MaxNameLength].TrimEnd()}…\"";
     }
 
     /// <summary>Reports a skipped question with a custom message.</summary>
@@ -184,7 +192,12 @@ internal sealed class ImportCollector(
             : item.Prompt.Contains(Gaps.Impossible, StringComparison.Ordinal)
                 ? "The answer for its gap is empty, or contains braces or a vertical bar."
             : null;
-        return why is null ? item : throw new UnreadableException(why, item.Line);
+        if (why is not null)
+        {
+            throw new UnreadableException(why, item.Line);
+        }
+
+        return item;
     }
 }
 

@@ -85,7 +85,12 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
         var reasons = Pictures.Select(picture => KeyValuePair.Create(picture.Key, why(picture.Key, picture.Value)))
             .Where(picture => picture.Value is not null)
             .ToImmutableSortedDictionary(StringComparer.Ordinal);
-        return reasons.IsEmpty ? this : this with
+        if (reasons.IsEmpty)
+        {
+            return this;
+        }
+
+        return this with
         {
             Files = [.. Files.Select(file => file with { Text = PictureLinks.ReplaceWithAltText(file.Text, IsKept) })],
             Notes = Notes.AddRange(reasons.Select(

@@ -39,7 +39,8 @@ public sealed record Tally(int Count, double Sum)
     /// <exception cref="ArgumentOutOfRangeException">A score is outside its range.</exception>
     public static Tally Of(IEnumerable<double> scores)
     {
-        var (count, sum) = (0, 0.0);
+        var count = 0;
+        var sum = 0.0;
         foreach (var score in scores)
         {
             if (score is not (>= 0 and <= 1))

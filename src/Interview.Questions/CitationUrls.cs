@@ -13,7 +13,8 @@ internal static partial class CitationUrls
 
     public static string? Find(Citation citation)
     {
-        var (source, place) = (citation.Source, citation.Place ?? "");
+        var source = citation.Source;
+        var place = citation.Place ?? "";
         if (source.Url?.StartsWith("https://www.rfc-editor.org/rfc/", StringComparison.Ordinal) == true
             && SectionNumberRegex.Match(place) is { Success: true } number)
         {

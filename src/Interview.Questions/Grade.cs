@@ -27,8 +27,18 @@ public sealed record Grade(double Score, ImmutableArray<Remark> Remarks)
 public sealed record Remark(RichText About, string? Misconception, RichText Feedback)
 {
     /// <summary>Creates the remark for a wrong answer, or none if the question has no feedback for it.</summary>
-    internal static ImmutableArray<Remark> Of(RichText about, string misconception, RichText feedback) =>
-        misconception.Length > 0 ? [new Remark(about, misconception, feedback)]
-        : feedback.Plain.Length > 0 ? [new Remark(about, Misconception: null, feedback)]
-        : [];
+    internal static ImmutableArray<Remark> Of(RichText about, string misconception, RichText feedback)
+    {
+        if (misconception.Length > 0)
+        {
+            return [new Remark(about, misconception, feedback)];
+        }
+
+        if (feedback.Plain.Length > 0)
+        {
+            return [new Remark(about, Misconception: null, feedback)];
+        }
+
+        return [];
+    }
 }

@@ -34,10 +34,20 @@ public static class PictureFile
     /// <summary>Returns the file path for an image URL, or null if it isn't a bank image URL.</summary>
     /// <param name="content">The content folder, which is a sibling of <c>wwwroot</c>.</param>
     /// <param name="address">The URL as written in Markdown.</param>
-    public static string? PathOf(string content, string address) =>
-        MediaTypeOf(address) is null || !Address.IsOwnImage(address) ? null
-        : IsBesideQuestions(address) ? Path.Combine(content, "questions", address[BesideQuestions.Length..])
-        : Path.Combine(content, "..", "wwwroot", address[1..]);
+    public static string? PathOf(string content, string address)
+    {
+        if (MediaTypeOf(address) is null || !Address.IsOwnImage(address))
+        {
+            return null;
+        }
+
+        if (IsBesideQuestions(address))
+        {
+            return Path.Combine(content, "questions", address[BesideQuestions.Length..]);
+        }
+
+        return Path.Combine(content, "..", "wwwroot", address[1..]);
+    }
 
     /// <summary>Determines whether a URL refers to an image stored with the questions.</summary>
     internal static bool IsBesideQuestions(string address) =>

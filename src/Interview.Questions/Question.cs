@@ -21,11 +21,21 @@ public abstract record Question
     [SetsRequiredMembers]
     private protected Question(QuestionHead head)
     {
-        (Id, Title, Topic, Level, Tags) = (head.Id, head.Title, head.Topic, head.Level, head.Tags);
-        (Sources, Scenario, Check) = (head.Sources, head.Scenario, head.Check);
-        (Prompt, Explanation, CommonAnswer) = (head.Prompt, head.Explanation, head.CommonAnswer);
-        (Source, ContentHash) = (head.Source, head.ContentHash);
-        (Hints, IsBackground) = (head.Hints, head.IsBackground);
+        Id = head.Id;
+        Title = head.Title;
+        Topic = head.Topic;
+        Level = head.Level;
+        Tags = head.Tags;
+        Sources = head.Sources;
+        Scenario = head.Scenario;
+        Check = head.Check;
+        Prompt = head.Prompt;
+        Explanation = head.Explanation;
+        CommonAnswer = head.CommonAnswer;
+        Source = head.Source;
+        ContentHash = head.ContentHash;
+        Hints = head.Hints;
+        IsBackground = head.IsBackground;
         Run = head.Run;
         Points = head.Points;
         SuggestedMinutes = head.SuggestedMinutes;

@@ -41,9 +41,21 @@ public static class ScriptText
     private static string Write(string text, string letters, char mark)
     {
         var words = text.Trim().Replace('\u2212', '-');
-        return words.Length == 0 ? text
-            : words.All(Plain.Contains) ? string.Concat(words.Select(letter => letters[Plain.IndexOf(letter)]))
-            : words.All(char.IsLetterOrDigit) ? $"{mark}{words}"
-            : $"{mark}({words})";
+        if (words.Length == 0)
+        {
+            return text;
+        }
+
+        if (words.All(Plain.Contains))
+        {
+            return string.Concat(words.Select(letter => letters[Plain.IndexOf(letter)]));
+        }
+
+        if (words.All(char.IsLetterOrDigit))
+        {
+            return $"{mark}{words}";
+        }
+
+        return $"{mark}({words})";
     }
 }

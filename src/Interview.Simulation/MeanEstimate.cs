@@ -14,7 +14,8 @@ public sealed record MeanEstimate(double Mean, double StandardError, long Trials
     public static MeanEstimate Of(long trials, Func<double> trial)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(trials, 2);
-        var (mean, squares) = (0.0, 0.0);
+        var mean = 0.0;
+        var squares = 0.0;
         for (var i = 1L; i <= trials; i++)
         {
             var outcome = trial();

@@ -53,12 +53,17 @@ internal sealed record NumberText
     public int ComparedWith(NumberText other) =>
         (_written.Numerator * other._written.Denominator).CompareTo(other._written.Numerator * _written.Denominator);
 
-    private static NumberText? ReadQuotient(string above, string below) =>
-        TryWhole(above.Trim(), NumberStyles.AllowLeadingSign, out var numerator)
-        && TryWhole(below.Trim(), NumberStyles.None, out var denominator)
-        && !denominator.IsZero
-            ? new(Fraction.Of(numerator, denominator), digits: null)
-            : null;
+    private static NumberText? ReadQuotient(string above, string below)
+    {
+        if (TryWhole(above.Trim(), NumberStyles.AllowLeadingSign, out var numerator)
+            && TryWhole(below.Trim(), NumberStyles.None, out var denominator)
+            && !denominator.IsZero)
+        {
+            return new(Fraction.Of(numerator, denominator), digits: null);
+        }
+
+        return null;
+    }
 
     private static NumberText? ReadDecimal(string text, bool percent)
     {

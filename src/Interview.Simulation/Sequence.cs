@@ -14,7 +14,8 @@ public readonly struct Sequence<T> : IEquatable<Sequence<T>>, IReadOnlyList<T>
 
     private Sequence(ImmutableArray<T> items, int count)
     {
-        (_items, Count) = (items, count);
+        _items = items;
+        Count = count;
     }
 
     /// <summary>The items as an array, which is never <c>default</c>.</summary>

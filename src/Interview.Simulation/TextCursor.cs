@@ -29,7 +29,11 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
     public bool TryTake(char character)
     {
         var isNext = !IsAtEnd && Next == character;
-        Position += isNext ? 1 : 0;
+        if (isNext)
+        {
+            Position++;
+        }
+
         return isNext;
     }
 
@@ -37,7 +41,11 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
     public bool TryTake(string expected)
     {
         var isNext = text.AsSpan(Position).StartsWith(expected, StringComparison.Ordinal);
-        Position += isNext ? expected.Length : 0;
+        if (isNext)
+        {
+            Position += expected.Length;
+        }
+
         return isNext;
     }
 
@@ -62,7 +70,12 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
     {
         SkipBlanks();
         var word = TakeWhile(character => !char.IsWhiteSpace(character) && character != ';');
-        return word.Length > 0 ? word : throw Fault(expected);
+        if (word.Length == 0)
+        {
+            throw Fault(expected);
+        }
+
+        return word;
     }
 
     /// <summary>Reads an integer.</summary>
@@ -73,9 +86,12 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
         TryTake('-');
         TakeWhile(char.IsAsciiDigit);
         var digits = text.AsSpan(from, Position - from);
-        return long.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var whole)
-            ? whole
-            : throw FaultAt(from, expected);
+        if (!long.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var whole))
+        {
+            throw FaultAt(from, expected);
+        }
+
+        return whole;
     }
 
     /// <summary>Creates an exception that says what was expected at the current position.</summary>
@@ -93,10 +109,13 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
     private string FormatPosition(int position)
     {
         var before = text.AsSpan(0, Math.Min(position, text.Length));
-        return line is null && !text.Contains('\n', StringComparison.Ordinal)
-            ? string.Create(CultureInfo.InvariantCulture, $"Character {before.Length + 1}")
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"Line {(line ?? 1) + before.Count('\n')}, column {before.Length - before.LastIndexOf('\n')}");
+        if (line is null && !text.Contains('\n', StringComparison.Ordinal))
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"Character {before.Length + 1}");
+        }
+
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Line {(line ?? 1) + before.Count('\n')}, column {before.Length - before.LastIndexOf('\n')}");
     }
 }

@@ -43,10 +43,13 @@ internal static class SiteSettings
             word.StartsWith("--", StringComparison.Ordinal) && !word.Contains(':', StringComparison.Ordinal));
         try
         {
-            return stray is null
-                ? AppLauncher.CreateBuilder([.. words], AddDefaults).Configuration.GetDatabaseOptions()
-                : throw new SettingException(
+            if (stray is not null)
+            {
+                throw new SettingException(
                     $"\"{stray}\" isn't a database setting. Write settings as --Database:Provider PostgreSQL.");
+            }
+
+            return AppLauncher.CreateBuilder([.. words], AddDefaults).Configuration.GetDatabaseOptions();
         }
         catch (Exception failure) when (StartupFailure.Explain(failure) is { } line)
         {

@@ -22,7 +22,8 @@ internal static class AskCommand
 
         int Run(QuestionBank bank, ParseResult arguments)
         {
-            var (console, path) = (arguments.InvocationConfiguration, arguments.GetRequiredValue(file));
+            var console = arguments.InvocationConfiguration;
+            var path = arguments.GetRequiredValue(file);
             try
             {
                 var results = SavedTable.Read(path, console.Error, "mock", "question", "expected")

@@ -48,8 +48,10 @@ internal sealed class JudgeCommand(Defaults defaults)
 
     private int Run(ParseResult arguments)
     {
-        var (console, asJson) = (arguments.InvocationConfiguration, arguments.GetValue(_json));
-        var (first, second) = (arguments.GetValue(_exercise), arguments.GetValue(_file));
+        var console = arguments.InvocationConfiguration;
+        var asJson = arguments.GetValue(_json);
+        var first = arguments.GetValue(_exercise);
+        var second = arguments.GetValue(_file);
         var text = new JudgmentText(console.Output, second ?? first ?? "");
         try
         {

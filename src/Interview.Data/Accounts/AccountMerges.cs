@@ -15,7 +15,9 @@ public sealed class AccountMerges
 
     internal AccountMerges(ITransactionRunner transactions, SignIns signIns, TimeProvider time)
     {
-        (_transactions, _signIns, _time) = (transactions, signIns, time);
+        _transactions = transactions;
+        _signIns = signIns;
+        _time = time;
     }
 
     /// <summary>
@@ -29,7 +31,8 @@ public sealed class AccountMerges
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            var (to, from) = (kept.Account, other.Account);
+            var to = kept.Account;
+            var from = other.Account;
             foreach (var account in new[] { to, from }.Order())
             {
                 await db.LockUser(account);
@@ -59,7 +62,8 @@ public sealed class AccountMerges
     /// <summary>Moves the rows of the account being merged away, then deletes it.</summary>
     private static async Task MoveRowsAndDelete(InterviewDb db, Account other, Account kept)
     {
-        var (from, to) = (other.Id, kept.Id);
+        var from = other.Id;
+        var to = kept.Id;
         var withoutApp = InheritsAuthenticator(other, kept) ? to : from;
         await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == withoutApp).ExecuteDeleteAsync();
         await db.SignIns.Where(row => row.AccountId == from || row.AccountId == to).ExecuteDeleteAsync();

@@ -19,7 +19,8 @@ public sealed class UsedCodes
 
     internal UsedCodes(ITransactionRunner transactions, TimeProvider time)
     {
-        (_transactions, _time) = (transactions, time);
+        _transactions = transactions;
+        _time = time;
     }
 
     /// <summary>Marks a valid code as used. Only one of several concurrent calls succeeds.</summary>
@@ -39,7 +40,8 @@ public sealed class UsedCodes
         // Stored as a number, so 012345 and 12345 are the same code.
         var code = number.ToString(CultureInfo.InvariantCulture);
         var now = _time.GetNow();
-        var (at, oldest) = (FormatUnixSeconds(now), FormatUnixSeconds(now - Retention));
+        var at = FormatUnixSeconds(now);
+        var oldest = FormatUnixSeconds(now - Retention);
         await db.Database.ExecuteSqlAsync(
             $"DELETE FROM account_tokens WHERE user_id = {account} AND name = {Name} AND value <= {oldest}");
         var added = await db.Database.ExecuteSqlAsync(

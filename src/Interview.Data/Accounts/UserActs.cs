@@ -17,7 +17,8 @@ public sealed class UserActs
 
     internal UserActs(ITransactionRunner transactions, TimeProvider time)
     {
-        (_transactions, _time) = (transactions, time);
+        _transactions = transactions;
+        _time = time;
     }
 
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
@@ -27,7 +28,8 @@ public sealed class UserActs
     public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => _transactions.Run(
         async db =>
         {
-            var (now, normalized) = (_time.GetNow(), UserDirectory.NormalizeEmail(email));
+            var now = _time.GetNow();
+            var normalized = UserDirectory.NormalizeEmail(email);
             if (await db.Accounts.AnyAsync(account => account.NormalizedEmail == normalized))
             {
                 return (Guid?)null;

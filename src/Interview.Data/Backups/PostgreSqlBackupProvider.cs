@@ -100,8 +100,11 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
             .TakeWhile(line => line != @"\.")
             .Select(line => line.Split('\t')[0])
             .ToList();
-        return rows.Count > 0
-            ? rows
-            : throw new DatabaseUnavailableException($"'{copy}' isn't a backup of this app.");
+        if (rows.Count == 0)
+        {
+            throw new DatabaseUnavailableException($"'{copy}' isn't a backup of this app.");
+        }
+
+        return rows;
     }
 }

@@ -22,7 +22,9 @@ public sealed class CodeAttempts
 
     internal CodeAttempts(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Saves judged code as an answer.</summary>

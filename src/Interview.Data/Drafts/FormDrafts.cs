@@ -29,7 +29,9 @@ public sealed class FormDrafts
 
     internal FormDrafts(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Returns a user's draft of a form, or an empty draft if there's none.</summary>

@@ -32,7 +32,9 @@ public sealed class EmailQueue
         TimeProvider time,
         IDataProtectionProvider protection)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
         _protector = protection.CreateProtector("emails");
     }
 

@@ -12,7 +12,8 @@ public sealed class FirstRuns
 
     internal FirstRuns(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_contexts, _time) = (contexts, time);
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Returns each user's per-question scores from their first run of the quiz's current version.</summary>

@@ -29,7 +29,11 @@ public sealed class CodingRounds
         IQuestionSource bank,
         IDbContextFactory<InterviewDb> contexts)
     {
-        (_sessions, _attempts, _queue, _bank, _contexts) = (sessions, attempts, queue, bank, contexts);
+        _sessions = sessions;
+        _attempts = attempts;
+        _queue = queue;
+        _bank = bank;
+        _contexts = contexts;
     }
 
     /// <summary>

@@ -15,17 +15,22 @@ internal static class MockDocumentStore
 
     /// <summary>Returns a document's latest text as a version that ends now, or null if none was saved.</summary>
     public static async Task<MockVersionRow?> FindLatest(
-        InterviewDb db, Guid id, MockDocument document, DateTimeOffset now) =>
-        await Query(db, id, document).SingleOrDefaultAsync() is { } row
-            ? new()
-            {
-                SessionId = id,
-                Paper = document,
-                Number = row.Number,
-                Text = row.LateText ?? row.Text,
-                Until = now,
-            }
-            : null;
+        InterviewDb db, Guid id, MockDocument document, DateTimeOffset now)
+    {
+        if (await Query(db, id, document).SingleOrDefaultAsync() is not { } row)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            SessionId = id,
+            Paper = document,
+            Number = row.Number,
+            Text = row.LateText ?? row.Text,
+            Until = now,
+        };
+    }
 
     /// <summary>Saves a document. The caller must hold the round's lock.</summary>
     public static async Task Save(

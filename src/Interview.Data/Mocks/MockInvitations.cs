@@ -67,9 +67,12 @@ public sealed class MockInvitations
     public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is { } invited
-            ? await CandidateMocks.FindHost(db, invited, cancel)
-            : null;
+        if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
+        {
+            return null;
+        }
+
+        return await CandidateMocks.FindHost(db, invited, cancel);
     }
 
     /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>

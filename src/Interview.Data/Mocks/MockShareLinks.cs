@@ -38,10 +38,13 @@ public sealed class MockShareLinks
     public async Task<MockSession?> FindShared(string shareKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
+        if (await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
             is { CandidateId: { } candidate } row
-            && await MockSessionStore.Load(db, candidate, row.Id, cancel) is { ShowsReport: true } session
-            ? session
-            : null;
+            && await MockSessionStore.Load(db, candidate, row.Id, cancel) is { ShowsReport: true } session)
+        {
+            return session;
+        }
+
+        return null;
     }
 }

@@ -19,7 +19,8 @@ public sealed class Announcements
 
     internal Announcements(ITransactionRunner transactions, TimeProvider time)
     {
-        (_transactions, _time) = (transactions, time);
+        _transactions = transactions;
+        _time = time;
     }
 
     /// <summary>Replaces the announcement.</summary>

@@ -11,14 +11,16 @@ public sealed class OperatingData
 
     internal OperatingData(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_contexts, _time) = (contexts, time);
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Computes the current database statistics.</summary>
     public async Task<DatabaseStatistics> Read(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
-        var (hour, day) = (now.AddHours(-1), now.AddDays(-1));
+        var hour = now.AddHours(-1);
+        var day = now.AddDays(-1);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var migrations = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
         var accounts = await db.Accounts.CountAsync(cancel);

@@ -27,7 +27,10 @@ public sealed class SiteStates
     internal SiteStates(
         ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, SignIns signIns, TimeProvider time)
     {
-        (_transactions, _contexts, _signIns, _time) = (transactions, contexts, signIns, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _signIns = signIns;
+        _time = time;
     }
 
     /// <summary>Reads the current site state.</summary>
@@ -37,7 +40,8 @@ public sealed class SiteStates
         var before = _time.GetNow();
         var now = await db.GetServerTime(cancel) ?? before;
         var after = _time.GetUtcNow();
-        var (oldest, lateCutoff) = (now - NodeRetention, after - WebhookIsLateAfter);
+        var oldest = now - NodeRetention;
+        var lateCutoff = after - WebhookIsLateAfter;
         var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
         return new SiteState
         {
@@ -81,7 +85,8 @@ public sealed class SiteStates
         _transactions.Run(async db =>
         {
             var now = await db.GetServerTime(CancellationToken.None) ?? _time.GetNow();
-            var (oldest, missed) = (now - NodeRetention, now - (2 * ReportInterval));
+            var oldest = now - NodeRetention;
+            var missed = now - (2 * ReportInterval);
             await db.Nodes
                 .Where(row => row.Id == node || row.SeenAt <= oldest || (row.Name == name && row.SeenAt <= missed))
                 .ExecuteDeleteAsync();

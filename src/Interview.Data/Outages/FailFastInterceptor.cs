@@ -10,10 +10,15 @@ internal sealed class FailFastInterceptor(DatabaseStatus status) : DbConnectionI
     /// <inheritdoc/>
     /// <remarks>It throws what a real timeout would, so callers handle both the same way.</remarks>
     public override InterceptionResult ConnectionOpening(
-        DbConnection connection, ConnectionEventData eventData, InterceptionResult result) =>
-        status.Failure is { } failure
-            ? throw new NpgsqlException("The database is unreachable.", new TimeoutException(failure))
-            : result;
+        DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
+    {
+        if (status.Failure is { } failure)
+        {
+            throw new NpgsqlException("The database is unreachable.", new TimeoutException(failure));
+        }
+
+        return result;
+    }
 
     /// <inheritdoc/>
     public override ValueTask<InterceptionResult> ConnectionOpeningAsync(

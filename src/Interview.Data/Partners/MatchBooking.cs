@@ -38,13 +38,17 @@ internal static class MatchBooking
     public static void ProposeTime(MatchContext work, MatchRow match, Slot slot, Guid? wantedBy, bool isEmailed)
     {
         var isNow = match.Kind == MatchOrigin.Now;
-        (match.State, match.StartsAt, match.Minutes) = (MatchState.Proposed, slot.Start, slot.Minutes);
+        match.State = MatchState.Proposed;
+        match.StartsAt = slot.Start;
+        match.Minutes = slot.Minutes;
         match.AnswerBy = isNow
             ? work.Now + QueueMatching.AcceptTimeout
             : Deadlines.AnswerBy(work.Now, slot.Start, isEmailed);
         foreach (var seat in match.Seats)
         {
-            (seat.HasAgreed, seat.RemindAt, seat.IsReminded) = (seat.UserId == wantedBy, null, false);
+            seat.HasAgreed = seat.UserId == wantedBy;
+            seat.RemindAt = null;
+            seat.IsReminded = false;
             seat.News = seat.HasAgreed || isNow ? null : MatchEmailKind.Proposed;
         }
     }
@@ -55,13 +59,18 @@ internal static class MatchBooking
     public static async Task Accept(MatchContext work, MatchSeatRow seat, IReadOnlyList<string> designs)
     {
         var match = seat.Match;
-        (seat.HasAgreed, seat.News) = (true, null);
+        seat.HasAgreed = true;
+        seat.News = null;
         if (seat.Other is not { HasAgreed: true } other)
         {
             return;
         }
 
-        match.StartsAt = match.Kind == MatchOrigin.Now ? work.Now : match.StartsAt;
+        if (match.Kind == MatchOrigin.Now)
+        {
+            match.StartsAt = work.Now;
+        }
+
         if (await work.FindPair(seat) is not var (own, partner)
             || !PartnerFit.MayMeet(own.Seeker, partner.Seeker) || !CanAccept(own, match) || !CanAccept(partner, match))
         {
@@ -71,7 +80,8 @@ internal static class MatchBooking
 
         match.State = MatchState.Agreed;
         seat.News = other.News = match.Kind == MatchOrigin.Now ? null : MatchEmailKind.Agreed;
-        var (mine, theirs) = (await LoadExperience(work.Db, own), await LoadExperience(work.Db, partner));
+        var mine = await LoadExperience(work.Db, own);
+        var theirs = await LoadExperience(work.Db, partner);
         seat.Mock = seat.Answers
             ? TurnOrder.ChooseTask(mine, theirs, designs, other.Answers ? theirs.Wish : null)
             : null;
@@ -88,17 +98,24 @@ internal static class MatchBooking
     {
         var isCalledOff = state == MatchState.Canceled || match is { State: MatchState.Proposed, WasAgreed: true };
         var wasBooked = match.State == MatchState.Agreed || match.WasAgreed;
-        (match.State, match.EndedAt, match.Link, match.WaitsSince) = (state, work.Now, null, null);
+        match.State = state;
+        match.EndedAt = work.Now;
+        match.Link = null;
+        match.WaitsSince = null;
         foreach (var seat in match.Seats)
         {
-            (seat.HasEnded, seat.RemindAt) = (seat == by, null);
+            seat.HasEnded = seat == by;
+            seat.RemindAt = null;
             seat.IsUnaware = isCalledOff && seat != by && match.Kind != MatchOrigin.Now;
             seat.News = seat.IsUnaware ? MatchEmailKind.Canceled : null;
             var partners = work.Db.Partners.AsTracking();
             if (wasBooked && await partners.SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
             {
                 own.IsLooking |= seat.WasLooking && seat != by && seat.IsKept != false && !match.HaveMet;
-                own.WaitsSince = match.HaveMet && !own.IsLooking ? null : own.WaitsSince;
+                if (match.HaveMet && !own.IsLooking)
+                {
+                    own.WaitsSince = null;
+                }
             }
         }
     }
@@ -120,14 +137,19 @@ internal static class MatchBooking
     /// <summary>Stops a user's search, withdraws their other proposals, and schedules a confirmation request.</summary>
     private static async Task Book(MatchContext work, PartnerUser person, MatchSeatRow seat)
     {
-        var (match, record) = (seat.Match, person.Reliability);
+        var match = seat.Match;
+        var record = person.Reliability;
         var usual = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
         var early = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: record.Misses > 0);
         DateTimeOffset?[] reminders = [early, usual, match.StartsAt - Deadlines.ToCancel];
         seat.RemindAt = reminders.FirstOrDefault(time => time > work.Now);
         seat.MustConfirm = record.MustConfirm && seat.RemindAt is not null;
         person.Row.IsLooking &= match.Kind == MatchOrigin.Now;
-        person.Row.InLineUntil = match.Kind == MatchOrigin.Now ? work.Now : person.Row.InLineUntil;
+        if (match.Kind == MatchOrigin.Now)
+        {
+            person.Row.InLineUntil = work.Now;
+        }
+
         foreach (var other in person.Seats.Where(row => row.Match.State == MatchState.Proposed))
         {
             if (other.Match.Slot.Period.Overlaps(match.Slot.Period)

@@ -41,8 +41,13 @@ internal sealed class MatchContext(
         FindPair(seat.UserId, seat.Other?.UserId);
 
     /// <summary>Returns two users in the given order, or null if either has no profile.</summary>
-    public async Task<(PartnerUser Own, PartnerUser Other)?> FindPair(Guid own, Guid? other) =>
-        await People.Read(row => row.UserId == own || row.UserId == other) is [var first, var two]
-            ? first.Id == own ? (first, two) : (two, first)
-            : null;
+    public async Task<(PartnerUser Own, PartnerUser Other)?> FindPair(Guid own, Guid? other)
+    {
+        if (await People.Read(row => row.UserId == own || row.UserId == other) is not [var first, var two])
+        {
+            return null;
+        }
+
+        return first.Id == own ? (first, two) : (two, first);
+    }
 }

@@ -61,7 +61,8 @@ public sealed class MatchFeedback
     {
         if (seat.FeedbackDueAt is not null)
         {
-            (seat.FeedbackDueAt, seat.FeedbackShownAt) = (null, now);
+            seat.FeedbackDueAt = null;
+            seat.FeedbackShownAt = now;
         }
     }
 }

@@ -30,7 +30,9 @@ public sealed class MatchRooms
                 return null;
             }
 
-            (seat.ArrivedAt, seat.RemindAt, seat.Note) = (seat.ArrivedAt ?? work.Now, null, null);
+            seat.ArrivedAt = seat.ArrivedAt ?? work.Now;
+            seat.RemindAt = null;
+            seat.Note = null;
             await RecordPresence(work, seat, isEntering: true);
             return (await MatchRounds.FindCurrent(work.Db, seat.Match))?.Id;
         }, cancel);
@@ -68,8 +70,10 @@ public sealed class MatchRooms
             {
                 await MatchRounds.ConvertToSolo(work, seat.Match, stays: null);
                 await MatchBooking.End(work, seat.Match, MatchState.Canceled, by: seat.Other);
-                (seat.IsUnaware, seat.News) = (false, null);
-                (seat.Other!.IsUnaware, seat.Other.News) = (true, MatchEmailKind.Canceled);
+                seat.IsUnaware = false;
+                seat.News = null;
+                seat.Other!.IsUnaware = true;
+                seat.Other.News = MatchEmailKind.Canceled;
             }
 
             return MatchOutcome.Succeeded;
@@ -90,7 +94,8 @@ public sealed class MatchRooms
 
     internal static async Task Leave(MatchContext work, MatchSeatRow seat, bool canMiss)
     {
-        var (match, now) = (seat.Match, work.Now);
+        var match = seat.Match;
+        var now = work.Now;
         if (match.State == MatchState.Proposed)
         {
             await MatchBooking.End(work, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
@@ -118,7 +123,8 @@ public sealed class MatchRooms
     /// <summary>Records that a user is in the room. The round length is fixed once both are.</summary>
     private static async Task RecordPresence(MatchContext work, MatchSeatRow seat, bool isEntering)
     {
-        var (match, isMeeting) = (seat.Match, IsPresent(seat.Other, work.Now));
+        var match = seat.Match;
+        var isMeeting = IsPresent(seat.Other, work.Now);
         seat.SeenAt = work.Now;
         if (!match.HasBegun && (isEntering || isMeeting))
         {
@@ -129,7 +135,8 @@ public sealed class MatchRooms
 
     private static async Task CheckPartnerPresence(MatchContext work, MatchSeatRow seat)
     {
-        var (match, isHere) = (seat.Match, IsPresent(seat.Other, work.Now));
+        var match = seat.Match;
+        var isHere = IsPresent(seat.Other, work.Now);
         if (isHere && match.WaitsSince is null)
         {
             return;

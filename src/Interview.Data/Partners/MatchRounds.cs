@@ -61,7 +61,9 @@ internal static class MatchRounds
         }
 
         await db.SaveChangesAsync();
-        var (user, own, other) = (seat.UserId, seat.RoundId, seat.Other?.RoundId);
+        var user = seat.UserId;
+        var own = seat.RoundId;
+        var other = seat.Other?.RoundId;
         await db.MockSessions.Where(row => row.Id == own).ExecuteUpdateAsync(rows =>
             rows.SetProperty(row => row.CandidateId, user).SetProperty(row => row.Minutes, minutes));
         await db.MockSessions.Where(row => row.Id == other).ExecuteUpdateAsync(rows =>

@@ -48,7 +48,8 @@ internal static class MatchTimeouts
         else if (match.Seats.Find(seat => HasLapsed(seat, now)) is { } silent)
         {
             await MatchBooking.End(work, match, MatchState.Canceled, by: silent);
-            (silent.IsUnaware, silent.News) = (true, MatchEmailKind.Canceled);
+            silent.IsUnaware = true;
+            silent.News = MatchEmailKind.Canceled;
         }
         else
         {

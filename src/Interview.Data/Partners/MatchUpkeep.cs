@@ -110,13 +110,16 @@ public sealed class MatchUpkeep
             where account.Id == user && account.EmailConfirmed && account.BlockedAt == null
             join partner in work.Db.Partners on account.Id equals partner.UserId
             select new { account.Email, partner.TimeZone }).SingleOrDefaultAsync();
-        return recipient?.Email is null
-            ? null
-            : new MatchNotification(user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, work.Now))
-            {
-                PartnerLevel = seat.Other?.Level ?? seat.Level,
-                MustConfirm = seat.MustConfirm,
-            };
+        if (recipient?.Email is null)
+        {
+            return null;
+        }
+
+        return new MatchNotification(user, recipient.Email, recipient.TimeZone, news, MatchSummary.Of(seat, work.Now))
+        {
+            PartnerLevel = seat.Other?.Level ?? seat.Level,
+            MustConfirm = seat.MustConfirm,
+        };
     }
 
     private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool IsMore)> LoadDueWork(MatchContext work)

@@ -10,7 +10,8 @@ internal static class MatchViewBuilder
 
     public static async Task<MatchView> Build(MatchContext work, MatchSeatRow seat)
     {
-        var (match, both) = (seat.Match, await work.FindPair(seat));
+        var match = seat.Match;
+        var both = await work.FindPair(seat);
         var partner = both is var (own, other)
             ? PartnerCard.Of(other, own) with
             {

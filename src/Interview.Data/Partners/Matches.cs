@@ -54,12 +54,17 @@ public sealed class Matches
         {
             if (seat.Match.State == MatchState.Proposed)
             {
-                seat.Match.Minutes = isShort && seat.Match.Kind == MatchOrigin.Now ? Slot.Short : seat.Match.Minutes;
+                if (isShort && seat.Match.Kind == MatchOrigin.Now)
+                {
+                    seat.Match.Minutes = Slot.Short;
+                }
+
                 await MatchBooking.Accept(work, seat, designs);
             }
             else if (work.Now >= seat.RemindAt)
             {
-                (seat.RemindAt, seat.News) = (null, null);
+                seat.RemindAt = null;
+                seat.News = null;
             }
 
             return seat.Match.EndedAt is null ? MatchOutcome.Succeeded : MatchOutcome.Ended;

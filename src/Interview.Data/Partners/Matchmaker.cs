@@ -72,7 +72,9 @@ public sealed class Matchmaker
             await MatchBooking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
         }
 
-        (own.Row.IsLooking, own.Row.WaitsSince, own.Row.ActiveUntil) = (false, null, work.Now);
+        own.Row.IsLooking = false;
+        own.Row.WaitsSince = null;
+        own.Row.ActiveUntil = work.Now;
     }
 
     /// <summary>Pairs waiting users, and invites partners for the rest. Safe to run on several nodes at once.</summary>
@@ -97,7 +99,8 @@ public sealed class Matchmaker
 
     private static async Task<(IReadOnlyList<Offer> Pairs, IReadOnlyList<Offer> Questions)> Search(MatchContext work)
     {
-        var (people, now) = (await work.People.ListActive(), work.Now);
+        var people = await work.People.ListActive();
+        var now = work.Now;
         var pairs = Pairing.Pair([.. people.Where(user => user.IsWaiting).Select(user => user.Seeker)], now);
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
         var rest = people.FindAll(user => !paired.Contains(user.Id));

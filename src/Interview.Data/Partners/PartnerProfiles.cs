@@ -50,8 +50,12 @@ public sealed class PartnerProfiles
             var row = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(partnerRow => partnerRow.UserId == user)
                 ?? work.Db.Partners
                     .Add(new() { UserId = user, Name = "", CalendarKey = MockSessions.CreateKey() }).Entity;
-            (row.Name, row.Level, row.Languages) = (profile.Name, profile.Level, profile.Languages);
-            (row.Turns, row.Wish, row.TakesQuestions) = (profile.Turns, profile.Wish, profile.TakesQuestions);
+            row.Name = profile.Name;
+            row.Level = profile.Level;
+            row.Languages = profile.Languages;
+            row.Turns = profile.Turns;
+            row.Wish = profile.Wish;
+            row.TakesQuestions = profile.TakesQuestions;
             row.IsAdult = profile.IsAdult;
             return null;
         }, cancel);
@@ -76,7 +80,11 @@ public sealed class PartnerProfiles
             row.Hours =
                 string.Join(' ', coming.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal));
             row.TimeZone = zone;
-            row.ActiveUntil = row.IsLooking ? work.Now + Matchmaker.ActiveDuration : row.ActiveUntil;
+            if (row.IsLooking)
+            {
+                row.ActiveUntil = work.Now + Matchmaker.ActiveDuration;
+            }
+
             var free = FreeTime.Of(coming, timeZone);
             foreach (var seat in own.Seats.Where(
                 seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period)))

@@ -28,7 +28,10 @@ public sealed class PartnerReports
                 return refusal;
             }
 
-            (seat.Report, seat.ReportText, seat.IsReportUnread, seat.IsNeverAgain) = (reason, text, true, true);
+            seat.Report = reason;
+            seat.ReportText = text;
+            seat.IsReportUnread = true;
+            seat.IsNeverAgain = true;
 
             // Pending feedback is never shown. Deleting it would reveal the report in the partner's data export.
             seat.FeedbackDueAt = null;

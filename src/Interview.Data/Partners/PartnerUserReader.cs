@@ -92,10 +92,13 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     {
         var (circles, access) = PartnerPools.GetForAccount(options.Scope, account, teams);
         var reporters = seats.Select(seat => seat.Other).Where(other => other is { IsReportUnread: true });
-        access = access != PartnerAccess.Open ? access
-            : options.Scope == PartnerScope.Everyone && !row.IsAdult ? PartnerAccess.NoProfile
-            : reporters.DistinctBy(other => other!.UserId).Count() >= ReportsToPause ? PartnerAccess.Paused
-            : access;
+        if (access == PartnerAccess.Open)
+        {
+            access = options.Scope == PartnerScope.Everyone && !row.IsAdult ? PartnerAccess.NoProfile
+                : reporters.DistinctBy(other => other!.UserId).Count() >= ReportsToPause ? PartnerAccess.Paused
+                : access;
+        }
+
         var zone = TimeZones.Find(row.TimeZone) ?? TimeZoneInfo.Utc;
         var taken = seats.Where(BlocksTime).Select(GetBusyPeriod).Where(period => period.End > now).ToImmutableArray();
         var free = FreeTime.Of(MarkedHours.Parse(row.Hours.Split(' ')), zone).Without(taken);

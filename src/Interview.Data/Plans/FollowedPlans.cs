@@ -22,7 +22,9 @@ public sealed class FollowedPlans
 
     internal FollowedPlans(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Returns a learner's current or stopped plan, or null if they've never had one.</summary>

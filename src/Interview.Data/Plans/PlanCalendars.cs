@@ -13,7 +13,8 @@ public sealed class PlanCalendars
 
     internal PlanCalendars(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
     {
-        (_transactions, _contexts) = (transactions, contexts);
+        _transactions = transactions;
+        _contexts = contexts;
     }
 
     /// <summary>Returns a learner's calendar key, or null if they've never started a plan.</summary>

@@ -40,23 +40,31 @@ public sealed class LearnerDays
     /// <summary>
     /// Parses the stored history: one line per time zone change, with its time in milliseconds and the zone.
     /// </summary>
-    internal static LearnerDays Parse(string? history) =>
-        history is null
-            ? Unknown
-            : new LearnerDays([.. history.Split('\n').Select(ParseZoneChange).Where(stay => stay.Zone is not null)])
-            {
-                Source = history,
-                LatestZone = history[(history.LastIndexOf(' ') + 1)..],
-            };
+    internal static LearnerDays Parse(string? history)
+    {
+        if (history is null)
+        {
+            return Unknown;
+        }
+
+        return new LearnerDays([.. history.Split('\n').Select(ParseZoneChange).Where(stay => stay.Zone is not null)])
+        {
+            Source = history,
+            LatestZone = history[(history.LastIndexOf(' ') + 1)..],
+        };
+    }
 
     /// <summary>Returns the history with the learner's current time zone added, or null if nothing changed.</summary>
     internal static string? AppendZoneChange(string? history, string zone, DateTimeOffset now)
     {
         var changes = history?.Split('\n') ?? [];
-        return changes is [.., var last] && last.EndsWith($" {zone}", StringComparison.Ordinal)
-            ? null
-            : string.Join('\n', changes.TakeLast(MaxZoneChanges - 1).Append(string.Create(
-                CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}")));
+        if (changes is [.., var last] && last.EndsWith($" {zone}", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return string.Join('\n', changes.TakeLast(MaxZoneChanges - 1).Append(string.Create(
+            CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}")));
     }
 
     /// <summary>Converts a moment to a clock on which the learner's days start at midnight.</summary>

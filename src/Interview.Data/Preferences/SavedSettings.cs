@@ -16,7 +16,8 @@ public sealed class SavedSettings
 
     internal SavedSettings(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
     {
-        (_transactions, _contexts) = (transactions, contexts);
+        _transactions = transactions;
+        _contexts = contexts;
     }
 
     /// <summary>Returns a learner's settings, or the defaults if they haven't saved any.</summary>

@@ -19,7 +19,9 @@ public sealed class ProblemReports
 
     internal ProblemReports(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>

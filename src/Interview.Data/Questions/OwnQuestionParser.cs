@@ -28,7 +28,11 @@ internal sealed class OwnQuestionParser(IQuestionSource bank) : IDisposable
             }
 
             // A drill's scenario link is known to work. Other links are validated only for bank questions.
-            question = isDrill ? question : question with { Scenario = null, Check = null };
+            if (!isDrill)
+            {
+                question = question with { Scenario = null, Check = null };
+            }
+
             var size = question.Family?.Combinations ?? 1;
             _cache.Set(question.ContentHash, question, new MemoryCacheEntryOptions { Size = size });
             return new QuestionParseResult(question) { Variant = variant };

@@ -29,7 +29,9 @@ public sealed class OwnQuestions : IDisposable
         IQuestionSource bank,
         TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
         _parser = new OwnQuestionParser(bank);
     }
 
@@ -131,7 +133,8 @@ public sealed class OwnQuestions : IDisposable
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<OwnQuestionOutcome> Update(Guid user, Question question, CancellationToken cancel = default)
     {
-        var (key, now) = (ParseKey(question.Id), _time.GetNow());
+        var key = ParseKey(question.Id);
+        var now = _time.GetNow();
         var updated = await _transactions.Run(db => QueryByOwner(db, user)
             .Where(row => row.Id == key)
             .ExecuteUpdateAsync(row => row

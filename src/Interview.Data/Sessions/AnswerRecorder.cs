@@ -71,13 +71,19 @@ internal sealed class AnswerRecorder(
         SessionItemRow item,
         Question question,
         string response,
-        DateTimeOffset now) => question is CodeQuestion
-        ? CreateAttempt(submission, session, item, response, score: 0, now) with
+        DateTimeOffset now)
+    {
+        if (question is CodeQuestion)
         {
-            Verdict = StoredVerdicts.Pending,
-            MovesSchedule = false,
+            return CreateAttempt(submission, session, item, response, score: 0, now) with
+            {
+                Verdict = StoredVerdicts.Pending,
+                MovesSchedule = false,
+            };
         }
-        : CreateAttempt(submission, session, item, response, question.Mark(response).Score, now);
+
+        return CreateAttempt(submission, session, item, response, question.Mark(response).Score, now);
+    }
 
     private static GradedAnswer Grade(ItemSnapshot snapshot, Submission submission)
     {

@@ -26,7 +26,9 @@ public sealed class PracticeSessions
     internal PracticeSessions(
         ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Starts a session with its first question.</summary>

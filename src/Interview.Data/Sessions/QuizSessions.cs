@@ -148,7 +148,12 @@ public sealed class QuizSessions
                 AND (deadline IS NULL OR deadline > {db.ToColumnValue(_time.GetNow())})
                 AND EXISTS (SELECT 1 FROM session_items WHERE session_id = {session} AND place = {index})
             """);
-        return updated == 1 ? SessionOutcome.Succeeded : await db.ExplainRefusal(user, session, _time.GetNow());
+        if (updated == 1)
+        {
+            return SessionOutcome.Succeeded;
+        }
+
+        return await db.ExplainRefusal(user, session, _time.GetNow());
     }
 
     private async Task<SessionOutcome> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
@@ -159,7 +164,12 @@ public sealed class QuizSessions
                 && item.Place == index
                 && running.Any(row => row.Id == session))
             .ExecuteUpdateAsync(item => item.SetProperty(it => it.IsFlagged, flagged));
-        return updated == 1 ? SessionOutcome.Succeeded : await db.ExplainRefusal(user, session, _time.GetNow());
+        if (updated == 1)
+        {
+            return SessionOutcome.Succeeded;
+        }
+
+        return await db.ExplainRefusal(user, session, _time.GetNow());
     }
 
     private async Task<bool> ClearAnswer(InterviewDb db, Guid user, Guid session, int index)

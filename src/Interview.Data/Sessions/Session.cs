@@ -34,20 +34,38 @@ public sealed record Session(
     public ImmutableArray<SessionItem> Questions => Items.RemoveAll(item => item.IsRetry);
 
     /// <summary>The total number of questions. It never grows, but practice can end early.</summary>
-    public int Length => Wishes is null || FinishedAt is not null || Items[^1].IsRetry
-        ? Questions.Length
-        : Wishes.CountQuestions(
-            Items.Length, Items.DistinctBy(item => item.Question.Id, StringComparer.Ordinal).Count());
+    public int Length
+    {
+        get
+        {
+            if (Wishes is null || FinishedAt is not null || Items[^1].IsRetry)
+            {
+                return Questions.Length;
+            }
+
+            return Wishes.CountQuestions(
+                Items.Length, Items.DistinctBy(item => item.Question.Id, StringComparer.Ordinal).Count());
+        }
+    }
 
     /// <summary>The number of questions that were answered or revealed.</summary>
     public int Answered => Questions.Count(item => item.IsAnswered);
 
     /// <summary>The IDs of the missed questions still to be retried. A quiz has no retries.</summary>
-    public IEnumerable<string> PendingRetries => Wishes is { SkipsRetries: false }
-        ? Items.GroupBy(item => item.Question.Id, StringComparer.Ordinal)
-            .Where(asked => asked.ToList() is [{ WasMissed: true }])
-            .Select(asked => asked.Key)
-        : [];
+    public IEnumerable<string> PendingRetries
+    {
+        get
+        {
+            if (Wishes is not { SkipsRetries: false })
+            {
+                return [];
+            }
+
+            return Items.GroupBy(item => item.Question.Id, StringComparer.Ordinal)
+                .Where(asked => asked.ToList() is [{ WasMissed: true }])
+                .Select(asked => asked.Key);
+        }
+    }
 
     /// <summary>The number of retries, both asked and pending.</summary>
     public int RetryCount => Items.Count(item => item.IsRetry) + PendingRetries.Count();

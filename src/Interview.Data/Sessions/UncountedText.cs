@@ -13,8 +13,13 @@ public sealed record UncountedText(string Text, TimeSpan? Late)
         Of(item.Draft, item.DraftLateSeconds, isAnswered);
 
     /// <summary>Returns a draft as uncounted text, or null if it's blank or counted as the answer.</summary>
-    internal static UncountedText? Of(string? draft, int? lateSeconds, bool isAnswered) =>
-        string.IsNullOrWhiteSpace(draft) || (isAnswered && lateSeconds is null)
-            ? null
-            : new(draft, lateSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null);
+    internal static UncountedText? Of(string? draft, int? lateSeconds, bool isAnswered)
+    {
+        if (string.IsNullOrWhiteSpace(draft) || (isAnswered && lateSeconds is null))
+        {
+            return null;
+        }
+
+        return new(draft, lateSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null);
+    }
 }

@@ -13,7 +13,8 @@ internal sealed partial class DatabaseUpgrade(DatabaseOptions options, TimeProvi
     /// <exception cref="DatabaseUnavailableException">The backup failed; the database is unchanged.</exception>
     public async Task Run(string from, string to, Func<Task> migrate, CancellationToken cancel)
     {
-        var (before, after) = (StripTimestamp(from), StripTimestamp(to));
+        var before = StripTimestamp(from);
+        var after = StripTimestamp(to);
         var backups = new UpgradeBackup(options, before, after, time);
         var backup = await backups.GetOrCreate(cancel);
         await migrate();

@@ -82,7 +82,8 @@ internal static class NumericAnswerRepair
         var found = new List<MisgradedAnswer>();
         await foreach (var row in wrong.AsAsyncEnumerable().WithCancellation(cancel))
         {
-            var (attempt, mode) = (row.Attempt, row.Mode ?? QuizMode.SingleTry);
+            var attempt = row.Attempt;
+            var mode = row.Mode ?? QuizMode.SingleTry;
             if (Regrade(questions[attempt.ContentHash], attempt) is var (response, score)
                 && AnswerRules.ComputeCredit(mode, score, attempt.Try, attempt.Hints) is var credit
                 && credit > attempt.Score)

@@ -18,7 +18,12 @@ internal sealed class TeamAuthorizer(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        return await Authorize(db, user, organization, right, cancel) is { } work ? await read(work) : default;
+        if (await Authorize(db, user, organization, right, cancel) is not { } work)
+        {
+            return default;
+        }
+
+        return await read(work);
     }
 
     /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
@@ -45,12 +50,15 @@ internal sealed class TeamAuthorizer(
         var member = await db.Members
             .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == user, cancel);
         var role = member?.Role ?? await FindKeyRole(db, user, organization, right, cancel);
-        return role is { } known && known.Allows(right)
-            ? new TeamContext(db, user, organization, known, time.GetNow())
+        if (role is { } known && known.Allows(right))
+        {
+            return new TeamContext(db, user, organization, known, time.GetNow())
             {
                 VisibleAssessments = ViewerAccess.GetVisibleIds(member),
-            }
-            : null;
+            };
+        }
+
+        return null;
     }
 
     private static async Task<TeamRole?> FindKeyRole(

@@ -26,7 +26,8 @@ internal static class TeamQueries
     /// <summary>Queries the question sets. Viewers who are restricted to specific assessments see none.</summary>
     public static IQueryable<QuestionSetRow> QuerySets(this TeamContext work)
     {
-        var (organization, seesAll) = (work.Organization, work.VisibleAssessments is null);
+        var organization = work.Organization;
+        var seesAll = work.VisibleAssessments is null;
         return work.Db.QuestionSets.Where(row => seesAll && row.OrganizationId == organization);
     }
 

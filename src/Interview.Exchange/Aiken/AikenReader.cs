@@ -19,7 +19,8 @@ internal sealed partial class AikenReader(ImportCollector collector)
         var lines = new TextLines(text) { IsTrimmed = true };
         for (var place = 0; place < lines.Length; place++)
         {
-            var (number, line) = (place + 1, lines[place]);
+            var number = place + 1;
+            var line = lines[place];
             if (AnswerRegex().Match(line) is { Success: true } answer && IsAnswer(line))
             {
                 var remarks = AikenRemarks.ReadAfter(lines, place);
@@ -68,7 +69,11 @@ internal sealed partial class AikenReader(ImportCollector collector)
             Clear();
         }
 
-        _first = _prompt.Count == 0 ? number : _first;
+        if (_prompt.Count == 0)
+        {
+            _first = number;
+        }
+
         _prompt.Add(line);
         _source.Add(new SourceText(number, line));
     }

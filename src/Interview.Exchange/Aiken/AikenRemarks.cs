@@ -39,11 +39,16 @@ internal static partial class AikenRemarks
     /// <param name="collector">Collects the warnings.</param>
     public static string Explanation(string[] remarks, int first, ImportCollector collector)
     {
-        var (words, isExplaining) = (new List<string>(), false);
+        var words = new List<string>();
+        var isExplaining = false;
         foreach (var (place, line) in remarks.Index().Where(line => line.Item.Length > 0))
         {
             var remark = RemarkRegex().Match(line);
-            isExplaining = remark.Success ? remark.Groups["why"].Success : isExplaining;
+            if (remark.Success)
+            {
+                isExplaining = remark.Groups["why"].Success;
+            }
+
             if (isExplaining)
             {
                 words.Add(line[remark.Length..]);
@@ -69,7 +74,12 @@ internal static partial class AikenRemarks
     {
         var end = lines.FindIndex(start, line => line.Length == 0 || PartRegex().IsMatch(line));
         var next = end < 0 ? lines.Length : Next(lines, end);
-        return next < lines.Length && PartRegex().IsMatch(lines[next]) ? null : end < 0 ? lines.Length : end;
+        if (next < lines.Length && PartRegex().IsMatch(lines[next]))
+        {
+            return null;
+        }
+
+        return end < 0 ? lines.Length : end;
     }
 
     [GeneratedRegex(

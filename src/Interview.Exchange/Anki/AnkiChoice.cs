@@ -26,8 +26,8 @@ internal static partial class AnkiChoice
     {
         var all = fields.ToList();
         var options = all.FindAll(field => OptionRegex().IsMatch(field.Name));
-        var (question, key) =
-            (all.Find(field => Is(field, Question)), all.Find(field => KeyRegex().IsMatch(field.Name)));
+        var question = all.Find(field => Is(field, Question));
+        var key = all.Find(field => KeyRegex().IsMatch(field.Name));
         if (options.Count is < 2 or > MaxOptions || question.Html is null || key.Html is null
             || ParseCorrect(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
         {
@@ -35,7 +35,8 @@ internal static partial class AnkiChoice
         }
 
         // The add-on "Multiple Choice for Anki" has 2 for a single choice.
-        var (title, sort) = (all.Find(field => Is(field, Title)), all.Find(field => Is(field, Sort)));
+        var title = all.Find(field => Is(field, Title));
+        var sort = all.Find(field => Is(field, Sort));
         var others = all.Except([question, key, title, sort, .. options]).Select(field => read(field.Html));
         var parts = options.Select((option, place) => new ItemPart(read(option.Html), right.Contains(place)));
         return item with
@@ -68,7 +69,12 @@ internal static partial class AnkiChoice
         var places = !named.Contains(-1) ? named
             : lettered.All(place => place >= 0 && place < options.Count) ? lettered
             : [];
-        return same < 0 ? places : places.Count == 0 || places.SetEquals([same]) ? [same] : [];
+        if (same < 0)
+        {
+            return places;
+        }
+
+        return places.Count == 0 || places.SetEquals([same]) ? [same] : [];
     }
 
     [GeneratedRegex(

@@ -80,8 +80,15 @@ internal sealed class AnkiPackage
         return unpacked;
     }
 
-    private Dictionary<string, string> ReadNumbers() =>
-        ReadEntry(Media) is not { Length: > 0 } list ? [] : _isPacked ? ParseProtobuf(list) : ParseJson(list);
+    private Dictionary<string, string> ReadNumbers()
+    {
+        if (ReadEntry(Media) is not { Length: > 0 } list)
+        {
+            return [];
+        }
+
+        return _isPacked ? ParseProtobuf(list) : ParseJson(list);
+    }
 
     private static Dictionary<string, string> ParseProtobuf(byte[] list)
     {

@@ -67,19 +67,34 @@ internal sealed partial class AnkiSettings
     }
 
     /// <summary>Returns the zero-based index of a column, such as tags, or a negative number if absent.</summary>
-    public int Column(string name) =>
-        int.TryParse(this[$"{name} column"], CultureInfo.InvariantCulture, out var column)
-            ? column - 1
-            : Array.FindIndex(
-                _values.GetValueOrDefault("columns", "").Split(Separator ?? '\t'),
-                label => label.Trim().Equals(name, StringComparison.OrdinalIgnoreCase));
+    public int Column(string name)
+    {
+        if (int.TryParse(this[$"{name} column"], CultureInfo.InvariantCulture, out var column))
+        {
+            return column - 1;
+        }
 
-    private char? GetDeclaredSeparator() =>
-        Separators.TryGetValue(this["separator"], out var named) ? named
-        : _values.GetValueOrDefault("separator", "") is [var first, ..] value
+        return Array.FindIndex(
+            _values.GetValueOrDefault("columns", "").Split(Separator ?? '\t'),
+            label => label.Trim().Equals(name, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private char? GetDeclaredSeparator()
+    {
+        if (Separators.TryGetValue(this["separator"], out var named))
+        {
+            return named;
+        }
+
+        if (_values.GetValueOrDefault("separator", "") is [var first, ..] value
             && value.TrimStart(' ').FirstOrDefault(first) is var sign and not '"'
-            && char.IsAscii(sign) && !char.IsLetterOrDigit(sign) ? sign
-        : null;
+            && char.IsAscii(sign) && !char.IsLetterOrDigit(sign))
+        {
+            return sign;
+        }
+
+        return null;
+    }
 
     // Every row has the separator outside of quotation marks. The first may be a title.
     private static char? GuessSeparator(ReadOnlySpan<char> notes)

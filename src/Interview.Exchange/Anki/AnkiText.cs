@@ -65,7 +65,8 @@ internal sealed class AnkiText(ImportCollector collector)
 
     private static AnkiNote ReadNote(CsvReader table, AnkiSettings settings)
     {
-        var (typeColumn, tags) = (settings.Column("notetype"), settings.Column("tags"));
+        var typeColumn = settings.Column("notetype");
+        var tags = settings.Column("tags");
         var type = typeColumn >= 0 ? Cell(typeColumn) : settings["notetype"];
 
         // The third field of this type only switches a second card on.

@@ -22,7 +22,8 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     /// <summary>The dialect of a text, or null if no row names the columns.</summary>
     public static CsvDialect? Detect(string text)
     {
-        var (start, hasTitle) = (0, false);
+        var start = 0;
+        var hasTitle = false;
         foreach (var (number, line) in Beginning(text).Index())
         {
             if (Separators.FirstOrDefault(separator => IsHeader(line.Split(separator, TableLimits.MaxColumns)))

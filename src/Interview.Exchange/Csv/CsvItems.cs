@@ -131,23 +131,26 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
     private Item ReadQuestion()
     {
         var kind = ReadCell(CsvRow.Kind).ToLowerInvariant().Replace(' ', '-').Replace('_', '-');
-        return !Kinds.Contains(kind, StringComparer.Ordinal)
-            ? throw new UnreadableException(
-                $"The kind \"{kind}\" is unknown. Kinds are {string.Join(", ", Kinds)}.", Line)
-            : new Item
-            {
-                Kind = kind,
-                Line = Line,
-                Id = ReadCell(CsvRow.Id),
-                Title = ReadCell(CsvRow.Title),
-                Prompt = ForeignMarkdown.FromCell(ReadCell(CsvRow.Text)),
-                Explanation = ForeignMarkdown.FromCell(ReadCell(CsvRow.Explanation)),
-                Tags = ReadLines(CsvRow.Tags),
-                Unit = ReadCell(CsvRow.Unit),
-                Tolerance = ReadCell(CsvRow.Tolerance) is { Length: > 0 } tolerance ? ReadNumber(tolerance) : 0,
-                Words = ReadLines(CsvRow.Words),
-                Before = ReadLines(CsvRow.Before),
-            };
+        if (!Kinds.Contains(kind, StringComparer.Ordinal))
+        {
+            throw new UnreadableException(
+                $"The kind \"{kind}\" is unknown. Kinds are {string.Join(", ", Kinds)}.", Line);
+        }
+
+        return new Item
+        {
+            Kind = kind,
+            Line = Line,
+            Id = ReadCell(CsvRow.Id),
+            Title = ReadCell(CsvRow.Title),
+            Prompt = ForeignMarkdown.FromCell(ReadCell(CsvRow.Text)),
+            Explanation = ForeignMarkdown.FromCell(ReadCell(CsvRow.Explanation)),
+            Tags = ReadLines(CsvRow.Tags),
+            Unit = ReadCell(CsvRow.Unit),
+            Tolerance = ReadCell(CsvRow.Tolerance) is { Length: > 0 } tolerance ? ReadNumber(tolerance) : 0,
+            Words = ReadLines(CsvRow.Words),
+            Before = ReadLines(CsvRow.Before),
+        };
     }
 
     private ItemPart ReadPart(string kind)
@@ -155,14 +158,17 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
         // People mark only what is right.
         var isJudged = kind is not (ItemKind.Order or ItemKind.Match);
         var right = CsvRow.Judgement(ReadCell(CsvRow.Right));
-        return isJudged && right is not (CsvRow.Yes or CsvRow.No or "")
-            ? throw new UnreadableException(
-                $"The column \"{CsvRow.Right}\" contains \"{right}\". Write {CsvRow.Yes} or {CsvRow.No}.", Line)
-            : new ItemPart(
-                ReadText(kind, ReadCell(CsvRow.Text)),
-                isJudged ? right == CsvRow.Yes : right != CsvRow.No,
-                ForeignMarkdown.FromCell(ReadCell(CsvRow.Feedback)),
-                ForeignMarkdown.FromCell(ReadCell(CsvRow.Partner)));
+        if (isJudged && right is not (CsvRow.Yes or CsvRow.No or ""))
+        {
+            throw new UnreadableException(
+                $"The column \"{CsvRow.Right}\" contains \"{right}\". Write {CsvRow.Yes} or {CsvRow.No}.", Line);
+        }
+
+        return new ItemPart(
+            ReadText(kind, ReadCell(CsvRow.Text)),
+            isJudged ? right == CsvRow.Yes : right != CsvRow.No,
+            ForeignMarkdown.FromCell(ReadCell(CsvRow.Feedback)),
+            ForeignMarkdown.FromCell(ReadCell(CsvRow.Partner)));
     }
 
     private string ReadText(string kind, string cell) => (kind, CsvRow.Judgement(cell)) switch

@@ -24,9 +24,12 @@ internal static partial class CsvNumber
         var written = hasComma && WithCommaRegex().IsMatch(text)
             ? text.Replace(".", "", StringComparison.Ordinal).Replace(',', '.')
             : text;
-        return decimal.TryParse(written, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new UnreadableException($"\"{text}\" isn't a number. Write it with a decimal point.", line);
+        if (!decimal.TryParse(written, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            throw new UnreadableException($"\"{text}\" isn't a number. Write it with a decimal point.", line);
+        }
+
+        return number;
     }
 
     /// <summary>Whether a cell between tabs or bars has a number such as 12,5.</summary>

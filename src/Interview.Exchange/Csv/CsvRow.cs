@@ -37,8 +37,15 @@ internal static class CsvRow
         [Id, Kind, Title, Text, Right, Partner, Feedback, Explanation, Tags, Unit, Tolerance, Words, Before];
 
     /// <summary>Normalizes the spellings of yes and no. Other text is only lowercased.</summary>
-    public static string Judgement(string cell) =>
-        YesWords.Contains(cell) ? Yes : NoWords.Contains(cell) ? No : cell.ToLowerInvariant();
+    public static string Judgement(string cell)
+    {
+        if (YesWords.Contains(cell))
+        {
+            return Yes;
+        }
+
+        return NoWords.Contains(cell) ? No : cell.ToLowerInvariant();
+    }
 
     /// <summary>The row of a question and those of its parts.</summary>
     public static IEnumerable<IReadOnlyList<string>> FromItem(Item item)

@@ -24,13 +24,32 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         var judged = JudgementRegex().Match(answers);
         var text = after.Trim().Length > 0 ? $"{before}{Blank}{after}" : before;
         var asked = item with { Prompt = texts.Read(text) };
-        return answers.Length == 0 ? asked with { Kind = ItemKind.Open }
-            : answers[0] == '#' ? ReadNumber(asked, answers[1..])
-            : judged.Success ? ReadTrueFalse(asked, judged)
-            : answers.Contains('~', StringComparison.Ordinal) ? ReadChoice(asked, answers)
-            : answers.Contains('=', StringComparison.Ordinal) && answers.Contains("->", StringComparison.Ordinal)
-                ? ReadPairs(asked, answers)
-            : ReadWords(item, answers, before, after);
+        if (answers.Length == 0)
+        {
+            return asked with { Kind = ItemKind.Open };
+        }
+
+        if (answers[0] == '#')
+        {
+            return ReadNumber(asked, answers[1..]);
+        }
+
+        if (judged.Success)
+        {
+            return ReadTrueFalse(asked, judged);
+        }
+
+        if (answers.Contains('~', StringComparison.Ordinal))
+        {
+            return ReadChoice(asked, answers);
+        }
+
+        if (answers.Contains('=', StringComparison.Ordinal) && answers.Contains("->", StringComparison.Ordinal))
+        {
+            return ReadPairs(asked, answers);
+        }
+
+        return ReadWords(item, answers, before, after);
     }
 
     private Item ReadChoice(Item item, string answers)
@@ -107,14 +126,17 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
     private Item ReadPairs(Item item, string answers)
     {
         var pairs = ParseParts(answers, '=').Select(part => part.Text.Split("->", 2)).ToList();
-        return pairs.All(pair => pair.Length == 2)
-            ? item with
-            {
-                Kind = ItemKind.Match,
-                Parts = [.. pairs.Select(pair => new ItemPart(
-                    texts.Read(pair[0]), Partner: texts.ReadWords(pair[1])))],
-            }
-            : throw new UnreadableException("One of its pairs has no arrow ->.");
+        if (!pairs.All(pair => pair.Length == 2))
+        {
+            throw new UnreadableException("One of its pairs has no arrow ->.");
+        }
+
+        return item with
+        {
+            Kind = ItemKind.Match,
+            Parts = [.. pairs.Select(pair => new ItemPart(
+                texts.Read(pair[0]), Partner: texts.ReadWords(pair[1])))],
+        };
     }
 
     // A short answer becomes a cloze gap, at the end of the text if nothing follows.
@@ -160,7 +182,8 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         var ends = words.Split("..");
         if (ends.Length == 2)
         {
-            var (low, high) = (ParseDecimal(ends[0]), ParseDecimal(ends[1]));
+            var low = ParseDecimal(ends[0]);
+            var high = ParseDecimal(ends[1]);
             return ((low + high) / 2, (high - low) / 2);
         }
 
@@ -168,10 +191,15 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         return (ParseDecimal(parts[0]), parts.Length > 1 ? ParseDecimal(parts[1]) : 0);
     }
 
-    private static decimal ParseDecimal(string text) =>
-        decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new UnreadableException($"\"{text.Trim()}\" isn't a number.");
+    private static decimal ParseDecimal(string text)
+    {
+        if (!decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            throw new UnreadableException($"\"{text.Trim()}\" isn't a number.");
+        }
+
+        return number;
+    }
 
     [GeneratedRegex(
         @"^(?<answer>T|F|(?i:true|false))\s*(#(?<wrong>[^#]*)(#(?<right>[^#]*))?)?$",

@@ -58,7 +58,11 @@ internal sealed partial class GiftReader(ImportCollector collector)
             End(_ownComments);
         }
 
-        _first = _lines.Count == 0 ? number : _first;
+        if (_lines.Count == 0)
+        {
+            _first = number;
+        }
+
         _lines.Add(line);
         var content = SourceSyntax.FromHtml(number, GiftText.Restore(SyntaxRegex().Replace(text, " "))).Content;
         _source.Add(new SourceText(number, line) { Content = content });
@@ -116,14 +120,18 @@ internal sealed partial class GiftReader(ImportCollector collector)
 
     private static (string Before, string Answers, string After) Cut(string text)
     {
-        var (open, close) = (text.IndexOf('{', StringComparison.Ordinal), text.LastIndexOf('}'));
-        return open >= 0 && close > open && !text.AsSpan(open + 1, close - open - 1).ContainsAny('{', '}')
-            ? (text[..open], text[(open + 1)..close], text[(close + 1)..])
-            : throw new UnreadableException(
-                (SeveralRegex().IsMatch(text)
-                    ? "It has several sets of answers. Put an empty line between two questions."
-                    : "Its braces are unbalanced.")
-                + " Write \\{ and \\} for literal braces.");
+        var open = text.IndexOf('{', StringComparison.Ordinal);
+        var close = text.LastIndexOf('}');
+        if (open >= 0 && close > open && !text.AsSpan(open + 1, close - open - 1).ContainsAny('{', '}'))
+        {
+            return (text[..open], text[(open + 1)..close], text[(close + 1)..]);
+        }
+
+        throw new UnreadableException(
+            (SeveralRegex().IsMatch(text)
+                ? "It has several sets of answers. Put an empty line between two questions."
+                : "Its braces are unbalanced.")
+            + " Write \\{ and \\} for literal braces.");
     }
 
     [GeneratedRegex(@"\[(markdown|html|plain|moodle)\]", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

@@ -86,19 +86,27 @@ internal static class BankItem
         ],
     };
 
-    private static ItemPart Judgement(TrueFalseQuestion claim, bool isTrue) =>
-        claim.Answer == isTrue
-            ? new ItemPart(isTrue ? "True" : "False")
-            : new ItemPart(
-                isTrue ? "True" : "False", IsRight: false, FormatFeedback(claim.Misconception, claim.Feedback));
+    private static ItemPart Judgement(TrueFalseQuestion claim, bool isTrue)
+    {
+        if (claim.Answer == isTrue)
+        {
+            return new ItemPart(isTrue ? "True" : "False");
+        }
+
+        return new ItemPart(
+            isTrue ? "True" : "False", IsRight: false, FormatFeedback(claim.Misconception, claim.Feedback));
+    }
 
     private static ImmutableArray<string> FormatConstraints(OrderQuestion order)
     {
         var count = order.Steps.Length;
-        return order.Pairs.All.Length == count * (count - 1) / 2
-            ? []
-            : [.. order.Pairs.All.Select(pair => string.Create(
-                CultureInfo.InvariantCulture, $"{pair.Earlier + 1} < {pair.Later + 1}"))];
+        if (order.Pairs.All.Length == count * (count - 1) / 2)
+        {
+            return [];
+        }
+
+        return [.. order.Pairs.All.Select(pair => string.Create(
+            CultureInfo.InvariantCulture, $"{pair.Earlier + 1} < {pair.Later + 1}"))];
     }
 
     private static Item Rows(Item item, MatchQuestion match)

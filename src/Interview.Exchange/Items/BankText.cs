@@ -89,8 +89,15 @@ internal static class BankText
     private static string FormatKey(string name, string? value) =>
         string.IsNullOrEmpty(value) ? $"{name}:\n" : $"{name}: {Yaml.Text(value)}\n";
 
-    private static string FormatSection(string name, ImmutableDictionary<string, string> parts, bool isNeeded) =>
-        parts.TryGetValue(name, out var text) ? $"## {name}\n\n{text}\n\n" : isNeeded ? $"## {name}\n\n" : "";
+    private static string FormatSection(string name, ImmutableDictionary<string, string> parts, bool isNeeded)
+    {
+        if (parts.TryGetValue(name, out var text))
+        {
+            return $"## {name}\n\n{text}\n\n";
+        }
+
+        return isNeeded ? $"## {name}\n\n" : "";
+    }
 
     private static string FormatAnswer(Item item) => item.Kind switch
     {

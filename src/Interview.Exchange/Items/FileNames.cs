@@ -59,8 +59,12 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
         // Strip accents: "café" becomes "cafe".
         var letters = AccentsRegex().Replace(text.Normalize(NormalizationForm.FormD), "");
         var words = OthersRegex().Replace(letters.ToLowerInvariant(), "-").Trim('-');
-        return words.Length <= MaxLength ? words
-            : words[..(words.LastIndexOf('-', MaxLength) is > 0 and var end ? end : MaxLength)];
+        if (words.Length <= MaxLength)
+        {
+            return words;
+        }
+
+        return words[..(words.LastIndexOf('-', MaxLength) is > 0 and var end ? end : MaxLength)];
     }
 
     private static string FromId(Item item) => Slugify(item.Id[(item.Id.LastIndexOf('/') + 1)..]);

@@ -34,15 +34,35 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
         return FitPartners(FitMarkup(FitFeedback(FitNumbers(FitWords(FitNames(FitFile(FitPictures(item))))))));
     }
 
-    private static string DescribeKind(string kind) => kind == ItemKind.Code
-        ? "a coding exercise"
-        : $"{(ItemKind.IsDrill(kind) ? "a drill of" : "of")} the kind {kind}";
+    private static string DescribeKind(string kind)
+    {
+        if (kind == ItemKind.Code)
+        {
+            return "a coding exercise";
+        }
 
-    private string? GetSkipReason(Item item) =>
-        !capabilities.HasKind(item.Kind) ? $"is {DescribeKind(item.Kind)}"
-        : !capabilities.SeveralOrders && item.Before.Length > 0 ? "has several correct orders"
-        : !capabilities.SeveralGaps && item.Kind == ItemKind.Cloze && Gaps.Count(item.Prompt) > 1 ? "has several gaps"
-        : null;
+        return $"{(ItemKind.IsDrill(kind) ? "a drill of" : "of")} the kind {kind}";
+    }
+
+    private string? GetSkipReason(Item item)
+    {
+        if (!capabilities.HasKind(item.Kind))
+        {
+            return $"is {DescribeKind(item.Kind)}";
+        }
+
+        if (!capabilities.SeveralOrders && item.Before.Length > 0)
+        {
+            return "has several correct orders";
+        }
+
+        if (!capabilities.SeveralGaps && item.Kind == ItemKind.Cloze && Gaps.Count(item.Prompt) > 1)
+        {
+            return "has several gaps";
+        }
+
+        return null;
+    }
 
     private Item FitFile(Item item)
     {
@@ -79,18 +99,26 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
     private Item FitNames(Item item)
     {
         var hasLost = RecordLoss("names", !capabilities.Names && (item.Id + item.Title).Length > 0);
-        item = hasLost ? item with { Id = "", Title = "" } : item;
-        item = RecordLoss("tags, topics and levels", !capabilities.Tags && item.Tags.Length > 0)
-            ? item with { Tags = [] }
-            : item;
+        if (hasLost)
+        {
+            item = item with { Id = "", Title = "" };
+        }
+
+        if (RecordLoss("tags, topics and levels", !capabilities.Tags && item.Tags.Length > 0))
+        {
+            item = item with { Tags = [] };
+        }
+
         return RecordLoss("column names", item.Asked.Length > 0) ? item with { Asked = "" } : item;
     }
 
     private Item FitWords(Item item)
     {
-        item = RecordLoss("words to choose from", !capabilities.Words && item.Words.Length > 0)
-            ? item with { Words = [] }
-            : item;
+        if (RecordLoss("words to choose from", !capabilities.Words && item.Words.Length > 0))
+        {
+            item = item with { Words = [] };
+        }
+
         return RecordLoss("explanations and sources", !capabilities.Explanation && item.Explanation.Length > 0)
             ? item with { Explanation = "" }
             : item;

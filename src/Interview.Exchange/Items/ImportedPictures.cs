@@ -90,11 +90,33 @@ internal sealed class ImportedPictures(string module)
     }
 
     // Detect the image type from its signature, not its name.
-    private static string? DetectExtension(ReadOnlySpan<byte> bytes) =>
-        bytes.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G']) ? ".png"
-        : bytes.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]) ? ".jpg"
-        : bytes.StartsWith("GIF8"u8) ? ".gif"
-        : bytes.StartsWith("RIFF"u8) && bytes[4..].IndexOf("WEBP"u8) == 4 ? ".webp"
-        : bytes[..Math.Min(bytes.Length, 1024)].IndexOf("<svg"u8) >= 0 ? ".svg"
-        : null;
+    private static string? DetectExtension(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.StartsWith((ReadOnlySpan<byte>)[0x89, (byte)'P', (byte)'N', (byte)'G']))
+        {
+            return ".png";
+        }
+
+        if (bytes.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]))
+        {
+            return ".jpg";
+        }
+
+        if (bytes.StartsWith("GIF8"u8))
+        {
+            return ".gif";
+        }
+
+        if (bytes.StartsWith("RIFF"u8) && bytes[4..].IndexOf("WEBP"u8) == 4)
+        {
+            return ".webp";
+        }
+
+        if (bytes[..Math.Min(bytes.Length, 1024)].IndexOf("<svg"u8) >= 0)
+        {
+            return ".svg";
+        }
+
+        return null;
+    }
 }

@@ -74,7 +74,12 @@ internal static partial class KindConverter
         ImmutableArray<ItemPart> parts = [.. texts.Select(ReadOption)];
         var maxCorrect = item.Kind == ItemKind.SingleChoice ? 1 : parts.Length - 1;
         var correct = parts.Count(part => part.IsRight);
-        return correct == 0 || correct > maxCorrect ? null : item with
+        if (correct == 0 || correct > maxCorrect)
+        {
+            return null;
+        }
+
+        return item with
         {
             Prompt = $"{item.Prompt}\n\n{answer[..list.Index]}".TrimEnd(),
             Parts = parts,

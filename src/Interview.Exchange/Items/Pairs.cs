@@ -23,10 +23,22 @@ internal static class Pairs
             .Distinct()
             .ToList();
         var swapped = pairs.ConvertAll(pair => (Row: pair.Partner, Partner: pair.Row));
-        return pairs.Count == 0 ? throw new UnreadableException("It doesn't specify a correct answer.")
-            : HasOnePartnerEach(pairs) ? Rows(rows, partners, pairs, lose)
-            : HasOnePartnerEach(swapped) ? Rows(partners, rows, swapped, lose)
-            : throw new UnreadableException("One of its rows has several matches, and all but one would be lost.");
+        if (pairs.Count == 0)
+        {
+            throw new UnreadableException("It doesn't specify a correct answer.");
+        }
+
+        if (HasOnePartnerEach(pairs))
+        {
+            return Rows(rows, partners, pairs, lose);
+        }
+
+        if (!HasOnePartnerEach(swapped))
+        {
+            throw new UnreadableException("One of its rows has several matches, and all but one would be lost.");
+        }
+
+        return Rows(partners, rows, swapped, lose);
     }
 
     private static bool HasOnePartnerEach(List<(string Row, string Partner)> pairs) =>

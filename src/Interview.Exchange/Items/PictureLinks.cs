@@ -20,9 +20,17 @@ internal static partial class PictureLinks
         string text, Predicate<string> isIncluded) => PictureRegex().Replace(text, picture =>
     {
         var words = picture.Groups["words"].Value;
-        return isIncluded(picture.Groups["address"].Value) ? picture.Value
-            : words.Length > 0 ? $"\\[image: {words}]"
-            : "\\[image]";
+        if (isIncluded(picture.Groups["address"].Value))
+        {
+            return picture.Value;
+        }
+
+        if (words.Length > 0)
+        {
+            return $"\\[image: {words}]";
+        }
+
+        return "\\[image]";
     });
 
     [GeneratedRegex(

@@ -17,7 +17,9 @@ internal sealed partial class ReimportMatcher
     public ReimportMatcher(
         IReadOnlyDictionary<string, string> existing, IEnumerable<string> coming, IReadOnlySet<string> identified)
     {
-        (_existing, _identified, _names) = (existing, identified, new FileNames(existing.Keys.Concat(coming)));
+        _existing = existing;
+        _identified = identified;
+        _names = new FileNames(existing.Keys.Concat(coming));
         _unclaimed = existing.Where(file => !identified.Contains(file.Key))
             .OrderBy(file => file.Key.Length).ThenBy(file => file.Key, StringComparer.Ordinal)
             .Select(file => (Name: file.Key, Asked: AskedText.Parse(file.Value)))

@@ -28,7 +28,12 @@ internal sealed class CappedStream(Stream inner, long limit, string reason) : St
     {
         var count = inner.Read(buffer);
         _left -= count;
-        return _left >= 0 ? count : throw new UnreadableException(reason);
+        if (_left >= 0)
+        {
+            return count;
+        }
+
+        throw new UnreadableException(reason);
     }
 
     public override void Flush() => throw new NotSupportedException();

@@ -51,9 +51,12 @@ internal static class LimitedReader
         try
         {
             using var archive = new ZipArchive(new MemoryStream(packed), ZipArchiveMode.Read);
-            return archive.Entries.Count > MaxEntries
-                ? throw new UnreadableException($"The zip file has more than {MaxEntries} entries.")
-                : Unpack(archive, packed.Length);
+            if (archive.Entries.Count > MaxEntries)
+            {
+                throw new UnreadableException($"The zip file has more than {MaxEntries} entries.");
+            }
+
+            return Unpack(archive, packed.Length);
         }
         catch (InvalidDataException)
         {

@@ -63,7 +63,12 @@ internal static partial class SafeXml
         var name = DeclaredRegex().Match(start).Groups["name"].Value;
 
         // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
-        return name.Length == 0 ? null : CodePagesEncodingProvider.Instance.GetEncoding(
+        if (name.Length == 0)
+        {
+            return null;
+        }
+
+        return CodePagesEncodingProvider.Instance.GetEncoding(
             name.Equals("iso-8859-1", StringComparison.OrdinalIgnoreCase) ? "windows-1252" : name);
     }
 

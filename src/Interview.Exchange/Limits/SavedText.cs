@@ -68,17 +68,33 @@ internal static class SavedText
     {
         const int SampleBytes = 1024;
         const int Rarest = 20;
-        var (first, second) = (0, 0);
+        var first = 0;
+        var second = 0;
         var length = Math.Min(bytes.Length, SampleBytes);
         for (var place = 0; place < length; place++)
         {
-            first += bytes[place] == 0 && place % 2 == 0 ? 1 : 0;
-            second += bytes[place] == 0 && place % 2 == 1 ? 1 : 0;
+            if (bytes[place] == 0 && place % 2 == 0)
+            {
+                first++;
+            }
+
+            if (bytes[place] == 0 && place % 2 == 1)
+            {
+                second++;
+            }
         }
 
-        return first == 0 && second > 1 && second * Rarest > length ? Encoding.Unicode
-            : second == 0 && first > 1 && first * Rarest > length ? Encoding.BigEndianUnicode
-            : null;
+        if (first == 0 && second > 1 && second * Rarest > length)
+        {
+            return Encoding.Unicode;
+        }
+
+        if (second == 0 && first > 1 && first * Rarest > length)
+        {
+            return Encoding.BigEndianUnicode;
+        }
+
+        return null;
     }
 
     // Other code pages decode to stray symbols or long runs of non-ASCII letters. A valid multibyte UTF-8 sequence
@@ -86,7 +102,8 @@ internal static class SavedText
     private static bool IsWestern(byte[] bytes, string text)
     {
         const int MaxRunLength = 2;
-        var (row, before) = (0, ' ');
+        var row = 0;
+        var before = ' ';
         foreach (var letter in text)
         {
             row = char.IsLetter(letter) && !char.IsAscii(letter) ? row + 1 : 0;
@@ -110,7 +127,8 @@ internal static class SavedText
 
     private static string WordAt(string text, int place)
     {
-        var (start, end) = (place, place);
+        var start = place;
+        var end = place;
         while (start > 0 && !char.IsWhiteSpace(text[start - 1]))
         {
             start--;

@@ -15,7 +15,11 @@ internal static class InterviewerNotes
             if (!isCode && ListSyntax.NotesLabelRegex().Match(text) is { Success: true, Groups: var groups })
             {
                 section = groups["followUps"].Success ? Sections.FollowUps : Sections.Rubric;
-                section = groups["redFlags"].Success ? Sections.RedFlags : section;
+                if (groups["redFlags"].Success)
+                {
+                    section = Sections.RedFlags;
+                }
+
                 notes.Add((section, groups["text"].Value));
             }
             else if (section is not null && (IsItem(text) || (!isCode && notes is [.., (_, "")])))

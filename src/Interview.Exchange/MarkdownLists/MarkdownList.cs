@@ -24,7 +24,11 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         ListMarker? heading = null;
         foreach (var (line, isCode) in ListSyntax.MarkCode(lines.AsEnumerable().Take(MaxSampleLines)))
         {
-            last = isCode ? last : ListMarker.Parse(line) ?? last;
+            if (!isCode)
+            {
+                last = ListMarker.Parse(line) ?? last;
+            }
+
             if (last is { IsHeading: true })
             {
                 heading = last;

@@ -12,12 +12,18 @@ internal static partial class Escaping
         ReadableCode(text).Select(letter => char.IsWhiteSpace(letter) ? ' ' : letter);
 
     /// <summary>Removes control characters other than line breaks and tabs.</summary>
-    public static IEnumerable<char> ReadableCode(string text) => !text.AsSpan().ContainsAnyExceptInRange(' ', '~')
-        ? text
-        : text.ReplaceLineEndings("\n").EnumerateRunes()
+    public static IEnumerable<char> ReadableCode(string text)
+    {
+        if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        {
+            return text;
+        }
+
+        return text.ReplaceLineEndings("\n").EnumerateRunes()
             .Where(rune => rune.Value is '\n' or '\t' || !Rune.IsControl(rune))
             .SelectMany(rune => rune.ToString())
             .Where(letter => !Emphasis.IsMark(letter));
+    }
 
     /// <summary>Escapes inline Markdown syntax.</summary>
     public static string EscapeWords(string text)

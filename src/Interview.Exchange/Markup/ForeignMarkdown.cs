@@ -60,9 +60,15 @@ internal static partial class ForeignMarkdown
         .Replace("\t", "    ", StringComparison.Ordinal)
         .Replace(' ', InlineWriter.NonBreakingSpace);
 
-    private static MarkdownDocument Parse(string text) => text.Length > 2 * Markdown.MaxLength
-        ? throw new UnreadableException(Markdown.TooLargeMessage)
-        : GuardDepth(() => Markdig.Markdown.Parse(text, Pipeline));
+    private static MarkdownDocument Parse(string text)
+    {
+        if (text.Length > 2 * Markdown.MaxLength)
+        {
+            throw new UnreadableException(Markdown.TooLargeMessage);
+        }
+
+        return GuardDepth(() => Markdig.Markdown.Parse(text, Pipeline));
+    }
 
     private static T GuardDepth<T>(Func<T> convert)
     {

@@ -41,10 +41,15 @@ internal sealed class InlineWriter(Marks marks)
 
     private static string Words(string line) => Tidy(line.Replace(NonBreakingSpace, ' ')).Trim();
 
-    private static char Blank(char letter) =>
-        letter is NonBreakingSpace or '\u2002' or '\u2003'
-            ? NonBreakingSpace
-            : char.IsWhiteSpace(letter) ? ' ' : letter;
+    private static char Blank(char letter)
+    {
+        if (letter is NonBreakingSpace or '\u2002' or '\u2003')
+        {
+            return NonBreakingSpace;
+        }
+
+        return char.IsWhiteSpace(letter) ? ' ' : letter;
+    }
 
     private static string Tidy(string text)
     {

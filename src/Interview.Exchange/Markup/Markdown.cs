@@ -114,7 +114,8 @@ internal static partial class Markdown
     // Renders and reparses until the text is stable. Returns null if markup swallowed any words.
     private static string? Stabilize(IElement body, Marks marks)
     {
-        var (words, markdown) = (Words(body), MarkdownWriter.Write(body, marks));
+        var words = Words(body);
+        var markdown = MarkdownWriter.Write(body, marks);
         for (var round = 0; round < MaxRounds; round++)
         {
             if (RichText.OfMarkdown(markdown) is not { } rendered)

@@ -22,7 +22,8 @@ internal static partial class MoodleText
     private static string WithPictures(string text, Action<string> lose, Func<string, string?> keep) =>
         PictureRegex().Replace(text, picture =>
         {
-            var (words, address) = (picture.Groups["words"].Value, picture.Groups["address"].Value);
+            var words = picture.Groups["words"].Value;
+            var address = picture.Groups["address"].Value;
             if (address.StartsWith('/'))
             {
                 return picture.Value;
@@ -47,7 +48,8 @@ internal static partial class MoodleText
         {
             html.Append(place == 0 ? "" : isCode ? "\n" : last.EndsWith('>') || IsTag(line) ? " " : "<br>")
                 .Append(line);
-            var (start, end) = (At(line, "<pre"), At(line, "</pre"));
+            var start = At(line, "<pre");
+            var end = At(line, "</pre");
             isCode = start > end || (isCode && end < 0);
             last = line.TrimEnd();
         }

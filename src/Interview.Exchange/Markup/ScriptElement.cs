@@ -12,7 +12,8 @@ internal static class ScriptElement
     /// <summary>Prepares an element for Markdown delimiters, or converts it to plain text.</summary>
     public static void Adapt(IElement element)
     {
-        var (text, isRaised) = (element.TextContent.Trim(), element.LocalName == "sup");
+        var text = element.TextContent.Trim();
+        var isRaised = element.LocalName == "sup";
         var letters = text.AsSpan().ContainsAny("+-−=/")
             ? string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)))
             : text;

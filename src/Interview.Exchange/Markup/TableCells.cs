@@ -31,7 +31,8 @@ internal static class TableCells
     // Separate paragraphs, items, and rows with a semicolon unless there's already punctuation.
     private static void Separate(IElement cell)
     {
-        var (last, block) = ((IText?)null, (INode)cell);
+        var last = (IText?)null;
+        var block = (INode)cell;
         var texts = cell.Descendants<IText>().Where(text => !string.IsNullOrWhiteSpace(text.Data)).ToList();
         if (texts.Count > MaxTextNodes)
         {
@@ -49,7 +50,8 @@ internal static class TableCells
                     cell.Owner!.CreateTextNode(char.IsPunctuation(last.Data[^1]) ? " " : "; "), place);
             }
 
-            (last, block) = (text, next);
+            last = text;
+            block = next;
         }
     }
 

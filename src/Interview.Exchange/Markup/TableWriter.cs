@@ -22,7 +22,8 @@ internal static class TableWriter
             foreach (var cell in row.Children)
             {
                 Skip(cells, below);
-                var (width, height) = (Span(cell, "colspan"), Span(cell, "rowspan"));
+                var width = Span(cell, "colspan");
+                var height = Span(cell, "rowspan");
                 for (var column = 0; column < width; column++)
                 {
                     below[cells.Count] = height - 1;

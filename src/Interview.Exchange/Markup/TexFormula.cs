@@ -103,7 +103,8 @@ internal sealed class TexFormula
     // Leading and trailing spaces are significant.
     private string ReadWords()
     {
-        var (start, words) = (_position, ReadArgument());
+        var start = _position;
+        var words = ReadArgument();
         var written = _tex[start..Math.Min(_position, _tex.Length)];
         return (written.StartsWith("{ ", StringComparison.Ordinal) ? " " : "") + words
             + (written.EndsWith(" }", StringComparison.Ordinal) ? " " : "");
@@ -117,7 +118,11 @@ internal sealed class TexFormula
             _position++;
         }
 
-        _position += _position == start && Next != '\0' ? 1 : 0;
+        if (_position == start && Next != '\0')
+        {
+            _position++;
+        }
+
         return _tex[start.._position];
     }
 

@@ -203,10 +203,15 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     private static decimal DecimalOrZero(string? text, XElement element) =>
         string.IsNullOrWhiteSpace(text) ? 0 : ParseDecimal(text, element);
 
-    private static decimal ParseDecimal(string text, XElement element) =>
-        decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new UnreadableException($"\"{text.Trim()}\" isn't a number.", SafeXml.LineOf(element));
+    private static decimal ParseDecimal(string text, XElement element)
+    {
+        if (!decimal.TryParse(text.Trim(), NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            throw new UnreadableException($"\"{text.Trim()}\" isn't a number.", SafeXml.LineOf(element));
+        }
+
+        return number;
+    }
 
     // The start of an embedded answer, such as {1:SHORTANSWER:.
     [GeneratedRegex(@"\{[0-9]*:[A-Z_]+:", RegexOptions.NonBacktracking)]

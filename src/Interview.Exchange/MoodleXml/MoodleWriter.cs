@@ -98,7 +98,12 @@ internal static class MoodleWriter
     private static decimal Share(Item item, ItemPart part)
     {
         var share = Math.Round(100m / item.Parts.Count(each => each.IsRight), 5);
-        return part.IsRight ? share : item.Kind == ItemKind.SingleChoice ? 0 : -share;
+        if (part.IsRight)
+        {
+            return share;
+        }
+
+        return item.Kind == ItemKind.SingleChoice ? 0 : -share;
     }
 
     private static XElement WriteAnswer(ItemPart part, decimal fraction, string format, string text) => new(

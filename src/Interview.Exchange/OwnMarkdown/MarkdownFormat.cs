@@ -101,15 +101,18 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
 
         // A team's editor shows a question without its ID. It's named after its title then.
         var keys = rest.Split("\n---", 2)[0];
-        return IdRegex().Match(keys) is { Success: true } id
-            ? new Item { Kind = "", Id = id.Groups["id"].Value, Prompt = text, File = text }
-            : new Item
-            {
-                Kind = "",
-                Title = TitleLineRegex().Match(keys).Groups["title"].Value,
-                Prompt = text,
-                File = $"---\nid: unnamed\n{rest}",
-            };
+        if (IdRegex().Match(keys) is { Success: true } id)
+        {
+            return new Item { Kind = "", Id = id.Groups["id"].Value, Prompt = text, File = text };
+        }
+
+        return new Item
+        {
+            Kind = "",
+            Title = TitleLineRegex().Match(keys).Groups["title"].Value,
+            Prompt = text,
+            File = $"---\nid: unnamed\n{rest}",
+        };
     }
 
     [GeneratedRegex(

@@ -29,7 +29,12 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
         {
             var words = fill(WebUtility.HtmlDecode(name.Groups["name"].Value));
             left -= words?.Length ?? 0;
-            return left < 0 ? throw new UnreadableException(Markdown.TooLargeMessage) : words ?? name.Value;
+            if (left < 0)
+            {
+                throw new UnreadableException(Markdown.TooLargeMessage);
+            }
+
+            return words ?? name.Value;
         });
     }
 

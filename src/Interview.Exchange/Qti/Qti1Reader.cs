@@ -155,7 +155,8 @@ internal sealed partial class Qti1Reader(
     // Here and in a match, Canvas exports the rows that its editor offered and the author left empty.
     private Item ReadChoice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
     {
-        var (right, feedback) = (answers.ToHashSet(StringComparer.Ordinal), _rules.Feedback());
+        var right = answers.ToHashSet(StringComparer.Ordinal);
+        var feedback = _rules.Feedback();
         var parts =
             from option in options
             where option.Value.Text.Length > 0 || right.Contains(option.Key)
@@ -163,16 +164,24 @@ internal sealed partial class Qti1Reader(
             let isRight = right.Contains(option.Key)
             select new ItemPart(
                 option.Value.Text, isRight, isRight || own.Length > 0 ? own : JoinFeedback("general_incorrect_fb"));
-        return right.Any(options.ContainsKey)
-            ? item with { Parts = [.. parts] }
-            : throw new UnreadableException("It doesn't specify a correct answer.");
+        if (!right.Any(options.ContainsKey))
+        {
+            throw new UnreadableException("It doesn't specify a correct answer.");
+        }
+
+        return item with { Parts = [.. parts] };
     }
 
-    private static Item ReadTrueFalse(Item item) =>
-        item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList()
-            is ["FALSE", "TRUE"]
-            ? item with { Kind = ItemKind.TrueFalse }
-            : item;
+    private static Item ReadTrueFalse(Item item)
+    {
+        if (item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList()
+            is ["FALSE", "TRUE"])
+        {
+            return item with { Kind = ItemKind.TrueFalse };
+        }
+
+        return item;
+    }
 
     private Item ReadMatch(Item item, List<XElement> responses)
     {
@@ -203,7 +212,12 @@ internal sealed partial class Qti1Reader(
             Warn("An answer with partial credit counts as wrong here.");
         }
 
-        return best.IsEmpty ? throw new UnreadableException("It doesn't specify a correct answer.") : best;
+        if (best.IsEmpty)
+        {
+            throw new UnreadableException("It doesn't specify a correct answer.");
+        }
+
+        return best;
     }
 
     private string JoinFeedback(params IEnumerable<string> names) => string.Join(
@@ -215,9 +229,12 @@ internal sealed partial class Qti1Reader(
         var html = Qti1Text.Html(_feedback[name].FirstOrDefault());
         _usedFeedback.Add(name);
         _feedbackLength += html.Length;
-        return _feedbackLength > MaxFeedbackLength
-            ? throw new UnreadableException(Markdown.TooLargeMessage)
-            : Text(html);
+        if (_feedbackLength > MaxFeedbackLength)
+        {
+            throw new UnreadableException(Markdown.TooLargeMessage);
+        }
+
+        return Text(html);
     }
 
     private string Html(Func<XElement, string>? gap = null) =>

@@ -45,10 +45,20 @@ internal static class Qti1Text
         return string.Concat(copy.Descendants("mattext").Select(Text));
     }
 
-    private static string Text(XElement text) =>
-        text.HasElements ? string.Concat(text.Nodes().Select(node => node.ToString(SaveOptions.DisableFormatting)))
-        : IsHtml(text) ? text.Value
-        : WebUtility.HtmlEncode(text.Value);
+    private static string Text(XElement text)
+    {
+        if (text.HasElements)
+        {
+            return string.Concat(text.Nodes().Select(node => node.ToString(SaveOptions.DisableFormatting)));
+        }
+
+        if (IsHtml(text))
+        {
+            return text.Value;
+        }
+
+        return WebUtility.HtmlEncode(text.Value);
+    }
 
     private static bool IsHtml(XElement text) => text.Name != "mattext"
         || (text.Attribute("texttype")?.Value ?? "").Contains("html", StringComparison.OrdinalIgnoreCase);

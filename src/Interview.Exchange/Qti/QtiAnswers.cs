@@ -19,10 +19,15 @@ internal sealed class QtiAnswers(XElement root)
         .ToLookup(rule => Find(rule, "variable") is { } answer ? NameOf(answer) : "", StringComparer.Ordinal);
 
     /// <summary>A number as XML has it.</summary>
-    public static decimal ParseDecimal(string text) =>
-        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw new UnreadableException($"\"{text}\" isn't a number.");
+    public static decimal ParseDecimal(string text)
+    {
+        if (!decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            throw new UnreadableException($"\"{text}\" isn't a number.");
+        }
+
+        return number;
+    }
 
     /// <summary>Determines whether an interaction accepts only one answer.</summary>
     public bool IsSingle(XElement interaction) => Declared(interaction, "cardinality") == "single";
@@ -38,7 +43,12 @@ internal sealed class QtiAnswers(XElement root)
         var answers = !right.IsEmpty ? right
             : IsSingle(interaction) ? [.. ListBest(interaction)]
             : [.. ListMapped(interaction).Select(entry => entry.Key)];
-        return answers.IsEmpty ? throw new UnreadableException("It doesn't specify a correct answer.") : answers;
+        if (answers.IsEmpty)
+        {
+            throw new UnreadableException("It doesn't specify a correct answer.");
+        }
+
+        return answers;
     }
 
     /// <summary>Determines whether a single-answer interaction has answers that earn partial credit.</summary>

@@ -166,7 +166,8 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
             throw new UnreadableException("A match needs two sets of choices.", SafeXml.LineOf(match));
         }
 
-        var (rows, partners) = (Choices(sets[0]), Choices(sets[1]));
+        var rows = Choices(sets[0]);
+        var partners = Choices(sets[1]);
         var right =
             from pair in _answers.RequireAnswers(match)
             let names = pair.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)

@@ -19,11 +19,23 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
         var byName = rules.ToLookup(rule => rule.Name.LocalName, StringComparer.Ordinal);
         var near = byName["qti-equal"]
             .FirstOrDefault(rule => rule.Attribute("tolerance-mode")?.Value is "absolute" or "relative");
-        return near is not null ? Near(near, right)
-            : byName["qti-equal-rounded"].FirstOrDefault() is { } rounded ? Rounded(rounded, right)
-            : Bound("qti-gte", "qti-gt") is { } low && Bound("qti-lte", "qti-lt") is { } high
-                && low <= right && right <= high ? new QtiTolerance(right, right - low, high - right)
-            : new QtiTolerance(right, 0, 0);
+        if (near is not null)
+        {
+            return Near(near, right);
+        }
+
+        if (byName["qti-equal-rounded"].FirstOrDefault() is { } rounded)
+        {
+            return Rounded(rounded, right);
+        }
+
+        if (Bound("qti-gte", "qti-gt") is { } low && Bound("qti-lte", "qti-lt") is { } high
+            && low <= right && right <= high)
+        {
+            return new QtiTolerance(right, right - low, high - right);
+        }
+
+        return new QtiTolerance(right, 0, 0);
 
         decimal? Bound(params string[] names) => names.SelectMany(name => byName[name])
             .Select(rule => Find(rule, "base-value"))

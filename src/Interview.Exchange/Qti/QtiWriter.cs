@@ -62,12 +62,20 @@ internal static partial class QtiWriter
             interaction.HasFeedback ? Named("variable", Response) : null,
             Value("identifier", Explanation)));
 
-    private static XElement? Modal(string identifier, string text) => text.Length == 0 ? null : Named(
-        "modal-feedback",
-        identifier,
-        new XAttribute("outcome-identifier", Feedback),
-        new XAttribute("show-hide", "show"),
-        Element("content-body", QtiHtml.Block(text)));
+    private static XElement? Modal(string identifier, string text)
+    {
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
+        return Named(
+            "modal-feedback",
+            identifier,
+            new XAttribute("outcome-identifier", Feedback),
+            new XAttribute("show-hide", "show"),
+            Element("content-body", QtiHtml.Block(text)));
+    }
 
     [GeneratedRegex("[^A-Za-z0-9.-]", RegexOptions.NonBacktracking)]
     private static partial Regex OthersRegex();

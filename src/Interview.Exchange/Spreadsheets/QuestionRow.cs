@@ -114,7 +114,12 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
             throw new UnreadableException("Its answer refers to an option, but it has fewer than two.");
         }
 
-        return bool.TryParse(Answer, out _) ? item with { Kind = ItemKind.TrueFalse } : item with
+        if (bool.TryParse(Answer, out _))
+        {
+            return item with { Kind = ItemKind.TrueFalse };
+        }
+
+        return item with
         {
             Explanation = Sections.Join(
                 (Sections.ModelAnswer, item.Parts.FirstOrDefault()?.Text ?? ""), (Sections.Why, item.Explanation)),
@@ -143,11 +148,17 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
     public static string Convert(string cell) =>
         ForeignMarkdown.IsMarkdown(cell) ? ForeignMarkdown.FromCell(cell) : Markdown.FromPlain(cell);
 
-    private static IEnumerable<string> SplitOptions(string cell) => QuotedListRegex().Match(cell) is { Success: true }
-        ? QuotedRegex().Matches(cell).Select(item => EscapeRegex().Replace(item.Value[1..^1], "${character}"))
-        : cell.Split(
+    private static IEnumerable<string> SplitOptions(string cell)
+    {
+        if (QuotedListRegex().Match(cell) is { Success: true })
+        {
+            return QuotedRegex().Matches(cell).Select(item => EscapeRegex().Replace(item.Value[1..^1], "${character}"));
+        }
+
+        return cell.Split(
             "\n|;".FirstOrDefault(cell.Contains, ','),
             StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+    }
 
     [GeneratedRegex("""^\[\s*["'].*["']\s*\]$""", RegexOptions.Singleline | RegexOptions.NonBacktracking)]
     private static partial Regex QuotedListRegex();

@@ -45,9 +45,12 @@ internal static class TableReader
     public static string Normalize(string text)
     {
         text = text.TrimStart('\uFEFF').TrimEnd('\u001A', '\0').ReplaceLineEndings("\n");
-        return text.Contains('\0', StringComparison.Ordinal)
-            ? throw new UnreadableException("This file has binary data. Save it as XLSX or CSV.")
-            : text;
+        if (text.Contains('\0', StringComparison.Ordinal))
+        {
+            throw new UnreadableException("This file has binary data. Save it as XLSX or CSV.");
+        }
+
+        return text;
     }
 
     private static Table Parse(string text, char separator)

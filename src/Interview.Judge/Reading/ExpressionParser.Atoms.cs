@@ -9,7 +9,8 @@ internal sealed partial class ExpressionParser
     /// <summary>Parses a call's arguments, starting after the opening parenthesis.</summary>
     public Call ParseArguments(Expression function)
     {
-        var (positional, named) = (new List<Expression>(), new List<(string? Keyword, Expression Value)>());
+        var positional = new List<Expression>();
+        var named = new List<(string? Keyword, Expression Value)>();
         while (!tokens.IsNext(")"))
         {
             if (tokens.TryTake("**"))
@@ -80,10 +81,13 @@ internal sealed partial class ExpressionParser
         }
 
         var digits = text[(radix == 10 ? 0 : 2)..].Select(digit => digit - (digit > '9' ? 'a' - 10 : '0')).ToList();
-        return digits.Count is > 0 and <= 1000 && digits.Max() < radix && (radix != 10 || digits is [> 0, ..]
-            || digits.Max() == 0)
-            ? digits.Aggregate(BigInteger.Zero, (number, digit) => (number * radix) + digit)
-            : throw new RefusedException("The judge can't parse this number.", token.At.Line);
+        if (digits.Count is > 0 and <= 1000 && digits.Max() < radix && (radix != 10 || digits is [> 0, ..]
+            || digits.Max() == 0))
+        {
+            return digits.Aggregate(BigInteger.Zero, (number, digit) => (number * radix) + digit);
+        }
+
+        throw new RefusedException("The judge can't parse this number.", token.At.Line);
     }
 
     private Expression ParseParenthesized()
@@ -147,7 +151,9 @@ internal sealed partial class ExpressionParser
     /// </summary>
     private Call ParseComprehension(Expression element, DisplayKind? collector)
     {
-        var (items, result, depth) = (new Name(".items"), new Name(".result"), tokens.Depth);
+        var items = new Name(".items");
+        var result = new Name(".result");
+        var depth = tokens.Depth;
         Expression innermost = collector is null ? new Yield(element) : CallLibrary("vm_collect", result, element);
         var loop = (For)ParseClauses(innermost with { At = element.At });
         tokens.Depth = depth;

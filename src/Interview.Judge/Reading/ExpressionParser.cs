@@ -40,7 +40,8 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     /// <summary>Parses a single expression.</summary>
     public Expression ParseExpression()
     {
-        var (start, depth) = (tokens.Next.At, tokens.Depth);
+        var start = tokens.Next.At;
+        var depth = tokens.Depth;
         tokens.Descend();
         var value = tokens.TryTake("lambda") ? ParseLambda(start) : ParseBinary(OrLevel);
         if (value is Name name && tokens.TryTake(":="))
@@ -61,11 +62,16 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     /// <summary>Parses a function's parameters up to ")", or a lambda's up to ":".</summary>
     public List<Parameter> ParseParameters(string end)
     {
-        var (parameters, kind) = (new List<Parameter>(), ParameterKind.Positional);
+        var parameters = new List<Parameter>();
+        var kind = ParameterKind.Positional;
         while (!tokens.IsNext(end))
         {
             var own = tokens.TryTake("**") ? ParameterKind.Keywords : tokens.TryTake("*") ? ParameterKind.Rest : kind;
-            kind = own == ParameterKind.Positional ? kind : ParameterKind.KeywordOnly;
+            if (own != ParameterKind.Positional)
+            {
+                kind = ParameterKind.KeywordOnly;
+            }
+
             if (tokens.TryTake("/"))
             {
                 parameters = parameters.ConvertAll(parameter => parameter with { IsPositionalOnly = true });
@@ -132,9 +138,12 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private Yield ParseYield()
     {
         var start = tokens.Take().At;
-        return tokens.IsNext("from")
-            ? throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.")
-            : tokens.WithExtent(start, new Yield(BeginsExpression() ? ParseCommaList(ParseItem) : new Literal(null)));
+        if (tokens.IsNext("from"))
+        {
+            throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.");
+        }
+
+        return tokens.WithExtent(start, new Yield(BeginsExpression() ? ParseCommaList(ParseItem) : new Literal(null)));
     }
 
     private Routine ParseLambda(Extent start)
@@ -147,7 +156,8 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
 
     private Expression ParseBinary(int level)
     {
-        var (start, depth) = (tokens.Next.At, tokens.Depth);
+        var start = tokens.Next.At;
+        var depth = tokens.Depth;
         var left = ParsePrefix(level);
         while (ParseInfix(left, level) is { } longer)
         {
@@ -209,11 +219,27 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             links.Add((comparison, ParseBinary(BitsLevel)));
         }
 
-        return links is [var (only, operand)] ? new Binary(only, left, operand)
-            : links.Count > 0 ? new Chain(left, links)
-            : level <= AndLevel && tokens.TryTake("and") ? new Logical(IsOr: false, left, ParseBinary(NotLevel))
-            : level <= OrLevel && tokens.TryTake("or") ? new Logical(IsOr: true, left, ParseBinary(AndLevel))
-            : null;
+        if (links is [var (only, operand)])
+        {
+            return new Binary(only, left, operand);
+        }
+
+        if (links.Count > 0)
+        {
+            return new Chain(left, links);
+        }
+
+        if (level <= AndLevel && tokens.TryTake("and"))
+        {
+            return new Logical(IsOr: false, left, ParseBinary(NotLevel));
+        }
+
+        if (level <= OrLevel && tokens.TryTake("or"))
+        {
+            return new Logical(IsOr: true, left, ParseBinary(AndLevel));
+        }
+
+        return null;
     }
 
     private Operator? ParseComparison()
@@ -224,15 +250,47 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             return Operator.NotIn;
         }
 
-        return tokens.TryTake("<") ? Operator.Less
-            : tokens.TryTake("<=") ? Operator.LessOrEqual
-            : tokens.TryTake(">") ? Operator.Greater
-            : tokens.TryTake(">=") ? Operator.GreaterOrEqual
-            : tokens.TryTake("==") ? Operator.Equal
-            : tokens.TryTake("!=") ? Operator.NotEqual
-            : tokens.TryTake("in") ? Operator.In
-            : !tokens.TryTake("is") ? null
-            : tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
+        if (tokens.TryTake("<"))
+        {
+            return Operator.Less;
+        }
+
+        if (tokens.TryTake("<="))
+        {
+            return Operator.LessOrEqual;
+        }
+
+        if (tokens.TryTake(">"))
+        {
+            return Operator.Greater;
+        }
+
+        if (tokens.TryTake(">="))
+        {
+            return Operator.GreaterOrEqual;
+        }
+
+        if (tokens.TryTake("=="))
+        {
+            return Operator.Equal;
+        }
+
+        if (tokens.TryTake("!="))
+        {
+            return Operator.NotEqual;
+        }
+
+        if (tokens.TryTake("in"))
+        {
+            return Operator.In;
+        }
+
+        if (!tokens.TryTake("is"))
+        {
+            return null;
+        }
+
+        return tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
     }
 
     private Expression ParsePostfix()
@@ -258,13 +316,23 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         var start = tokens.Next.At;
         Expression Bound() => BeginsExpression() ? ParseExpression() : new Literal(null);
         var first = tokens.IsNext(":") ? Bound() : ParseExpression();
-        return tokens.TryTake(":")
-            ? tokens.WithExtent(
+        if (tokens.TryTake(":"))
+        {
+            return tokens.WithExtent(
                 start,
-                new Display(DisplayKind.Slice, [first, Bound(), tokens.TryTake(":") ? Bound() : new Literal(null)]))
-            : first;
+                new Display(DisplayKind.Slice, [first, Bound(), tokens.TryTake(":") ? Bound() : new Literal(null)]));
+        }
+
+        return first;
     }
 
-    private T Closed<T>(string bracket, T value) =>
-        tokens.TryTake(bracket) ? value : throw tokens.Unexpected($"`,` or `{bracket}`");
+    private T Closed<T>(string bracket, T value)
+    {
+        if (!tokens.TryTake(bracket))
+        {
+            throw tokens.Unexpected($"`,` or `{bracket}`");
+        }
+
+        return value;
+    }
 }

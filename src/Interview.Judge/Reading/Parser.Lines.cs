@@ -21,22 +21,71 @@ internal sealed partial class Parser
     private void EndLine() =>
         _ = _tokens.TryTake(TokenKind.Newline) ? 0 : throw _tokens.Unexpected("the end of the line");
 
-    private List<Node> ParseSimple() =>
-        _tokens.TryTake("pass") ? []
-        : _tokens.TryTake("break") ? [new Break()]
-        : _tokens.TryTake("continue") ? [new Continue()]
-        : _tokens.TryTake(
-            "return") ? [new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None)]
-        : _tokens.TryTake("raise") ? [ParseRaise()]
-        : _tokens.TryTake("assert") ? [new Assert(
-            _expressions.ParseExpression(), _tokens.TryTake(",") ? _expressions.ParseExpression() : None)]
-        : _tokens.TryTake("del") ? [new Delete(_expressions.ParseExpressionList())]
-        : _tokens.TryTake("global") ? ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: true))
-        : _tokens.TryTake("nonlocal") ? ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: false))
-        : _tokens.TryTake("import") ? ParseEach(ParseImport)
-        : _tokens.TryTake("from") ? ParseImportFrom()
-        : _tokens.IsNext("yield") && _tokens.Peek(1).Text == "from" ? [ParseYieldFrom()]
-        : ParseAssignment(_expressions.ParseExpressionList());
+    private List<Node> ParseSimple()
+    {
+        if (_tokens.TryTake("pass"))
+        {
+            return [];
+        }
+
+        if (_tokens.TryTake("break"))
+        {
+            return [new Break()];
+        }
+
+        if (_tokens.TryTake("continue"))
+        {
+            return [new Continue()];
+        }
+
+        if (_tokens.TryTake("return"))
+        {
+            return [new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None)];
+        }
+
+        if (_tokens.TryTake("raise"))
+        {
+            return [ParseRaise()];
+        }
+
+        if (_tokens.TryTake("assert"))
+        {
+            return [new Assert(
+                _expressions.ParseExpression(), _tokens.TryTake(",") ? _expressions.ParseExpression() : None)];
+        }
+
+        if (_tokens.TryTake("del"))
+        {
+            return [new Delete(_expressions.ParseExpressionList())];
+        }
+
+        if (_tokens.TryTake("global"))
+        {
+            return ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: true));
+        }
+
+        if (_tokens.TryTake("nonlocal"))
+        {
+            return ParseEach(() => new Declare(_tokens.TakeName(), IsGlobal: false));
+        }
+
+        if (_tokens.TryTake("import"))
+        {
+            return ParseEach(ParseImport);
+        }
+
+        if (_tokens.TryTake("from"))
+        {
+            return ParseImportFrom();
+        }
+
+        if (_tokens.IsNext("yield") && _tokens.Peek(1).Text == "from")
+        {
+            return [ParseYieldFrom()];
+        }
+
+        return ParseAssignment(_expressions.ParseExpressionList());
+    }
 
     private static Literal None => new(null);
 
@@ -83,13 +132,18 @@ internal sealed partial class Parser
     {
         var module = ParseDottedName();
         var alias = _tokens.TryTake("as") ? _tokens.TakeName() : null;
-        module = alias is null ? module.Split('.')[0] : module;
+        if (alias is null)
+        {
+            module = module.Split('.')[0];
+        }
+
         return new([new Name(alias ?? module)], CallLibrary("vm_import", module));
     }
 
     private List<Node> ParseImportFrom()
     {
-        var (at, module) = (_tokens.Next.At, ParseDottedName());
+        var at = _tokens.Next.At;
+        var module = ParseDottedName();
         _tokens.Expect("import");
         if (_tokens.TryTake("*"))
         {

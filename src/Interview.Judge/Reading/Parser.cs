@@ -32,7 +32,8 @@ internal sealed partial class Parser
         var statements = new List<Node>();
         while (!_tokens.TryTake(until) && !_tokens.TryTake(TokenKind.End))
         {
-            var (start, depth) = (_tokens.Next.At, _tokens.Depth);
+            var start = _tokens.Next.At;
+            var depth = _tokens.Depth;
             _tokens.Descend();
             statements.AddRange(
                 TrySkipMainGuard()
@@ -81,24 +82,57 @@ internal sealed partial class Parser
             return ParseLine();
         }
 
-        return _tokens.TryTake(TokenKind.Indent)
-            ? ParseStatements(until: TokenKind.Dedent)
-            : throw new RefusedException(
+        if (!_tokens.TryTake(TokenKind.Indent))
+        {
+            throw new RefusedException(
                 "This line needs an indented block below it. Write `pass` if there's nothing to do.",
                 _tokens.Peek(-1).At.Line);
+        }
+
+        return ParseStatements(until: TokenKind.Dedent);
     }
 
     private List<Node> ParseElse() => _tokens.TryTake("else") ? ParseBlock() : [];
 
-    private Node? ParseCompound() =>
-        _tokens.TryTake("if") ? ParseIf()
-        : _tokens.TryTake("while") ? new While(_expressions.ParseExpression(), ParseBlock(), ParseElse())
-        : _tokens.TryTake("for") ? ParseFor()
-        : _tokens.TryTake("try") ? Try()
-        : _tokens.TryTake("with") ? ParseWith(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("))
-        : _tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || IsAtAsyncDef() ? ParseDefinition()
-        : IsAtMatch() ? ParseMatch()
-        : null;
+    private Node? ParseCompound()
+    {
+        if (_tokens.TryTake("if"))
+        {
+            return ParseIf();
+        }
+
+        if (_tokens.TryTake("while"))
+        {
+            return new While(_expressions.ParseExpression(), ParseBlock(), ParseElse());
+        }
+
+        if (_tokens.TryTake("for"))
+        {
+            return ParseFor();
+        }
+
+        if (_tokens.TryTake("try"))
+        {
+            return Try();
+        }
+
+        if (_tokens.TryTake("with"))
+        {
+            return ParseWith(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("));
+        }
+
+        if (_tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || IsAtAsyncDef())
+        {
+            return ParseDefinition();
+        }
+
+        if (IsAtMatch())
+        {
+            return ParseMatch();
+        }
+
+        return null;
+    }
 
     /// <summary>Whether <c>match</c> is the keyword here: only then does its line end with a colon.</summary>
     private bool IsAtMatch()
@@ -126,7 +160,8 @@ internal sealed partial class Parser
 
     private If ParseCase(Name subject)
     {
-        var (start, depth) = (_tokens.Next.At, _tokens.Depth);
+        var start = _tokens.Next.At;
+        var depth = _tokens.Depth;
         _ = _tokens.Next.Text == "case" ? _tokens.Take() : throw _tokens.Unexpected("`case`");
         var test = _tokens.WithExtent(start, new PatternParser(_tokens, _expressions).ParseCase(subject));
         _tokens.Depth = depth;
@@ -137,7 +172,8 @@ internal sealed partial class Parser
     private If ParseIf()
     {
         _tokens.Descend();
-        var (start, test) = (_tokens.Next.At, _expressions.ParseExpression());
+        var start = _tokens.Next.At;
+        var test = _expressions.ParseExpression();
         return new(test, ParseBlock(), _tokens.TryTake("elif") ? [ParseIf()] : ParseElse()) { At = start };
     }
 
@@ -150,7 +186,9 @@ internal sealed partial class Parser
 
     private Node Try()
     {
-        var (at, body, handlers) = (_tokens.Next.At, ParseBlock(), new List<Handler>());
+        var at = _tokens.Next.At;
+        var body = ParseBlock();
+        var handlers = new List<Handler>();
         while (_tokens.Next.At is var start && _tokens.TryTake("except"))
         {
             if (_tokens.IsNext("*"))
@@ -164,15 +202,24 @@ internal sealed partial class Parser
         }
 
         var guarded = handlers.Count > 0 ? [new TryExcept(body, handlers, ParseElse()) { At = at }] : body;
-        return _tokens.TryTake("finally") ? new TryFinally(guarded, ParseBlock())
-            : handlers.Count > 0 ? guarded[0]
-            : throw new RefusedException("This `try` needs an `except` or a `finally`.", at.Line);
+        if (_tokens.TryTake("finally"))
+        {
+            return new TryFinally(guarded, ParseBlock());
+        }
+
+        if (handlers.Count == 0)
+        {
+            throw new RefusedException("This `try` needs an `except` or a `finally`.", at.Line);
+        }
+
+        return guarded[0];
     }
 
     /// <summary>Whether the parenthesis ahead closes right before the colon.</summary>
     private bool HasParenthesizedItems()
     {
-        var (ahead, depth) = (0, 0);
+        var ahead = 0;
+        var depth = 0;
         do
         {
             depth += _tokens.Peek(ahead++).Text switch { "(" => 1, ")" => -1, _ => 0 };
@@ -208,7 +255,11 @@ internal sealed partial class Parser
             var decorator = _expressions.ParseExpression();
             EndLine();
             var inner = ParseDefinition();
-            decorator = decorator is Call factory ? factory with { IsDecorator = true } : decorator;
+            if (decorator is Call factory)
+            {
+                decorator = factory with { IsDecorator = true };
+            }
+
             var decorated = new Call(decorator, [inner.Value], []) { At = decorator.At, IsDecorator = true };
             return inner with { Value = decorated };
         }

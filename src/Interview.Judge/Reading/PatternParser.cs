@@ -104,7 +104,8 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
             tokens.Expect(end);
         }
 
-        var (count, star) = (Number(items.Count), Number(items.FindIndex(item => item.IsStarred)));
+        var count = Number(items.Count);
+        var star = Number(items.FindIndex(item => item.IsStarred));
         return subject => new Name(subject.Id + "*") is var parts
             ? All([
                 new Binary(
@@ -140,8 +141,8 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         while (!tokens.TryTake(")"))
         {
             var keyword = tokens.Peek(1).Text == "=" ? new Literal(tokens.TakeName()) : null;
-            var (at, pattern) =
-                (Number(tests.Count - 1), keyword is null || tokens.TryTake("=") ? ParseAlternatives() : null);
+            var at = Number(tests.Count - 1);
+            var pattern = keyword is null || tokens.TryTake("=") ? ParseAlternatives() : null;
             tests.Add(subject => keyword is null
                 ? MatchPart(subject, pattern!, CallLibrary("_argument", subject, owner, at))
                 : All(

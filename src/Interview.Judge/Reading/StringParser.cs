@@ -18,7 +18,9 @@ internal sealed class StringParser(string source, TokenReader tokens)
             var token = tokens.Take();
             var prefix = token.Text[..token.Text.AsSpan().IndexOfAny('"', '\'')].ToLowerInvariant();
             var quotes = Strings.GetQuote(token.Text.AsSpan(prefix.Length)).Length;
-            (_at, _end, _line) = (token.At.Start + prefix.Length + quotes, token.At.End - quotes, token.At.Line);
+            _at = token.At.Start + prefix.Length + quotes;
+            _end = token.At.End - quotes;
+            _line = token.At.Line;
             _isRaw = prefix.Contains('r', StringComparison.Ordinal);
             parts.AddRange(
                 prefix.Contains('b', StringComparison.Ordinal)
@@ -32,19 +34,36 @@ internal sealed class StringParser(string source, TokenReader tokens)
             : Concatenate(parts);
     }
 
-    private static Expression Concatenate(List<Expression> parts) => parts is [Call only] ? only
-        : parts.TrueForAll(part => part is Literal)
-            ? new Literal(string.Concat(parts.Select(part => ((Literal)part).Value)))
-        : new Call(new Intrinsic("vm_concatenated"), parts, []);
+    private static Expression Concatenate(List<Expression> parts)
+    {
+        if (parts is [Call only])
+        {
+            return only;
+        }
 
-    private Literal Text(string text) => !_isRaw && text.Contains(@"\N{", StringComparison.Ordinal)
-        ? throw new UnsupportedException(
-            "The judge doesn't support named Unicode escapes. Write the character itself.", _line)
-        : new(_isRaw ? text : Strings.Unescape(text, _line));
+        if (parts.TrueForAll(part => part is Literal))
+        {
+            return new Literal(string.Concat(parts.Select(part => ((Literal)part).Value)));
+        }
+
+        return new Call(new Intrinsic("vm_concatenated"), parts, []);
+    }
+
+    private Literal Text(string text)
+    {
+        if (!_isRaw && text.Contains(@"\N{", StringComparison.Ordinal))
+        {
+            throw new UnsupportedException(
+                "The judge doesn't support named Unicode escapes. Write the character itself.", _line);
+        }
+
+        return new(_isRaw ? text : Strings.Unescape(text, _line));
+    }
 
     private List<Expression> ParseParts(bool isSpec)
     {
-        var (parts, text) = (new List<Expression>(), new StringBuilder());
+        var parts = new List<Expression>();
+        var text = new StringBuilder();
         while (_at < _end && !(isSpec && source[_at] == '}'))
         {
             var next = source[_at++];
@@ -85,10 +104,16 @@ internal sealed class StringParser(string source, TokenReader tokens)
         }
 
         tokens.Depth--;
-        conversion = label.Length > 0 && conversion.Length == 0 && spec is null ? "r" : conversion;
-        value = conversion.Length == 0
-            ? value
-            : new Call(new Intrinsic(conversion == "s" ? "str" : "repr"), [value], []);
+        if (label.Length > 0 && conversion.Length == 0 && spec is null)
+        {
+            conversion = "r";
+        }
+
+        if (conversion.Length != 0)
+        {
+            value = new Call(new Intrinsic(conversion == "s" ? "str" : "repr"), [value], []);
+        }
+
         return [new Literal(label), new Call(new Intrinsic("format"), [value, spec ?? new Literal("")], [])];
     }
 
@@ -119,7 +144,11 @@ internal sealed class StringParser(string source, TokenReader tokens)
     private bool TryTake(char expected)
     {
         var isNext = _at < _end && source[_at] == expected;
-        _at += isNext ? 1 : 0;
+        if (isNext)
+        {
+            _at++;
+        }
+
         return isNext;
     }
 

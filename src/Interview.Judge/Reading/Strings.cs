@@ -13,7 +13,8 @@ internal static class Strings
     public static int MeasureLiteral(ReadOnlySpan<char> text, bool isFormatted)
     {
         var quote = GetQuote(text);
-        var (at, braces) = (quote.Length, 0);
+        var at = quote.Length;
+        var braces = 0;
         while (at < text.Length && (text[at] != '\n' || quote.Length == 3))
         {
             if (braces > 0 && text[at] is '"' or '\''
@@ -74,9 +75,14 @@ internal static class Strings
         return result.ToString();
     }
 
-    private static string DecodeCharacter(ReadOnlySpan<char> text, int digits, int line) =>
-        text.Length >= digits
-        && int.TryParse(text[..digits], NumberStyles.AllowHexSpecifier, null, out var code) && Rune.IsValid(code)
-            ? char.ConvertFromUtf32(code)
-            : throw new RefusedException("This string has an invalid escape. For a backslash, write `\\\\`.", line);
+    private static string DecodeCharacter(ReadOnlySpan<char> text, int digits, int line)
+    {
+        if (text.Length >= digits
+            && int.TryParse(text[..digits], NumberStyles.AllowHexSpecifier, null, out var code) && Rune.IsValid(code))
+        {
+            return char.ConvertFromUtf32(code);
+        }
+
+        throw new RefusedException("This string has an invalid escape. For a backslash, write `\\\\`.", line);
+    }
 }

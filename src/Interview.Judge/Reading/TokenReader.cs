@@ -10,9 +10,18 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 
     public int Position { get; set; }
 
-    public Token Next => tokens[Position] is { Kind: not TokenKind.Fault } token
-        ? token
-        : throw new RefusedException(tokens[Position].Text, tokens[Position].At.Line);
+    public Token Next
+    {
+        get
+        {
+            if (tokens[Position] is not { Kind: not TokenKind.Fault } token)
+            {
+                throw new RefusedException(tokens[Position].Text, tokens[Position].At.Line);
+            }
+
+            return token;
+        }
+    }
 
     /// <summary>Peeks at the token at an offset from the next one, without throwing on an error token.</summary>
     public Token Peek(int count) => tokens[Math.Min(Position + count, tokens.Count - 1)];
@@ -22,7 +31,11 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
     public Token Take()
     {
         var token = Next;
-        Position += token.Kind == TokenKind.End ? 0 : 1;
+        if (token.Kind != TokenKind.End)
+        {
+            Position++;
+        }
+
         return token;
     }
 
@@ -40,7 +53,15 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         }
     }
 
-    public string TakeName() => Next.Kind == TokenKind.Name ? Take().Text : throw Unexpected("a name");
+    public string TakeName()
+    {
+        if (Next.Kind != TokenKind.Name)
+        {
+            throw Unexpected("a name");
+        }
+
+        return Take().Text;
+    }
 
     /// <summary>Returns the node with its extent set from a start position through the last consumed token.</summary>
     public T WithExtent<T>(Extent start, T node)

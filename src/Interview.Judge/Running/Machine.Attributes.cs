@@ -15,7 +15,11 @@ internal sealed partial class Machine
     private bool LoadAttribute(Value name)
     {
         var isComputed = !name.IsSet;
-        name = isComputed ? Pool.Text(this.ToText(Pop())) : name;
+        if (isComputed)
+        {
+            name = Pool.Text(this.ToText(Pop()));
+        }
+
         var of = Pop();
         if (Pool.FindDefinition(of) is Module or Unavailable)
         {
@@ -37,13 +41,22 @@ internal sealed partial class Machine
         var own = this.GetOwn(of, name);
         var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, 0]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
-        value = value.IsSet ? value : this.GetBuiltInAttribute(of, name);
+        if (!value.IsSet)
+        {
+            value = this.GetBuiltInAttribute(of, name);
+        }
+
         if (!Reads(own.IsSet || !value.IsSet ? self : Value.Unset, name, value))
         {
             return false;
         }
 
-        return own.IsSet ? Push(own) : value.IsSet ? PushMember(value, self, owner) : Miss(of, owner, name);
+        if (own.IsSet)
+        {
+            return Push(own);
+        }
+
+        return value.IsSet ? PushMember(value, self, owner) : Miss(of, owner, name);
     }
 
     /// <summary>Pushes a class member, bound as appropriate to an instance or to the class.</summary>
@@ -98,8 +111,13 @@ internal sealed partial class Machine
     private bool StoreAttribute(Value name, bool bypassesHook)
     {
         var isComputed = !name.IsSet;
-        name = isComputed ? Pool.Text(this.ToText(Pop())) : name;
-        var (of, value) = (Pop(), Pop());
+        if (isComputed)
+        {
+            name = Pool.Text(this.ToText(Pop()));
+        }
+
+        var of = Pop();
+        var value = Pop();
         var owner = this.AsOwner(of);
         if (owner.Author == Author.Check && (isComputed ? GetAuthor() : _code.Author) == Author.Learner)
         {
@@ -122,9 +140,12 @@ internal sealed partial class Machine
             return StoreOnDefinition(of, name, value);
         }
 
-        return this.HasAttributes(of) && owner.Body is not null
-            ? StoreOwn(of, owner, name, value, bypassesHook)
-            : throw NoAttribute(owner, name);
+        if (this.HasAttributes(of) && owner.Body is not null)
+        {
+            return StoreOwn(of, owner, name, value, bypassesHook);
+        }
+
+        throw NoAttribute(owner, name);
     }
 
     private bool StoreOnDefinition(Value of, Value name, Value value)
@@ -177,7 +198,8 @@ internal sealed partial class Machine
             return Call(hook, new(of, value.IsSet ? [name, value] : [name]), ReturnAction.Drop);
         }
 
-        var (own, member) = (this.GetOwn(of, name), Find(owner, name));
+        var own = this.GetOwn(of, name);
+        var member = Find(owner, name);
         if (value.IsSet && Heap.GetKind(member) == Kind.Instance
             && this.FindHook(member, "__set__") is { IsSet: true } set)
         {
@@ -186,9 +208,12 @@ internal sealed partial class Machine
 
         if (Heap.GetKind(member) == Kind.Property)
         {
-            return Heap[member, 1].IsGiven && value.IsSet
-                ? Call(Heap[member, 1], new(of, [value]), ReturnAction.Drop)
-                : throw this.Error("AttributeError", $"property '{this.ToText(name)}' has no setter");
+            if (Heap[member, 1].IsGiven && value.IsSet)
+            {
+                return Call(Heap[member, 1], new(of, [value]), ReturnAction.Drop);
+            }
+
+            throw this.Error("AttributeError", $"property '{this.ToText(name)}' has no setter");
         }
 
         if (!own.IsSet && !Allows(owner, name))

@@ -36,7 +36,12 @@ internal sealed partial class Machine
     {
         using var nested = Nest();
         var floor = _stopDepth;
-        (_stopDepth, _atomicAuthor) = (_depth, _atomic++ == 0 ? Author.Library : _atomicAuthor);
+        _stopDepth = _depth;
+        if (_atomic++ == 0)
+        {
+            _atomicAuthor = Author.Library;
+        }
+
         try
         {
             Call(function, new(Value.Unset, arguments), ReturnAction.Hand);
@@ -44,13 +49,23 @@ internal sealed partial class Machine
         }
         finally
         {
-            (_stopDepth, _atomic) = (floor, _atomic - 1);
+            _stopDepth = floor;
+            _atomic = _atomic - 1;
         }
 
-        (var error, _uncaught) = (_uncaught, Value.Unset);
-        return _halt != Halt.None ? throw new HaltedException()
-            : error.IsSet ? throw new PythonException(error)
-            : _handed;
+        var error = _uncaught;
+        _uncaught = Value.Unset;
+        if (_halt != Halt.None)
+        {
+            throw new HaltedException();
+        }
+
+        if (error.IsSet)
+        {
+            throw new PythonException(error);
+        }
+
+        return _handed;
     }
 
     /// <summary>Counts a level of recursion in built-in code until it's disposed.</summary>
@@ -127,10 +142,12 @@ internal sealed partial class Machine
         var closure = function.Tag == Tag.Object ? Heap.GetFields(function)[1..] : [];
         for (var i = 0; i < code.Signature.Count; i++)
         {
-            slots[i] = slots[i].IsSet ? slots[i]
-                : code.Defaults[i].IsSet ? code.Defaults[i]
-                : code.Computed.IndexOf(i) is >= 0 and var at ? closure[at]
-                : throw code.Signature.Missing(this, code.Name, i);
+            if (!slots[i].IsSet)
+            {
+                slots[i] = code.Defaults[i].IsSet ? code.Defaults[i]
+                    : code.Computed.IndexOf(i) is >= 0 and var at ? closure[at]
+                    : throw code.Signature.Missing(this, code.Name, i);
+            }
         }
 
         foreach (var cell in code.Cells)
@@ -181,7 +198,8 @@ internal sealed partial class Machine
     /// </summary>
     private bool Drain(Native native, in Arguments arguments, ReturnAction then, Value result)
     {
-        var (all, named) = (arguments.All(), this.NewDict());
+        var all = arguments.All();
+        var named = this.NewDict();
         for (var i = 0; i < arguments.Keywords.Length; i++)
         {
             this.Put(named, arguments.Keywords[i], all[arguments.Count + i]);
@@ -215,7 +233,9 @@ internal sealed partial class Machine
 
     private bool Apply()
     {
-        var (named, positional, function) = (Pop(), Pop(), Pop());
+        var named = Pop();
+        var positional = Pop();
+        var function = Pop();
         var entries = this.GetItems(named).ToArray();
         Value[] keywords = [.. entries.Where((_, at) => at % 2 == 0)];
         Value[] values = [.. Heap.GetFields(positional), .. entries.Where((_, at) => at % 2 == 1)];

@@ -104,7 +104,10 @@ internal sealed partial class Machine
         var live = keepsLocals ? ulong.MaxValue : code.Live[Heap[frame, Frame.Next].Payload - lag];
         for (var i = 0; i < code.Variables.Length && i < 64; i++)
         {
-            slots[i] = ((live >> i) & 1) == 0 ? Value.Unset : slots[i];
+            if (((live >> i) & 1) == 0)
+            {
+                slots[i] = Value.Unset;
+            }
         }
 
         slots[(code.Variables.Length + Heap[frame, Frame.Operands].Payload)..].Clear();
@@ -127,8 +130,16 @@ internal sealed partial class Machine
         Heap[frame, Frame.Result] = result;
         _depth++;
         Resume(frame);
-        _atomicAuthor = _atomic == 0 ? _code.Author : _atomicAuthor;
-        _atomic += _code.IsAtomic ? 1 : 0;
+        if (_atomic == 0)
+        {
+            _atomicAuthor = _code.Author;
+        }
+
+        if (_code.IsAtomic)
+        {
+            _atomic++;
+        }
+
         (then == ReturnAction.EndLoop
             ? null
             : Observer)?.OnEnter(_code, _cells.AsSpan(_variables, _code.Signature.Count));
@@ -138,13 +149,18 @@ internal sealed partial class Machine
     /// <summary>Pops the current frame permanently and resumes the caller.</summary>
     private (ReturnAction Then, Value Result) Exit()
     {
-        var (then, result) = ((ReturnAction)Heap[_frame, Frame.Then].Payload, Heap[_frame, Frame.Result]);
+        var then = (ReturnAction)Heap[_frame, Frame.Then].Payload;
+        var result = Heap[_frame, Frame.Result];
         if (then == ReturnAction.EndLoop)
         {
             Heap[result, 0] = Value.Unset;
         }
 
-        _atomic -= _code.IsAtomic ? 1 : 0;
+        if (_code.IsAtomic)
+        {
+            _atomic--;
+        }
+
         _depth--;
         Resume(Heap[_frame, Frame.Caller]);
         return (then, result);
@@ -169,7 +185,8 @@ internal sealed partial class Machine
 
     private bool Yield(Value value)
     {
-        var (frame, caller) = (_frame, Heap[_frame, Frame.Caller]);
+        var frame = _frame;
+        var caller = Heap[_frame, Frame.Caller];
         Push(Value.None);
         Save();
         Tidy(frame, lag: 1);
@@ -182,7 +199,8 @@ internal sealed partial class Machine
     /// <summary>Runs a generator up to its next item.</summary>
     private bool Continue(Value generator, int end)
     {
-        var (frame, error) = (Heap[generator, 0], Heap[generator, 1]);
+        var frame = Heap[generator, 0];
+        var error = Heap[generator, 1];
         if (!frame.IsSet)
         {
             return JumpTo(end);
@@ -198,10 +216,17 @@ internal sealed partial class Machine
 
     private bool Raise(Value error)
     {
-        error = Pool.FindDefinition(error) is Class or Unavailable ? CallQuietly(error) : error;
-        return this.GetClass(error).IsError
-            ? Unwind(error)
-            : throw this.TypeError("exceptions must derive from BaseException");
+        if (Pool.FindDefinition(error) is Class or Unavailable)
+        {
+            error = CallQuietly(error);
+        }
+
+        if (!this.GetClass(error).IsError)
+        {
+            throw this.TypeError("exceptions must derive from BaseException");
+        }
+
+        return Unwind(error);
     }
 
     private bool Unwind(Value error)
@@ -215,7 +240,8 @@ internal sealed partial class Machine
         {
             if (_next > 0 && _instructions[_next - 1].Handler is >= 0 and var handler)
             {
-                (_next, _top) = (handler, _variables + _code.Variables.Length);
+                _next = handler;
+                _top = _variables + _code.Variables.Length;
                 return Push(error);
             }
 

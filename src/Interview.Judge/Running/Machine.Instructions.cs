@@ -32,7 +32,9 @@ internal sealed partial class Machine
             Budget.Spend(1);
             if (!Execute(in _instructions[_next++]))
             {
-                (_next, _top, _halt) = (_next - 1, top, Halt.Paused);
+                _next = _next - 1;
+                _top = top;
+                _halt = Halt.Paused;
             }
         }
     }
@@ -120,7 +122,8 @@ internal sealed partial class Machine
 
     private bool Binary(Operator op, bool isAugmented)
     {
-        var (right, left) = (Pop(), Pop());
+        var right = Pop();
+        var left = Pop();
         if (op is Operator.Is or Operator.IsNot)
         {
             return Push(left == right == (op == Operator.Is));
@@ -137,7 +140,8 @@ internal sealed partial class Machine
 
     private bool LoadItem()
     {
-        var (key, of) = (Pop(), Pop());
+        var key = Pop();
+        var of = Pop();
         Observer?.OnIndex(key);
         if (this.FindHook(of, "__getitem__") is { IsSet: true } hook)
         {
@@ -162,7 +166,9 @@ internal sealed partial class Machine
 
     private bool StoreItem()
     {
-        var (key, of, value) = (Pop(), Pop(), Pop());
+        var key = Pop();
+        var of = Pop();
+        var value = Pop();
         Observer?.OnIndex(key);
         if (this.FindHook(of, value.IsSet ? "__setitem__" : "__delitem__") is { IsSet: true } hook)
         {
@@ -208,7 +214,13 @@ internal sealed partial class Machine
             : (Heap.GetKind(source) == Kind.List || !IsShared(source) || Touch()) && Push(this.NewIterator(source));
     }
 
-    private bool Next(Value iterator, int end) => Heap.GetKind(iterator) == Kind.Generator
-        ? Continue(iterator, end)
-        : (!IsShared(iterator) || Touch()) && (this.Advance(iterator, out var item) ? Push(item) : JumpTo(end));
+    private bool Next(Value iterator, int end)
+    {
+        if (Heap.GetKind(iterator) == Kind.Generator)
+        {
+            return Continue(iterator, end);
+        }
+
+        return (!IsShared(iterator) || Touch()) && (this.Advance(iterator, out var item) ? Push(item) : JumpTo(end));
+    }
 }

@@ -94,17 +94,24 @@ internal sealed partial class Machine
     private Value LoadUnbound(int variable)
     {
         var name = _code.Variables[variable];
-        return _code.Routine.Kind == RoutineKind.Class
-            ? Modules.FindGlobal(_code.Module, name)
-                .Or(Modules.FindFallback(_code.Module, name)) is { IsSet: true } global
-                ? global
-                : throw Modules.Undefined(_code.Module, name)
-            : throw this.Error("UnboundLocalError", $"the local variable '{this.ToText(name)}' has no value yet");
+        if (_code.Routine.Kind != RoutineKind.Class)
+        {
+            throw this.Error("UnboundLocalError", $"the local variable '{this.ToText(name)}' has no value yet");
+        }
+
+        if (Modules.FindGlobal(_code.Module, name)
+            .Or(Modules.FindFallback(_code.Module, name)) is { IsSet: true } global)
+        {
+            return global;
+        }
+
+        throw Modules.Undefined(_code.Module, name);
     }
 
     private bool LoadCell(int variable)
     {
-        var (cell, name) = (_cells[_variables + variable], _code.Variables[variable]);
+        var cell = _cells[_variables + variable];
+        var name = _code.Variables[variable];
         return Reads(cell, name, Heap[cell, 0]) && Push(Heap[cell, 0].IsSet
             ? Heap[cell, 0]
             : throw this.Error("NameError", $"the variable '{this.ToText(name)}' has no value yet"));
@@ -112,7 +119,8 @@ internal sealed partial class Machine
 
     private bool StoreCell(int variable)
     {
-        var (cell, value) = (_cells[_variables + variable], Pop());
+        var cell = _cells[_variables + variable];
+        var value = Pop();
         if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, 0].IsSet))
         {
             return false;
@@ -126,7 +134,11 @@ internal sealed partial class Machine
     {
         var module = _code.Module;
         var value = Modules.FindGlobal(module, name);
-        value = value.IsSet ? value : Modules.FindFallback(module, name);
+        if (!value.IsSet)
+        {
+            value = Modules.FindFallback(module, name);
+        }
+
         return (module.Author == Author.Library || Reads(Value.Unset, name, value))
             && Push(value.IsSet ? value : throw Modules.Undefined(module, name));
     }

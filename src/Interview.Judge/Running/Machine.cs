@@ -27,7 +27,10 @@ internal sealed partial class Machine
     /// <param name="mergesSteps">False to allow a thread switch before every access, even an unobservable one.</param>
     public Machine(Budget budget, bool mergesSteps)
     {
-        (Budget, Heap, Pool, _mergesSteps) = (budget, new(budget), new(budget), mergesSteps);
+        Budget = budget;
+        Heap = new(budget);
+        Pool = new(budget);
+        _mergesSteps = mergesSteps;
         _cells = Heap.Cells;
         Names = new(Pool);
         Types = new(Pool);
@@ -92,7 +95,8 @@ internal sealed partial class Machine
     public void Load(ReadOnlySpan<Value> state)
     {
         Heap.Load(state);
-        (_world, _frame) = (Heap.Root, Value.Unset);
+        _world = Heap.Root;
+        _frame = Value.Unset;
     }
 
     /// <summary>Returns a copy of the current state. A state must be loaded before the machine runs again.</summary>
@@ -118,7 +122,10 @@ internal sealed partial class Machine
         // A new thread immediately runs up to its first visible operation.
         for (var i = 0; i < _started.Count && halt == Halt.Paused; i++)
         {
-            halt = Threads.Contains(_started[i]) ? Advance(_started[i], hasMoved: true) : halt;
+            if (Threads.Contains(_started[i]))
+            {
+                halt = Advance(_started[i], hasMoved: true);
+            }
         }
 
         return halt;
@@ -141,7 +148,11 @@ internal sealed partial class Machine
         _private = Heap.Top;
     }
 
-    public void Block(Value reason) => (_halt, WaitsFor) = (Halt.Blocked, reason);
+    public void Block(Value reason)
+    {
+        _halt = Halt.Blocked;
+        WaitsFor = reason;
+    }
 
     public void Crash()
     {
@@ -173,8 +184,15 @@ internal sealed partial class Machine
 
     private Halt Advance(Value thread, bool hasMoved)
     {
-        (Running, _hasMoved, _private, _turns) = (thread, hasMoved, Heap.Top, 0);
-        (_halt, _atomic, _stopDepth, _nesting, _uncaught) = (Halt.None, 0, 0, 0, Value.Unset);
+        Running = thread;
+        _hasMoved = hasMoved;
+        _private = Heap.Top;
+        _turns = 0;
+        _halt = Halt.None;
+        _atomic = 0;
+        _stopDepth = 0;
+        _nesting = 0;
+        _uncaught = Value.Unset;
         _depth = Heap[thread, Thread.Depth].Payload;
         Resume(Heap[thread, Thread.Frame]);
         try

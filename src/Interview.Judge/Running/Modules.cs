@@ -90,10 +90,21 @@ internal sealed class Modules
     }
 
     /// <summary>Looks up a name in a module, and then in the built-ins. Returns unset if it isn't found.</summary>
-    public Value FindGlobal(Module module, Value name) => _machine.GetMember(module, name) is { IsSet: true } own ? own
-        : Builtins.Constants.TryGetValue(name.Bits, out var builtin)
-            && (module.Author == Author.Library || _machine.ToText(name) is not ['_', not '_', ..]) ? builtin
-        : Value.Unset;
+    public Value FindGlobal(Module module, Value name)
+    {
+        if (_machine.GetMember(module, name) is { IsSet: true } own)
+        {
+            return own;
+        }
+
+        if (Builtins.Constants.TryGetValue(name.Bits, out var builtin)
+            && (module.Author == Author.Library || _machine.ToText(name) is not ['_', not '_', ..]))
+        {
+            return builtin;
+        }
+
+        return Value.Unset;
+    }
 
     /// <summary>Resolves a name that <see cref="FindGlobal"/> didn't find, or returns unset.</summary>
     public Value FindFallback(Module module, Value name)
@@ -105,24 +116,51 @@ internal sealed class Modules
 
         var text = _machine.ToText(name);
         var word = module == Check || LearnerChecks ? _machine.GetMember(_library["interview"], name) : Value.Unset;
-        return word.IsSet ? word
-            : module == Check ? _machine.GetMember(Learner, name)
-            : _library.ContainsKey(text) && text != "string" ? Import(text)
-            : Implied.FirstOrDefault(each => Exports(_library[each], name)) is { } home ? Import(home, text)
-            : FindStarImport(text);
+        if (word.IsSet)
+        {
+            return word;
+        }
+
+        if (module == Check)
+        {
+            return _machine.GetMember(Learner, name);
+        }
+
+        if (_library.ContainsKey(text) && text != "string")
+        {
+            return Import(text);
+        }
+
+        if (Implied.FirstOrDefault(each => Exports(_library[each], name)) is { } home)
+        {
+            return Import(home, text);
+        }
+
+        return FindStarImport(text);
     }
 
     public Exception Undefined(
-        Module module, Value name) => UnsupportedMessages.Builtin(_machine.ToText(name)) is { } reason
-        ? new UnsupportedException(reason)
-        : _machine.Error("NameError", $"name '{_machine.ToText(name)}' is not defined"
-            + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
+        Module module, Value name)
+    {
+        if (UnsupportedMessages.Builtin(_machine.ToText(name)) is { } reason)
+        {
+            return new UnsupportedException(reason);
+        }
 
-    public Value GetIntrinsic(Value name) =>
-        Builtins.Constants.TryGetValue(name.Bits, out var value)
-        || IntrinsicModule.Constants.TryGetValue(name.Bits, out value)
-            ? value
-            : throw Undefined(Builtins, name);
+        return _machine.Error("NameError", $"name '{_machine.ToText(name)}' is not defined"
+            + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
+    }
+
+    public Value GetIntrinsic(Value name)
+    {
+        if (Builtins.Constants.TryGetValue(name.Bits, out var value)
+            || IntrinsicModule.Constants.TryGetValue(name.Bits, out value))
+        {
+            return value;
+        }
+
+        throw Undefined(Builtins, name);
+    }
 
     public Value Import(string module)
     {
@@ -139,17 +177,21 @@ internal sealed class Modules
     /// <summary>Imports a module's member, or a placeholder that's refused on use if it's unavailable.</summary>
     public Value Import(string module, string member, string error = "ImportError")
     {
-        var (name, whole) = (_machine.Pool.Text(member), $"{module}.{member}");
+        var name = _machine.Pool.Text(member);
+        var whole = $"{module}.{member}";
         if (_machine.Pool[Import(module)] is not Module home || _library.ContainsKey(whole))
         {
             return Import(_library.ContainsKey(whole) ? whole : module);
         }
 
         var value = Exports(home, name) ? _machine.GetMember(home, name) : MissingMember(module, member, error);
-        return Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
-            && _machine.GetAuthor() == Author.Learner
-            ? Forbidden(answer)
-            : value;
+        if (Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
+            && _machine.GetAuthor() == Author.Learner)
+        {
+            return Forbidden(answer);
+        }
+
+        return value;
     }
 
     /// <summary>Binds all public names of a module in the one that is running.</summary>
@@ -171,9 +213,12 @@ internal sealed class Modules
         var member = _machine.Pool[module] is Module home
             ? Import(home.Name, _machine.ToText(name), "AttributeError")
             : module;
-        return _machine.Pool.FindDefinition(member) is Unavailable missing && !_machine.IsLoading
-            ? throw missing.Refusal
-            : member;
+        if (_machine.Pool.FindDefinition(member) is Unavailable missing && !_machine.IsLoading)
+        {
+            throw missing.Refusal;
+        }
+
+        return member;
     }
 
     public static string ReadResource(string name)

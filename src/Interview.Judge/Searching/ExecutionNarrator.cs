@@ -43,11 +43,20 @@ internal sealed class ExecutionNarrator(
         && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Learner } call ? call : null;
 
     /// <summary>The judged code's running instruction, or its call into the library that's running.</summary>
-    private Position? Caller => IsNarrating
-        && machine.GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library)
-            is { Code.Author: Author.Learner } call
-        ? call
-        : null;
+    private Position? Caller
+    {
+        get
+        {
+            if (IsNarrating
+                && machine.GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library)
+                    is { Code.Author: Author.Learner } call)
+            {
+                return call;
+            }
+
+            return null;
+        }
+    }
 
     private CallPhrases Phrases => field ??= new(machine, _quoter, values, transcript);
 

@@ -49,7 +49,11 @@ internal sealed class Independence(Machine machine)
     {
         var isMethod = _heap.GetKind(function) == Kind.Method;
         receiver = isMethod ? _heap[function, 1] : Value.Unset;
-        function = isMethod ? _heap[function, 0] : function;
+        if (isMethod)
+        {
+            function = _heap[function, 0];
+        }
+
         return machine.FindFunctionCode(function) ?? machine.Pool.FindDefinition(function);
     }
 

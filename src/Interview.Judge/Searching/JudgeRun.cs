@@ -99,9 +99,12 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     private Routine Parse(Source source, int maxBytes)
     {
         _reading = source;
-        return Encoding.UTF8.GetByteCount(_sources[source]) <= maxBytes
-            ? Parser.Parse(_sources[source])
-            : throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
+        if (Encoding.UTF8.GetByteCount(_sources[source]) <= maxBytes)
+        {
+            return Parser.Parse(_sources[source]);
+        }
+
+        throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
     }
 
     private Reductions GetReductions()
@@ -127,12 +130,15 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
                 : Judgments.OutOfBudget(search, GetLatestPlace(), _machine.Clock.WasRead, FindGrowingName);
         }
 
-        return _machine.Possibilities.FirstOrDefault(each => !each.Value).Key is { } impossible
-            ? new(Verdict.TooStrict, $"This has to be possible, but it never happens: {impossible}")
+        if (_machine.Possibilities.FirstOrDefault(each => !each.Value).Key is { } impossible)
+        {
+            return new(Verdict.TooStrict, $"This has to be possible, but it never happens: {impossible}")
             {
                 Outline = impossible,
-            }
-            : new(Verdict.Holds, Polling.Describe(search.Graph));
+            };
+        }
+
+        return new(Verdict.Holds, Polling.Describe(search.Graph));
     }
 
     private string? FindGrowingName()

@@ -73,7 +73,11 @@ internal sealed class Replay(Machine machine, Sources sources)
                 story.Fail(failure);
             }
 
-            state = move.Next.Failure is null ? TakeSnapshot() : state;
+            if (move.Next.Failure is null)
+            {
+                state = TakeSnapshot();
+            }
+
             after.AddRange(transcript.TakeChanged() is [_, ..] lines ? [(lines, state)] : []);
         }
 
@@ -93,11 +97,14 @@ internal sealed class Replay(Machine machine, Sources sources)
         var before = CountGeneratorsWithCleanup();
         var state = machine.Snapshot();
         machine.Load(state);
-        return machine.Halt == Halt.Crashed || CountGeneratorsWithCleanup() == before
-            ? state
-            : throw new UnsupportedException(
-                "Your code drops a generator that's paused inside `with` or `try`, and the judge doesn't clean it up. "
-                + "Call its `close()`, or return a list.");
+        if (machine.Halt == Halt.Crashed || CountGeneratorsWithCleanup() == before)
+        {
+            return state;
+        }
+
+        throw new UnsupportedException(
+            "Your code drops a generator that's paused inside `with` or `try`, and the judge doesn't clean it up. "
+            + "Call its `close()`, or return a list.");
     }
 
     private int CountGeneratorsWithCleanup() => machine.Heap.FindAll(Kind.Generator)

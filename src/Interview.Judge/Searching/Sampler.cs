@@ -45,7 +45,9 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
 
     private List<Move> Run()
     {
-        var (state, moves, delayed) = (system.Initial, new List<Move>(), new List<int>());
+        var state = system.Initial;
+        var moves = new List<Move>();
+        var delayed = new List<int>();
         while (state.Heap.Length > 0 && moves.Count < _maxSteps && machine.Budget.Used < Share)
         {
             machine.Load(state.Heap);

@@ -55,15 +55,23 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
         ];
     }
 
-    public List<(string Name, string Value)> GetLocals(Position call) => call.Code.Author != Author.Learner ? [] :
-    [
-        .. call.Code.Variables
-            .Select((name, index) =>
-                (Name: machine.ToText(name), Value: values.Unwrap(machine.Heap[call.Frame, Frame.Count + index])))
-            .Where(local => local.Name is not ("self" or "_" or ['.', ..]) && values.IsData(local.Value))
-            .Take(MaxLocals)
-            .Select(local => (local.Name, values.Format(local.Value))),
-    ];
+    public List<(string Name, string Value)> GetLocals(Position call)
+    {
+        if (call.Code.Author != Author.Learner)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. call.Code.Variables
+                .Select((name, index) =>
+                    (Name: machine.ToText(name), Value: values.Unwrap(machine.Heap[call.Frame, Frame.Count + index])))
+                .Where(local => local.Name is not ("self" or "_" or ['.', ..]) && values.IsData(local.Value))
+                .Take(MaxLocals)
+                .Select(local => (local.Name, values.Format(local.Value))),
+        ];
+    }
 
     /// <summary>Finds an object's label, if the run has to tell it from others of its class.</summary>
     public string? FindLabel(Value instance) => _objects.Where(index => _watched[index] == instance)

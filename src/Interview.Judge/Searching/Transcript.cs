@@ -162,9 +162,10 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
             .SelectMany(line => line.Actions.Select((action, at) => (line, at, Verb: action.Phrase.Split(" `")[0])));
         foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
         {
-            line.Actions[at] = verb == "takes"
-                ? line.Actions[at] with { Weight = Importance.Change }
-                : line.Actions[at];
+            if (verb == "takes")
+            {
+                line.Actions[at] = line.Actions[at] with { Weight = Importance.Change };
+            }
         }
     }
 }

@@ -143,10 +143,26 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
             : [];
         var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
         var holder = Own("_guard").IsSet ? machine.GetOwn(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
-        return holder.IsSet ? (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting
-            : Own("_flag").IsSet ? (Own("_flag") == Value.True ? "set" : "clear") + waiting
-            : Own("_permits") is { IsSet: true } permits ? $"permits: {machine.Describe(permits)}"
-            : Own("queue") is { IsSet: true } items ? machine.Describe(items)
-            : null;
+        if (holder.IsSet)
+        {
+            return (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting;
+        }
+
+        if (Own("_flag").IsSet)
+        {
+            return (Own("_flag") == Value.True ? "set" : "clear") + waiting;
+        }
+
+        if (Own("_permits") is { IsSet: true } permits)
+        {
+            return $"permits: {machine.Describe(permits)}";
+        }
+
+        if (Own("queue") is { IsSet: true } items)
+        {
+            return machine.Describe(items);
+        }
+
+        return null;
     }
 }

@@ -29,46 +29,69 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
             throw new FormatException($"Interviewer:AllowHttp is \"{text}\"; it can be true or false.");
         }
 
-        return getSetting("Interviewer:Endpoint") is not { Length: > 0 } endpoint
-            ? null
-            : new AiSettings(
-                ParseEndpoint(endpoint, allowsHttp, "Interviewer:Endpoint"),
-                ParseApiKey(getSetting("Interviewer:Key"), "Interviewer:Key"),
-                getSetting("Interviewer:Model") is { Length: > 0 } model
-                    ? model
-                    : throw new FormatException("Interviewer:Model is empty; set it to a model on the endpoint."),
-                ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"),
-                allowsHttp)
-            {
-                ReasoningEffort = ParseReasoningEffort(getSetting("Interviewer:ReasoningEffort")),
-            };
+        if (getSetting("Interviewer:Endpoint") is not { Length: > 0 } endpoint)
+        {
+            return null;
+        }
+
+        return new AiSettings(
+            ParseEndpoint(endpoint, allowsHttp, "Interviewer:Endpoint"),
+            ParseApiKey(getSetting("Interviewer:Key"), "Interviewer:Key"),
+            getSetting("Interviewer:Model") is { Length: > 0 } model
+                ? model
+                : throw new FormatException("Interviewer:Model is empty; set it to a model on the endpoint."),
+            ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"),
+            allowsHttp)
+        {
+            ReasoningEffort = ParseReasoningEffort(getSetting("Interviewer:ReasoningEffort")),
+        };
     }
 
     /// <summary>Parses a server's URL. A remote server must use HTTPS unless the operator opts out.</summary>
-    public static Uri ParseEndpoint(string text, bool allowsHttp, string setting) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var address)
-        && (address.Scheme == Uri.UriSchemeHttps
-            || (address.Scheme == Uri.UriSchemeHttp && (address.IsLoopback || allowsHttp)))
-            ? address
-            : throw new FormatException(
-                $"{setting} is \"{text}\"; it should look like https://api.openai.com/v1. "
-                + "For plain HTTP to another machine, or to a container's host, set Interviewer:AllowHttp.");
+    public static Uri ParseEndpoint(string text, bool allowsHttp, string setting)
+    {
+        if (Uri.TryCreate(text, UriKind.Absolute, out var address)
+            && (address.Scheme == Uri.UriSchemeHttps
+                || (address.Scheme == Uri.UriSchemeHttp && (address.IsLoopback || allowsHttp))))
+        {
+            return address;
+        }
+
+        throw new FormatException(
+            $"{setting} is \"{text}\"; it should look like https://api.openai.com/v1. "
+            + "For plain HTTP to another machine, or to a container's host, set Interviewer:AllowHttp.");
+    }
 
     /// <summary>
     /// Validates an API key for use in a header, which can't contain a pasted line break. Errors never include the key.
     /// </summary>
-    public static string? ParseApiKey(string? key, string setting) =>
-        string.IsNullOrEmpty(key) ? null
-        : key.All(sign => sign is > ' ' and <= '~') ? key
-        : throw new FormatException($"{setting} has a space, a line break, or a special character in it.");
+    public static string? ParseApiKey(string? key, string setting)
+    {
+        if (string.IsNullOrEmpty(key))
+        {
+            return null;
+        }
+
+        if (!key.All(sign => sign is > ' ' and <= '~'))
+        {
+            throw new FormatException($"{setting} has a space, a line break, or a special character in it.");
+        }
+
+        return key;
+    }
 
     /// <summary>Reads <c>Interviewer:Timeout</c>.</summary>
-    public static TimeSpan ParseTimeout(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-        && seconds is > 0 and <= MaxTimeoutSeconds
-            ? TimeSpan.FromSeconds(seconds)
-            : throw new FormatException(
-                $"Interviewer:Timeout is \"{text}\"; it must be a number of seconds, at most {MaxTimeoutSeconds}.");
+    public static TimeSpan ParseTimeout(string text)
+    {
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            && seconds is > 0 and <= MaxTimeoutSeconds)
+        {
+            return TimeSpan.FromSeconds(seconds);
+        }
+
+        throw new FormatException(
+            $"Interviewer:Timeout is \"{text}\"; it must be a number of seconds, at most {MaxTimeoutSeconds}.");
+    }
 
     private static string ParseReasoningEffort(string? text) => text switch
     {

@@ -98,11 +98,14 @@ internal sealed class ChatResponse
     {
         try
         {
-            return content is { ValueKind: JsonValueKind.Array } parts
-                ? string.Concat(parts.Deserialize<ContentPart?[]>(Json)!
+            if (content is { ValueKind: JsonValueKind.Array } parts)
+            {
+                return string.Concat(parts.Deserialize<ContentPart?[]>(Json)!
                     .Where(part => part is { Type: "text" })
-                    .Select(part => part!.Text))
-                : content?.Deserialize<string>(Json) ?? "";
+                    .Select(part => part!.Text));
+            }
+
+            return content?.Deserialize<string>(Json) ?? "";
         }
         catch (JsonException)
         {

@@ -11,12 +11,17 @@ namespace Interview.Mocks.Conversation;
 internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStuck)
 {
     /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
-    public static AnswerGuidance? Find(Round round) =>
-        round.Lines.LastOrDefault(line => line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage })
-            is { Cue: { } cue } line && FindAnswer(round, cue) is { Length: > 0 } answer
-            ? new AnswerGuidance(
-                line.Words, answer, cue.Move == CueKind.Dive ? round.Script.Dives[cue.Number].Easier : null)
-            : null;
+    public static AnswerGuidance? Find(Round round)
+    {
+        if (round.Lines.LastOrDefault(line => line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage })
+            is { Cue: { } cue } line && FindAnswer(round, cue) is { Length: > 0 } answer)
+        {
+            return new AnswerGuidance(
+                line.Words, answer, cue.Move == CueKind.Dive ? round.Script.Dives[cue.Number].Easier : null);
+        }
+
+        return null;
+    }
 
     /// <summary>States the range in which each estimate is right.</summary>
     public static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>

@@ -34,9 +34,17 @@ internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, Immutable
             : round.Session.Has(MockEventKind.Answered, new MockPlace(round.LastStage, cue.Number));
         var tried = FixChoice.ListForCurveball(round, cue.Number).ConvertAll(choice => choice.Text);
         var untried = Shuffle(seed, curveball.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal));
-        return !isOffered || untried.IsEmpty ? null
-            : tried.Count == 0 ? new(cue.Number, ChoiceKind.Fix, untried.Add(FixChoice.NoneLabel))
-            : new(cue.Number, ChoiceKind.AnotherFix, untried);
+        if (!isOffered || untried.IsEmpty)
+        {
+            return null;
+        }
+
+        if (tried.Count == 0)
+        {
+            return new(cue.Number, ChoiceKind.Fix, untried.Add(FixChoice.NoneLabel));
+        }
+
+        return new(cue.Number, ChoiceKind.AnotherFix, untried);
     }
 
     /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>

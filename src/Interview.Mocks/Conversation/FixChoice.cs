@@ -33,14 +33,19 @@ internal sealed record FixChoice(int Curveball, FixOption? Option, string Origin
     public static NewMockEvent CreateEvent(MockPlace place, int option) =>
         new(MockRole.Candidate, MockEventKind.Repaired, FormattableString.Invariant($"{place} {Tag} {option}"));
 
-    public static FixChoice? Parse(MockScript script, MockEvent mockEvent) =>
-        mockEvent.Kind == MockEventKind.Repaired
-        && mockEvent.Text.Split(' ') is [var position, Tag, var option]
-        && MockPlace.Read(position) is { Number: var number }
-        && script.Curveballs.ElementAtOrDefault(number) is { } curveball
-        && int.TryParse(option, CultureInfo.InvariantCulture, out var index)
-            ? new(number, curveball.Options.ElementAtOrDefault(index), curveball.Run)
-            : null;
+    public static FixChoice? Parse(MockScript script, MockEvent mockEvent)
+    {
+        if (mockEvent.Kind == MockEventKind.Repaired
+            && mockEvent.Text.Split(' ') is [var position, Tag, var option]
+            && MockPlace.Read(position) is { Number: var number }
+            && script.Curveballs.ElementAtOrDefault(number) is { } curveball
+            && int.TryParse(option, CultureInfo.InvariantCulture, out var index))
+        {
+            return new(number, curveball.Options.ElementAtOrDefault(index), curveball.Run);
+        }
+
+        return null;
+    }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>
     public static List<FixChoice> ListForCurveball(Round round, int curveball) =>

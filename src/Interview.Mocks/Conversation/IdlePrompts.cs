@@ -103,12 +103,15 @@ internal static class IdlePrompts
         var design = round.Lines.Where(line => line.Stage >= round.DesignStage).ToList();
         if (round.Board.Boxes.IsEmpty)
         {
-            return round.Mock.IsDesign
+            if (round.Mock.IsDesign
                 && now - design[0].At >= QuestionInterval
-                && !round.GetLines(CueKind.EmptyBoard).Any()
-                ? new Cue(CueKind.EmptyBoard).Say(
-                    "Sketch it while you talk. A client, a service, and a database will do for a start.")
-                : null;
+                && !round.GetLines(CueKind.EmptyBoard).Any())
+            {
+                return new Cue(CueKind.EmptyBoard).Say(
+                    "Sketch it while you talk. A client, a service, and a database will do for a start.");
+            }
+
+            return null;
         }
 
         var names = new Phrases(round.Board.Boxes.SelectMany(box => box.Name.Split(' ', '/')));

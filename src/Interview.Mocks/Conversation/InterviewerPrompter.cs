@@ -59,11 +59,20 @@ internal static class InterviewerPrompter
         ];
     }
 
-    private static bool WasAsked(Round round, RubricPoint point) =>
-        point.Dive is { } dive
-            ? round.GetLines(CueKind.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0)
-        : point.Stage == round.LastStage ? round.GetLines(CueKind.Curveball).Any(line => line.Words.Length > 0)
-        : point.Stage <= round.Stage;
+    private static bool WasAsked(Round round, RubricPoint point)
+    {
+        if (point.Dive is { } dive)
+        {
+            return round.GetLines(CueKind.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0);
+        }
+
+        if (point.Stage == round.LastStage)
+        {
+            return round.GetLines(CueKind.Curveball).Any(line => line.Words.Length > 0);
+        }
+
+        return point.Stage <= round.Stage;
+    }
 
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);
@@ -122,10 +131,12 @@ internal static class InterviewerPrompter
 
     private static IEnumerable<ScriptLine?> ListCurveballLines(Round round)
     {
-        var (prompts, thrown) = (round.Mock.Stages[^1].Prompts, round.GetLines(CueKind.Curveball).ToList());
+        var prompts = round.Mock.Stages[^1].Prompts;
+        var thrown = round.GetLines(CueKind.Curveball).ToList();
         if (thrown is [.., { Words: not "", Cue.Number: var open }])
         {
-            var (run, ask) = (new Cue(CueKind.Run, open), "How would you fix it?");
+            var run = new Cue(CueKind.Run, open);
+            var ask = "How would you fix it?";
             var shown = new NewMockEvent(
                 MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(round.LastStage, open)}");
             var picture = prompts[open].Run is null ? "" : ". They'll see the run";

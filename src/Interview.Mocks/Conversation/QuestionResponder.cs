@@ -20,13 +20,18 @@ internal static partial class QuestionResponder
         new("wondering", "whether", "curious", "want/like to know", "question is");
 
     /// <summary>The options that "Do you mean …?" just offered. Empty after any other line.</summary>
-    public static ImmutableArray<Intent> ListSuggestions(Round round) =>
-        round.Dialogue
+    public static ImmutableArray<Intent> ListSuggestions(Round round)
+    {
+        if (round.Dialogue
             .LastOrDefault(line => line.Cue?.Move
                 is not (null or CueKind.Time or CueKind.Quiet or CueKind.Wait or CueKind.Remark))?.Cue
-            is { Move: CueKind.Offer } offer
-            ? [.. offer.Subjects.Select(round.Script.Find).OfType<Intent>()]
-            : [];
+            is { Move: CueKind.Offer } offer)
+        {
+            return [.. offer.Subjects.Select(round.Script.Find).OfType<Intent>()];
+        }
+
+        return [];
+    }
 
     /// <summary>The reply to a question, or null if the message isn't one.</summary>
     public static NewMockEvent[]? ReplyTo(Round round, Utterance message)
@@ -127,11 +132,27 @@ internal static partial class QuestionResponder
     private static ImmutableArray<Intent>? ParseChoice(Utterance message, ImmutableArray<Intent> offered)
     {
         var choice = offered.IsEmpty ? Match.Empty : Choice.Match(message.Text);
-        return choice.Groups["none"].Success ? []
-            : choice.Groups["both"].Success ? offered
-            : choice.Groups["second"].Success ? [offered[^1]]
-            : choice.Success ? [offered[0]]
-            : null;
+        if (choice.Groups["none"].Success)
+        {
+            return [];
+        }
+
+        if (choice.Groups["both"].Success)
+        {
+            return offered;
+        }
+
+        if (choice.Groups["second"].Success)
+        {
+            return [offered[^1]];
+        }
+
+        if (choice.Success)
+        {
+            return [offered[0]];
+        }
+
+        return null;
     }
 
     private static NewMockEvent Suggest(ImmutableArray<Intent> intents) => new Cue(CueKind.Offer, JoinIds(intents))
@@ -146,11 +167,18 @@ internal static partial class QuestionResponder
 
         var answers = round.GetLines(CueKind.Answer).ToList();
         var replies = round.Script.Replies;
-        return !answers.Exists(line => line.Cue!.Subjects.Contains(intent.Id)) ? intent.Says
-            : answers[^1].Cue!.Subjects.Contains(intent.Id) && question.Length <= FollowUpWords
-                ? round.PickLeastUsed(replies.More)
-            : round.PickLeastUsed(
-                replies.Again.Select(again => again.Replace("{answer}", intent.Says, StringComparison.Ordinal)));
+        if (!answers.Exists(line => line.Cue!.Subjects.Contains(intent.Id)))
+        {
+            return intent.Says;
+        }
+
+        if (answers[^1].Cue!.Subjects.Contains(intent.Id) && question.Length <= FollowUpWords)
+        {
+            return round.PickLeastUsed(replies.More);
+        }
+
+        return round.PickLeastUsed(
+            replies.Again.Select(again => again.Replace("{answer}", intent.Says, StringComparison.Ordinal)));
     }
 
     /// <summary>Determines whether another answer contains numbers, all of which the first answer includes.</summary>

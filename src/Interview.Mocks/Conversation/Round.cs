@@ -26,7 +26,9 @@ internal sealed class Round
         Script = bank.Scripts.GetScript(mock);
         Session = session;
         var transcript = new Transcript(mock, Script, session);
-        (Lines, Open, Dive) = (transcript.Lines, transcript.Open, transcript.Dive);
+        Lines = transcript.Lines;
+        Open = transcript.Open;
+        Dive = transcript.Dive;
     }
 
     public QuestionBank Bank { get; }

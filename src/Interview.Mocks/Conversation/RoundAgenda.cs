@@ -43,18 +43,30 @@ internal static class RoundAgenda
     {
         var isDue = round.CanRunDesign && round.Stage == round.DesignStage
             && !round.GetLines(CueKind.RunOffer, CueKind.DesignRun).Any();
-        return isDue && !(round.Session.IsAlone && round.Board.Arrows.IsEmpty)
-            ? [new Cue(CueKind.RunOffer).Say("To see your drawing under load, press “Run my design” on the "
-                + "whiteboard, now or later. It earns and costs no points.")]
-            : [];
+        if (isDue && !(round.Session.IsAlone && round.Board.Arrows.IsEmpty))
+        {
+            return [new Cue(CueKind.RunOffer).Say("To see your drawing under load, press “Run my design” on the "
+                + "whiteboard, now or later. It earns and costs no points.")];
+        }
+
+        return [];
     }
 
     /// <summary>Asks a stage's next prompt at the candidate's request. Empty if none is left.</summary>
-    public static NewMockEvent[] AskNextQuestion(Round round, int stage) =>
-        stage == round.LastStage ? Curveballs.Throw(round)
-        : stage == round.DiveStage
-            ? [.. DeepDives.ListRemaining(round).Take(1).Select(dive => Ask(stage, dive))]
-        : [];
+    public static NewMockEvent[] AskNextQuestion(Round round, int stage)
+    {
+        if (stage == round.LastStage)
+        {
+            return Curveballs.Throw(round);
+        }
+
+        if (stage == round.DiveStage)
+        {
+            return [.. DeepDives.ListRemaining(round).Take(1).Select(dive => Ask(stage, dive))];
+        }
+
+        return [];
+    }
 
     public static NewMockEvent Ask(int stage, int number) =>
         new(MockRole.Interviewer, MockEventKind.Asked, $"{new MockPlace(stage, number)}");

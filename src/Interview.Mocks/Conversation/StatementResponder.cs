@@ -30,16 +30,28 @@ internal static class StatementResponder
         new Cue(CueKind.Ack).Say(Acks[round.GetLines(CueKind.Ack).Count() % Acks.Length]);
 
     /// <summary>Replies using the first rule that applies.</summary>
-    public static NewMockEvent[] ReplyTo(Round round, Utterance message) => message switch
+    public static NewMockEvent[] ReplyTo(Round round, Utterance message)
     {
-        _ when MessagePatterns.RefersBack(message) => AcceptEarlierAnswer(round),
-        _ when MessagePatterns.AsksToSkip(message) => SkipQuestion(round),
-        _ when MessagePatterns.IsStuck(message) => HelpWhenStuck(round),
-        _ => ChallengeRedFlag(round, message)
+        if (MessagePatterns.RefersBack(message))
+        {
+            return AcceptEarlierAnswer(round);
+        }
+
+        if (MessagePatterns.AsksToSkip(message))
+        {
+            return SkipQuestion(round);
+        }
+
+        if (MessagePatterns.IsStuck(message))
+        {
+            return HelpWhenStuck(round);
+        }
+
+        return ChallengeRedFlag(round, message)
             ?? ChallengeEstimate(round, message)
             ?? AskForSentence(round, message)
-            ?? Continue(round, message),
-    };
+            ?? Continue(round, message);
+    }
 
     /// <summary>Asks about the first estimate that's far off, once per estimate.</summary>
     public static NewMockEvent[]? ChallengeEstimate(Round round, Utterance message) => (
@@ -93,12 +105,15 @@ internal static class StatementResponder
             return DropQuestion(round, "Then I'll go by the numbers that you gave.");
         }
 
-        return point is null
-            ? DropQuestion(round, "Then I won't make you repeat it.", "Then we'll leave it at that.")
-            : DropQuestion(
-                round,
-                "Sorry, then I missed it. You can point to it in the review afterward.",
-                "Then I missed it. Point to it in the review.");
+        if (point is null)
+        {
+            return DropQuestion(round, "Then I won't make you repeat it.", "Then we'll leave it at that.");
+        }
+
+        return DropQuestion(
+            round,
+            "Sorry, then I missed it. You can point to it in the review afterward.",
+            "Then I missed it. Point to it in the review.");
     }
 
     /// <summary>Answers a list of keywords. It asks once for each question, and then moves on.</summary>
@@ -131,10 +146,20 @@ internal static class StatementResponder
         [new Cue(CueKind.GoOn).Say(round.PickLeastUsed(phrasings)), .. MoveOn(round)];
 
     /// <summary>Returns the next events after the interviewer drops the pending question.</summary>
-    public static NewMockEvent[] MoveOn(Round round) =>
-        round.Open?.Cue!.Move == CueKind.LastPoint ? RoundAgenda.BeginStage(round, round.Stage + 1)
-        : round.Dive is { } dive ? DeepDives.MoveOn(round, dive)
-        : [];
+    public static NewMockEvent[] MoveOn(Round round)
+    {
+        if (round.Open?.Cue!.Move == CueKind.LastPoint)
+        {
+            return RoundAgenda.BeginStage(round, round.Stage + 1);
+        }
+
+        if (round.Dive is { } dive)
+        {
+            return DeepDives.MoveOn(round, dive);
+        }
+
+        return [];
+    }
 
     private static NewMockEvent[] Continue(Round round, Utterance message)
     {

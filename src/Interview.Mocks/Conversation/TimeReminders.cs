@@ -58,12 +58,15 @@ internal static class TimeReminders
         var isBehind =
             round.Stage < round.DesignStage && now >= GetStageEnd(round, round.DesignStage) && spent > WrapUpDuration;
         var missing = round.Mock.IsDesign ? "design" : "answer";
-        return isBehind
-            ? SayOnce(
+        if (isBehind)
+        {
+            return SayOnce(
                 round,
                 new Cue(CueKind.Time, Late),
-                $"We have {FormatMinutes(left)} left, and no {missing} yet. Let's move on.")
-            : SayOnce(round, new Cue(CueKind.Time, round.Stage), FormatReminder(round, stage.Name, now));
+                $"We have {FormatMinutes(left)} left, and no {missing} yet. Let's move on.");
+        }
+
+        return SayOnce(round, new Cue(CueKind.Time, round.Stage), FormatReminder(round, stage.Name, now));
     }
 
     private static string? FormatReminder(Round round, string stage, TimeSpan now) => stage switch

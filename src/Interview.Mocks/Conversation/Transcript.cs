@@ -16,8 +16,12 @@ internal sealed class Transcript
 
     public Transcript(MockInterview mock, MockScript script, MockSession session)
     {
-        (_mock, _script, _session) = (mock, script, session);
-        var (clock, since, stage) = (TimeSpan.Zero, (DateTimeOffset?)null, 0);
+        _mock = mock;
+        _script = script;
+        _session = session;
+        var clock = TimeSpan.Zero;
+        var since = (DateTimeOffset?)null;
+        var stage = 0;
         foreach (var mockEvent in session.Events)
         {
             clock += mockEvent.At - (since ?? mockEvent.At);

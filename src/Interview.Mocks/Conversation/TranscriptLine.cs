@@ -37,8 +37,14 @@ internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, s
     });
 
     private static string GetTextAroundQuestions(
-        Utterance message) => message.Sentences.Any(sentence => sentence.IsQuestion)
-        ? string.Join(
-            ' ', message.Sentences.Where(utterance => !utterance.IsQuestion).Select(utterance => utterance.Text))
-        : "";
+        Utterance message)
+    {
+        if (!message.Sentences.Any(sentence => sentence.IsQuestion))
+        {
+            return "";
+        }
+
+        return string.Join(
+            ' ', message.Sentences.Where(utterance => !utterance.IsQuestion).Select(utterance => utterance.Text));
+    }
 }

@@ -17,12 +17,17 @@ internal static class ConfirmedDesign
             : [];
 
     /// <summary>The worked design's boxes of a kind that isn't drawn. An "other" box could be any of them.</summary>
-    public static IEnumerable<DesignBox> ListMissingBoxes(Round round) =>
-        round.Design is { NextStep: > SetupStep.Kinds, Model.Design.Boxes: [_, ..] drawn }
-            ? round.Mock.Workload!.Worked.Boxes
-                .Where(box => box.Kind is BoxKind.Cdn or BoxKind.Cache or BoxKind.Queue or BoxKind.Objects)
-                .Where(box => drawn.All(own => own.Kind != box.Kind && own.Kind != BoxKind.Other))
-            : [];
+    public static IEnumerable<DesignBox> ListMissingBoxes(Round round)
+    {
+        if (round.Design is not { NextStep: > SetupStep.Kinds, Model.Design.Boxes: [_, ..] drawn })
+        {
+            return [];
+        }
+
+        return round.Mock.Workload!.Worked.Boxes
+            .Where(box => box.Kind is BoxKind.Cdn or BoxKind.Cache or BoxKind.Queue or BoxKind.Objects)
+            .Where(box => drawn.All(own => own.Kind != box.Kind && own.Kind != BoxKind.Other));
+    }
 
     /// <summary>Names the missing kinds and flows, but not parts: a box of another kind may do a part's job.</summary>
     public static IEnumerable<string> ListGaps(Round round)

@@ -116,13 +116,18 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
         from step in path.Stops.Zip(path.Stops.Skip(1)).Take(path.Stops.FindIndex(box => box == fault.Box))
         select new[] { boxes.IndexOf(step.First), boxes.IndexOf(step.Second) };
 
-    private string DescribeCapacity() =>
-        _run.Boxes.FirstOrDefault(result => result.Box == selected) is { } result
-        && (result.Best.Utilization > 1 ? result.Best : result.Worst).Tightest.Terms
-            .MaxBy(term => term.Utilization) is { } main
-            ? $"I assume that one {DesignText.GetName(result.Box.Kind)} machine takes "
-                + $"{LoadText.FormatRange(main.Unit, model.FindCapacity(result.Box.Kind, main.Unit)!)}."
-            : "";
+    private string DescribeCapacity()
+    {
+        if (_run.Boxes.FirstOrDefault(result => result.Box == selected) is { } result
+            && (result.Best.Utilization > 1 ? result.Best : result.Worst).Tightest.Terms
+                .MaxBy(term => term.Utilization) is { } main)
+        {
+            return $"I assume that one {DesignText.GetName(result.Box.Kind)} machine takes "
+                + $"{LoadText.FormatRange(main.Unit, model.FindCapacity(result.Box.Kind, main.Unit)!)}.";
+        }
+
+        return "";
+    }
 
     private SceneBox DrawBox(DesignBox box)
     {

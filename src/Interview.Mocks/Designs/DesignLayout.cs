@@ -41,9 +41,14 @@ internal static class DesignLayout
         int IndexOf(string id) => boxes.IndexOf(model.Design.Resolve(id));
     }
 
-    private static IEnumerable<int[]> Place(MockDiagram diagram, DiagramViewport screen) =>
-        diagram is { Parts.Length: 0 or > MaxArrowsToUntangle } or { Arrows.Length: > MaxArrowsToUntangle }
-            ? diagram.Parts.Select((_, index) => new[] { index % screen.Columns, index / screen.Columns })
-            : Enumerable.Range(0, Attempts).Select(seed => GridPlacer.Place(diagram, screen, seed))
-                .MinBy(placement => placement.Cost).Cells.Select(cell => new[] { cell.X, cell.Y });
+    private static IEnumerable<int[]> Place(MockDiagram diagram, DiagramViewport screen)
+    {
+        if (diagram is { Parts.Length: 0 or > MaxArrowsToUntangle } or { Arrows.Length: > MaxArrowsToUntangle })
+        {
+            return diagram.Parts.Select((_, index) => new[] { index % screen.Columns, index / screen.Columns });
+        }
+
+        return Enumerable.Range(0, Attempts).Select(seed => GridPlacer.Place(diagram, screen, seed))
+            .MinBy(placement => placement.Cost).Cells.Select(cell => new[] { cell.X, cell.Y });
+    }
 }

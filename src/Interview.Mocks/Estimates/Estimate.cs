@@ -80,10 +80,13 @@ internal sealed record Estimate(
         }
 
         var canOmitUnit = !IsOperand && (IsBare || Names(Suffix, expected));
-        return period is null
-            ? new Phrases(expected.Unit).AreIn(Suffix)
-                || (canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected)))
-            : canOmitUnit && (isAnswer || (IsNearRate && period == EstimateUnit.Second));
+        if (period is null)
+        {
+            return new Phrases(expected.Unit).AreIn(Suffix)
+                || (canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected)));
+        }
+
+        return canOmitUnit && (isAnswer || (IsNearRate && period == EstimateUnit.Second));
     }
 
     private static bool Names(Utterance words, ExpectedNumber expected) => expected.Near.AreIn(words)

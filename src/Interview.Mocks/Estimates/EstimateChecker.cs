@@ -37,15 +37,20 @@ internal static class EstimateChecker
     }
 
     /// <summary>The likeliest attempt at a number that the candidate hasn't gotten right, or null.</summary>
-    public static Estimate? FindIncorrect(Round round, ExpectedNumber expected) =>
-        FindCorrect(round, expected) is not null
-            ? null
-            : ListAttempts(round, expected)
-                .Where(attempt => attempt.IsNamed || attempt.Estimate.Unit.Period == EstimateUnit.Second)
-                .OrderBy(attempt => attempt.IsNamed)
-                .Select(attempt => attempt.Estimate)
-                .LastOrDefault(estimate => estimate is { IsOperand: false, IsAlternative: false }
-                    && !MatchesAny(estimate, round.Script));
+    public static Estimate? FindIncorrect(Round round, ExpectedNumber expected)
+    {
+        if (FindCorrect(round, expected) is not null)
+        {
+            return null;
+        }
+
+        return ListAttempts(round, expected)
+            .Where(attempt => attempt.IsNamed || attempt.Estimate.Unit.Period == EstimateUnit.Second)
+            .OrderBy(attempt => attempt.IsNamed)
+            .Select(attempt => attempt.Estimate)
+            .LastOrDefault(estimate => estimate is { IsOperand: false, IsAlternative: false }
+                && !MatchesAny(estimate, round.Script));
+    }
 
     public static bool Matches(double value, ExpectedNumber expected) => expected.IsExact
         ? value >= expected.From && value <= expected.To

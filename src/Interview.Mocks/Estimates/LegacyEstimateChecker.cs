@@ -52,10 +52,16 @@ internal static partial class LegacyEstimateChecker
     }
 
     private static (double Factor, bool IsBits)? ParseSizeUnit(
-        string words) => Size.Match(words) is { Success: true } size
-        ? (Math.Pow(1000, "kmgtp".IndexOf(char.ToLowerInvariant(size.Groups["prefix"].Value[0]))),
-            size.Groups["bits"].Success)
-        : null;
+        string words)
+    {
+        if (Size.Match(words) is not { Success: true } size)
+        {
+            return null;
+        }
+
+        return (Math.Pow(1000, "kmgtp".IndexOf(char.ToLowerInvariant(size.Groups["prefix"].Value[0]))),
+            size.Groups["bits"].Success);
+    }
 
     [GeneratedRegex(
         @"^\s*(?<prefix>[kmgtp])(ilo|ega|iga|era|eta|i)?((?<bits>bits?|bps)|bytes?|b)\b",

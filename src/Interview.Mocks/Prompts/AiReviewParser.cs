@@ -131,10 +131,13 @@ internal sealed class AiReviewParser(Round round)
             return quote.Length > 0 ? new(Line: null, quote, IsHelped: false, EvidenceSource.Model) : null;
         }
 
-        return CandidatePassage.CountWords(quote) >= CandidatePassage.MinWords
-            && _sources.Find(source => source.Verifier.Contains(quote)) is (var line, not null)
-                ? new GradeEvidence(line?.Number, quote, IsHelped: false, EvidenceSource.Model)
-                : null;
+        if (CandidatePassage.CountWords(quote) >= CandidatePassage.MinWords
+            && _sources.Find(source => source.Verifier.Contains(quote)) is (var line, not null))
+        {
+            return new GradeEvidence(line?.Number, quote, IsHelped: false, EvidenceSource.Model);
+        }
+
+        return null;
     }
 
     private sealed record Reply(

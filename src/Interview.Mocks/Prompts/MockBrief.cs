@@ -68,10 +68,15 @@ internal static class MockBrief
         [.. ids.Distinct(StringComparer.Ordinal).Select(script.Find).OfType<Intent>()];
 
     /// <summary>The question about a point or a flag; null for any other id.</summary>
-    public static Cue? FindCue(MockScript script, string id) =>
-        FindIndex('p', id, script.Points.Length) is { } point
-            ? new Cue(CueKind.Point, $"{RuleFindings.GetPosition(script.Points[point])}")
-            : FindIndex('f', id, script.Flags.Length) is { } flag ? new Cue(CueKind.Flag, flag) : null;
+    public static Cue? FindCue(MockScript script, string id)
+    {
+        if (FindIndex('p', id, script.Points.Length) is { } point)
+        {
+            return new Cue(CueKind.Point, $"{RuleFindings.GetPosition(script.Points[point])}");
+        }
+
+        return FindIndex('f', id, script.Flags.Length) is { } flag ? new Cue(CueKind.Flag, flag) : null;
+    }
 
     /// <summary>The ID of a question's subject, if it has one.</summary>
     public static IEnumerable<string> ListIds(MockScript script, Cue cue) => cue.Move switch

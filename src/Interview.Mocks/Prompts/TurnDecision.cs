@@ -18,14 +18,18 @@ internal sealed record TurnDecision(string Do, string Text, string[] Used)
     /// </summary>
     public static TurnDecision? Parse(string answer)
     {
-        var (start, end) = (answer.IndexOf('{', StringComparison.Ordinal), answer.LastIndexOf('}') + 1);
+        var start = answer.IndexOf('{', StringComparison.Ordinal);
+        var end = answer.LastIndexOf('}') + 1;
         try
         {
-            return start >= 0 && end > start
+            if (start >= 0 && end > start
                 && JsonSerializer.Deserialize<Written>(answer[start..end], JsonSerializerOptions.Web) is { } read
-                && read.Do?.Trim().ToLowerInvariant() is (Say or Ask or Acknowledge or Wait) and var move
-                    ? new TurnDecision(move, Normalize(read.Text ?? ""), [.. (read.Used ?? []).Select(id => id ?? "")])
-                    : null;
+                && read.Do?.Trim().ToLowerInvariant() is (Say or Ask or Acknowledge or Wait) and var move)
+            {
+                return new TurnDecision(move, Normalize(read.Text ?? ""), [.. (read.Used ?? []).Select(id => id ?? "")]);
+            }
+
+            return null;
         }
         catch (JsonException)
         {

@@ -86,11 +86,23 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
     {
         var dive = round.Dive is { } number ? round.Script.Dives[number] : null;
         bool Asks(string? line) => line is not null && decision.Text.EndsWith(line, StringComparison.Ordinal);
-        return Asks(dive?.Harder) ? new Cue(CueKind.Harder, round.Dive!.Value)
-            : Asks(dive?.Easier) ? new Cue(CueKind.Easier, round.Dive!.Value)
-            : FirstCue is { Move: CueKind.Board or CueKind.Quiet or CueKind.Number or CueKind.Remedy } own ? own
-            : decision.Used.Select(id => MockBrief.FindCue(round.Script, id)).FirstOrDefault(cue => cue is not null)
-                ?? new Cue(CueKind.Probe);
+        if (Asks(dive?.Harder))
+        {
+            return new Cue(CueKind.Harder, round.Dive!.Value);
+        }
+
+        if (Asks(dive?.Easier))
+        {
+            return new Cue(CueKind.Easier, round.Dive!.Value);
+        }
+
+        if (FirstCue is { Move: CueKind.Board or CueKind.Quiet or CueKind.Number or CueKind.Remedy } own)
+        {
+            return own;
+        }
+
+        return decision.Used.Select(id => MockBrief.FindCue(round.Script, id)).FirstOrDefault(cue => cue is not null)
+            ?? new Cue(CueKind.Probe);
     }
 
     private NewMockEvent[] Acknowledge(string words)

@@ -8,12 +8,17 @@ namespace Interview.Mocks.Rounds;
 public sealed record MockPlace(int Stage, int Number)
 {
     /// <summary>Parses a position such as <c>3.1</c>, or returns null if the text is invalid.</summary>
-    public static MockPlace? Read(string text) =>
-        text.Split('.') is [var stage, var number]
+    public static MockPlace? Read(string text)
+    {
+        if (text.Split('.') is [var stage, var number]
             && ParseNumber(stage) is { } first
-            && ParseNumber(number) is { } second
-            ? new MockPlace(first, second)
-            : null;
+            && ParseNumber(number) is { } second)
+        {
+            return new MockPlace(first, second);
+        }
+
+        return null;
+    }
 
     /// <inheritdoc/>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Stage}.{Number}");

@@ -34,22 +34,32 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
     /// <summary>
     /// Creates an attempt with a curveball's original settings, or returns null if none can be changed.
     /// </summary>
-    public static CurveballFixAttempt? Of(MockInterview mock, MockPlace? place) =>
-        place is not null
-        && mock.FindPrompt(place)?.Run is { } run
-        && RunUrlParser.Parse(run) is (var scenario, var settings)
-        && new CurveballFixAttempt(place, scenario, settings, settings) is { Choices.IsEmpty: false } broken
-            ? broken
-            : null;
+    public static CurveballFixAttempt? Of(MockInterview mock, MockPlace? place)
+    {
+        if (place is not null
+            && mock.FindPrompt(place)?.Run is { } run
+            && RunUrlParser.Parse(run) is (var scenario, var settings)
+            && new CurveballFixAttempt(place, scenario, settings, settings) is { Choices.IsEmpty: false } broken)
+        {
+            return broken;
+        }
+
+        return null;
+    }
 
     /// <summary>Parses the output of <c>ToString</c>. Returns null if the bank no longer has the curveball.</summary>
-    public static CurveballFixAttempt? Parse(MockInterview mock, string text) =>
-        text.Split(' ', 2) is [var place, var run]
-        && Of(mock, MockPlace.Read(place)) is { } broken
-        && RunUrlParser.Parse(run) is (var scenario, var settings)
-        && scenario.Id == broken.Scenario.Id
-            ? broken with { Settings = settings }
-            : null;
+    public static CurveballFixAttempt? Parse(MockInterview mock, string text)
+    {
+        if (text.Split(' ', 2) is [var place, var run]
+            && Of(mock, MockPlace.Read(place)) is { } broken
+            && RunUrlParser.Parse(run) is (var scenario, var settings)
+            && scenario.Id == broken.Scenario.Id)
+        {
+            return broken with { Settings = settings };
+        }
+
+        return null;
+    }
 
     /// <summary>What the candidate tried after a curveball, in order.</summary>
     public static IEnumerable<CurveballFixAttempt> ListAttempts(

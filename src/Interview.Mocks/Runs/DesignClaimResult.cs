@@ -24,17 +24,22 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     }
 
     /// <summary>Parses the output of <c>ToString</c>. Returns null if the bank no longer has the claim.</summary>
-    public static DesignClaimResult? Parse(QuestionBank bank, string text) =>
-        text.Split(' ') is [var claimed, var tried, var end, var run]
-        && claimed.Split('?', 2) is [var id, var design]
-        && bank.Claims.FirstOrDefault(claim => claim.Id == id) is { } claim
-            ? new DesignClaimResult(
+    public static DesignClaimResult? Parse(QuestionBank bank, string text)
+    {
+        if (text.Split(' ') is [var claimed, var tried, var end, var run]
+            && claimed.Split('?', 2) is [var id, var design]
+            && bank.Claims.FirstOrDefault(claim => claim.Id == id) is { } claim)
+        {
+            return new DesignClaimResult(
                 claim,
                 Settings.Read(claim.Scenario, design).Settings,
                 int.Parse(tried, CultureInfo.InvariantCulture),
                 end == "all",
-                run == "-" ? null : run)
-            : null;
+                run == "-" ? null : run);
+        }
+
+        return null;
+    }
 
     /// <inheritdoc/>
     public override string ToString() =>

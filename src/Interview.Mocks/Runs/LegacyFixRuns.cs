@@ -11,24 +11,34 @@ namespace Interview.Mocks.Runs;
 internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
 {
     /// <summary>The run of the fix that the interviewer tried in a line, or null if it tried none.</summary>
-    public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue) =>
-        cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
-        && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
-        && bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
-            .ElementAtOrDefault(index)?.Run is { } run
-            ? (cue.Number, run)
-            : null;
+    public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue)
+    {
+        if (cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
+            && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
+            && bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
+                .ElementAtOrDefault(index)?.Run is { } run)
+        {
+            return (cue.Number, run);
+        }
+
+        return null;
+    }
 
     /// <summary>Whether the candidate fixed what a curveball broke, or null if there was nothing to fix.</summary>
-    public bool? IsFixed(MockInterview mock, MockSession session, MockPlace place) =>
-        session.Has(MockEventKind.Answered, place)
+    public bool? IsFixed(MockInterview mock, MockSession session, MockPlace place)
+    {
+        if (session.Has(MockEventKind.Answered, place)
             && CurveballFixAttempt.Of(mock, place) is { } broken
-            && !SatisfiesInvariant(broken)
-            ? CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant)
+            && !SatisfiesInvariant(broken))
+        {
+            return CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant)
                 || session.Events.Any(mockEvent =>
                     mockEvent.Kind == MockEventKind.Remarked
-                        && FindFixRun(mock, Cue.Parse(mockEvent.Text).Cue)?.Curveball == place.Number)
-            : null;
+                        && FindFixRun(mock, Cue.Parse(mockEvent.Text).Cue)?.Curveball == place.Number);
+        }
+
+        return null;
+    }
 
     private bool SatisfiesInvariant(CurveballFixAttempt repair)
     {

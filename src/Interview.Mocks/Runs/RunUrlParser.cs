@@ -9,8 +9,11 @@ internal static class RunUrlParser
     public static (IScenario Scenario, Settings Settings)? Parse(string address)
     {
         var parts = address.Split('?', 2);
-        return ScenarioCatalog.Find(parts[0]) is { } scenario
-            ? (scenario, Settings.Read(scenario, parts.Length > 1 ? parts[1] : "").Settings)
-            : null;
+        if (ScenarioCatalog.Find(parts[0]) is not { } scenario)
+        {
+            return null;
+        }
+
+        return (scenario, Settings.Read(scenario, parts.Length > 1 ? parts[1] : "").Settings);
     }
 }

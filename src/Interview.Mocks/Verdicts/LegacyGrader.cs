@@ -36,7 +36,12 @@ internal static class LegacyGrader
                 point is { IsCorrected: true, Proof: null } && point.Suggestion?.Line == heard?.Line?.Number;
             var answers = round.Lines.FirstOrDefault(line => line.Number == point.Proof?.Line)?.RepliesTo?.Cue
                 is { Move: CueKind.Curveball or CueKind.Run or CueKind.Price } cue && cue.Number == curveball;
-            return isRemoved ? null : GradeEvidence.From(heard) ?? (answers ? point.Proof : null);
+            if (isRemoved)
+            {
+                return null;
+            }
+
+            return GradeEvidence.From(heard) ?? (answers ? point.Proof : null);
         }
     }
 }

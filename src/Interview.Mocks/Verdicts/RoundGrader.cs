@@ -140,7 +140,12 @@ internal sealed class RoundGrader
         var correction = _log.FindCorrection(id);
         var proof = GradeEvidence.From(_findings.OpenFlags.FirstOrDefault(open => open.Number == number)?.Said)
             ?? correction?.Claim ?? _log.Model?.Marks.GetValueOrDefault(id);
-        return proof is null ? null : new GradedFlag(id, proof, correction is { Claim: null }, flag.Open, flag.Read)
+        if (proof is null)
+        {
+            return null;
+        }
+
+        return new GradedFlag(id, proof, correction is { Claim: null }, flag.Open, flag.Read)
         {
             Text = flag.Text,
             IsPending = correction is null && !_round.IsLegacy,

@@ -14,7 +14,8 @@ internal sealed record BoardArea(double X, double Y, double Width, double Height
     /// <summary>The smallest area that contains the given ones, plus a margin.</summary>
     public static BoardArea Enclose(IReadOnlyCollection<BoardArea> areas, double margin)
     {
-        var (left, top) = (areas.Min(area => area.X) - margin, areas.Min(area => area.Y) - margin);
+        var left = areas.Min(area => area.X) - margin;
+        var top = areas.Min(area => area.Y) - margin;
         return new BoardArea(
             left, top, areas.Max(area => area.Right) + margin - left, areas.Max(area => area.Bottom) + margin - top);
     }

@@ -21,15 +21,19 @@ internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, b
     /// <summary>Returns the SVG path of the line and arrowhead, and the label's position.</summary>
     public (string Path, double X, double Y) Draw()
     {
-        var (from, to) = (From.Area, To.Area);
-        var (dx, dy) = (to.MiddleX - from.MiddleX, to.MiddleY - from.MiddleY);
+        var from = From.Area;
+        var to = To.Area;
+        var dx = to.MiddleX - from.MiddleX;
+        var dy = to.MiddleY - from.MiddleY;
         var length = Math.Max(1, Math.Sqrt((dx * dx) + (dy * dy)));
         var aside = HasReturn ? ParallelOffset / length : 0;
-        var (x, y) = (from.MiddleX - (dy * aside), from.MiddleY + (dx * aside));
+        var x = from.MiddleX - (dy * aside);
+        var y = from.MiddleY + (dx * aside);
         var leaves = GetFractionToBorder(from, x, y, dx, dy);
         var arrives = 1 - GetFractionToBorder(to, x + dx, y + dy, -dx, -dy);
         (leaves, arrives) = leaves < arrives ? (leaves, arrives) : (0, 1); // boxes that overlap hide it
-        var (endX, endY) = (x + (dx * arrives), y + (dy * arrives));
+        var endX = x + (dx * arrives);
+        var endY = y + (dy * arrives);
         var angle = Math.Atan2(dy, dx);
         var end = FormatPoint(endX, endY);
         var path = $"M{FormatPoint(x + (dx * leaves), y + (dy * leaves))}L{end}"

@@ -16,7 +16,8 @@ internal static class BoardRules
     /// <summary>Returns the next question about the whiteboard, or null if no rule applies.</summary>
     public static NewMockEvent? Ask(Round round)
     {
-        var (design, level) = (BoardGraph.Build(round), round.Session.Level);
+        var design = BoardGraph.Build(round);
+        var level = round.Session.Level;
         var isOtherWay = round.Session.Id.ToByteArray()[^1] % 2 == 1;
         return (
             from rule in All.OrderByDescending(rule => level == InterviewLevel.Staff && rule.IsSenior)

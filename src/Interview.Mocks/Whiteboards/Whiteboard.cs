@@ -46,12 +46,15 @@ internal sealed record Whiteboard(
     {
         try
         {
-            return JsonSerializer.Deserialize<DrawingJson>(drawing, JsonSerializerOptions.Web) is { } read
-                ? Of(SanitizeShapes(read.Boxes), SanitizeShapes(read.Texts), SanitizeShapes(read.Arrows)) with
+            if (JsonSerializer.Deserialize<DrawingJson>(drawing, JsonSerializerOptions.Web) is { } read)
+            {
+                return Of(SanitizeShapes(read.Boxes), SanitizeShapes(read.Texts), SanitizeShapes(read.Arrows)) with
                 {
                     Confirmations = read.Run ?? [],
-                }
-                : Blank;
+                };
+            }
+
+            return Blank;
         }
         catch (JsonException)
         {
@@ -77,16 +80,21 @@ internal sealed record Whiteboard(
                 BoardLabel.CreateStandalone(ClampCoordinate(text.X), ClampCoordinate(text.Y), text.Text ?? ""))],
             [.. arrows.Select(CreateArrow).OfType<BoardArrow>()]);
 
-        BoardArrow? CreateArrow(ShapeJson arrow) =>
-            labels.GetValueOrDefault(arrow.From ?? "") is { } start
-            && labels.GetValueOrDefault(arrow.To ?? "") is { } end
-            && arrow.From != arrow.To
-                ? new BoardArrow(
+        BoardArrow? CreateArrow(ShapeJson arrow)
+        {
+            if (labels.GetValueOrDefault(arrow.From ?? "") is { } start
+                && labels.GetValueOrDefault(arrow.To ?? "") is { } end
+                && arrow.From != arrow.To)
+            {
+                return new BoardArrow(
                     start,
                     end,
                     arrow.Text ?? "",
-                    arrows.Exists(other => other.From == arrow.To && other.To == arrow.From))
-                : null;
+                    arrows.Exists(other => other.From == arrow.To && other.To == arrow.From));
+            }
+
+            return null;
+        }
     }
 
     private static List<ShapeJson> SanitizeShapes(ShapeJson?[]? shapes) =>

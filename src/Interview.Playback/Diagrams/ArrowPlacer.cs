@@ -78,7 +78,8 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
     /// <summary>Finds free space for a label within the diagram's width, on the longest segment that has any.</summary>
     private Rectangle? FindLabelBox(List<Point> line, int width)
     {
-        var (left, right) = (boxes.Min(box => box.Left) - Overhang, boxes.Max(box => box.Right) + Overhang);
+        var left = boxes.Min(box => box.Left) - Overhang;
+        var right = boxes.Max(box => box.Right) + Overhang;
         var legs = DiagramBounds.GetSegmentBoxes(line, 0).ToArray();
         var places =
             from leg in legs.OrderByDescending(leg => leg.Width + leg.Height)
@@ -93,7 +94,8 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
     /// <summary>Next to a segment if possible, otherwise on it.</summary>
     private static IEnumerable<Rectangle> ListLabelBoxes(Rectangle leg, Size size)
     {
-        var (x, y) = (GetCenter(leg).X - (size.Width / 2), GetCenter(leg).Y - (size.Height / 2));
+        var x = GetCenter(leg).X - (size.Width / 2);
+        var y = GetCenter(leg).Y - (size.Height / 2);
         var slack = (leg.Width - size.Width - (2 * ArrowheadSize)) / 2;
         Point[] corners = leg.Height > 2 * DiagramTextMetrics.LineHeight
             ? [new(leg.X + LabelGap, y), new(leg.X - LabelGap - size.Width, y), new(x, y)]

@@ -101,7 +101,8 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
             + GetDistance(GetPoint(way.Node), GetPoint(next))
             + (direction == way.Direction ? 0 : BendCost)
             + (_boxAt[next] == to ? GetOffsetCost(next, direction) : _isPassed[next] ? CrossingCost : 0);
-        var (at, goal) = (GetPoint(next), boxes[to]);
+        var at = GetPoint(next);
+        var goal = boxes[to];
         var nearest = new Point(Math.Clamp(at.X, goal.Left, goal.Right), Math.Clamp(at.Y, goal.Top, goal.Bottom));
         queue.Enqueue(new PathNode(next, direction, cost, way), cost + GetDistance(at, nearest));
     }
@@ -114,7 +115,8 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
     /// </summary>
     private int GetOffsetCost(int node, int direction)
     {
-        var (box, at) = (boxes[_boxAt[node]], GetPoint(node));
+        var box = boxes[_boxAt[node]];
+        var at = GetPoint(node);
         var off = Math.Abs(direction % 2 == 0 ? box.Y + (box.Height / 2) - at.Y : box.X + (box.Width / 2) - at.X);
         return off == 0 ? 0 : off + OffCenterCost;
     }

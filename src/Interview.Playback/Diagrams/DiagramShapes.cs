@@ -12,7 +12,10 @@ internal static class DiagramShapes
 
     public static string BuildPath(PlacedPart part)
     {
-        var (x, y, w, h) = (part.Box.X, part.Box.Y, part.Box.Width, part.Box.Height);
+        var x = part.Box.X;
+        var y = part.Box.Y;
+        var w = part.Box.Width;
+        var h = part.Box.Height;
         var rim = Invariant($"a{w / 2.0} 6 0 0 1");
         return part.Part.Shape switch
         {
@@ -58,7 +61,9 @@ internal static class DiagramShapes
 
     private static string BuildRoundedBox(Rectangle box, int r)
     {
-        var (w, h, arc) = (box.Width - (2 * r), box.Height - (2 * r), Invariant($"a{r} {r} 0 0 1"));
+        var w = box.Width - (2 * r);
+        var h = box.Height - (2 * r);
+        var arc = Invariant($"a{r} {r} 0 0 1");
         return Invariant($"M{box.X + r} {box.Y}h{w}{arc} {r} {r}v{h}{arc} {-r} {r}")
             + Invariant($"h{-w}{arc} {-r} {-r}v{-h}{arc} {r} {-r}z");
     }

@@ -97,9 +97,15 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         return $" data-now=\"{at(view.Step)}\"{(view.CanGrow ? $" data-steps=\"{all}\"" : "")}";
     }
 
-    private static char GetState(ImmutableArray<DiagramMention> mentions, int step) =>
-        mentions.FirstOrDefault(mention => mention.Step == step) is { } now ? now.IsBroken ? 'b' : 'n'
-        : mentions[0].Step > step ? 'l' : 's';
+    private static char GetState(ImmutableArray<DiagramMention> mentions, int step)
+    {
+        if (mentions.FirstOrDefault(mention => mention.Step == step) is { } now)
+        {
+            return now.IsBroken ? 'b' : 'n';
+        }
+
+        return mentions[0].Step > step ? 'l' : 's';
+    }
 
     private static string GetTextAt(ImmutableArray<DiagramMention> mentions, int step) =>
         mentions.LastOrDefault(mention => mention.Words.Length > 0

@@ -23,7 +23,9 @@ internal sealed class GridPlacer
 
     private GridPlacer(MockDiagram diagram, DiagramViewport screen, int seed)
     {
-        (_diagram, _viewport, _randomState) = (diagram, screen, (uint)seed);
+        _diagram = diagram;
+        _viewport = screen;
+        _randomState = (uint)seed;
         _isLabeled = [.. diagram.Arrows.Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) > 0)];
         _cells = new Point[diagram.Parts.Length];
 
@@ -74,7 +76,8 @@ internal sealed class GridPlacer
         var best = (Cells: _cells.ToArray(), Cost: cost);
         for (var trade = 0; trade < SwapCount; trade++)
         {
-            var (first, other) = (GetIndex(_cells[GetRandom(_cells.Length)]), GetRandom(_parts.Length));
+            var first = GetIndex(_cells[GetRandom(_cells.Length)]);
+            var other = GetRandom(_parts.Length);
             Swap(first, other);
             var heat = 0.3 + (2.7 * (SwapCount - trade) / SwapCount);
             var limit = cost - (heat * Math.Log((GetRandom(1000) + 1) / 1000.0));
@@ -86,7 +89,10 @@ internal sealed class GridPlacer
             }
 
             cost = then;
-            best = cost < best.Cost ? (_cells.ToArray(), cost) : best;
+            if (cost < best.Cost)
+            {
+                best = (_cells.ToArray(), cost);
+            }
         }
 
         return best;
@@ -119,8 +125,10 @@ internal sealed class GridPlacer
 
     private double ComputeArrowCost(int index)
     {
-        var (from, to) = (_cells[_diagram.Arrows[index].From], _cells[_diagram.Arrows[index].To]);
-        var (right, down) = (to.X - from.X, to.Y - from.Y);
+        var from = _cells[_diagram.Arrows[index].From];
+        var to = _cells[_diagram.Arrows[index].To];
+        var right = to.X - from.X;
+        var down = to.Y - from.Y;
         var length = Math.Abs(right) + Math.Abs(down);
         var cost = (right < 0 ? _viewport.IsWide ? 0.8 : 0.2 : 0) + (down < 0 ? _viewport.IsWide ? 0.2 : 0.8 : 0);
         if (length == 1)
@@ -136,13 +144,18 @@ internal sealed class GridPlacer
 
     private int CountCrossings(Point from, Point to)
     {
-        var (count, areNeighbors) = (0, Math.Abs(to.X - from.X) + Math.Abs(to.Y - from.Y) == 1);
+        var count = 0;
+        var areNeighbors = Math.Abs(to.X - from.X) + Math.Abs(to.Y - from.Y) == 1;
         for (var i = 0; i < _isLabeled.Length && !areNeighbors; i++)
         {
-            var (start, end) = (_cells[_diagram.Arrows[i].From], _cells[_diagram.Arrows[i].To]);
+            var start = _cells[_diagram.Arrows[i].From];
+            var end = _cells[_diagram.Arrows[i].To];
             var isCrossed = ComputeSide(from, to, start) * ComputeSide(from, to, end) < 0
                 && ComputeSide(start, end, from) * ComputeSide(start, end, to) < 0;
-            count += isCrossed ? 1 : 0;
+            if (isCrossed)
+            {
+                count++;
+            }
         }
 
         return count;
@@ -161,7 +174,11 @@ internal sealed class GridPlacer
                 return false;
             }
 
-            corner = at == corner ? to : corner;
+            if (at == corner)
+            {
+                corner = to;
+            }
+
             at.Offset(Math.Sign(corner.X - at.X), Math.Sign(corner.Y - at.Y));
         }
 

@@ -8,7 +8,9 @@ internal abstract record StepScene : StageScene
 {
     protected StepScene(Situation situation)
     {
-        (Begin, End, Rows) = (-1, situation.Moments.Length - 1, situation.Stage);
+        Begin = -1;
+        End = situation.Moments.Length - 1;
+        Rows = situation.Stage;
         Steps = [.. situation.Moments.Select(moment => moment.Actions.CastArray<object>())];
     }
 

@@ -78,7 +78,11 @@ internal abstract class Narrator
         var moments = BuildMoments().ToArray();
         var deciding = Array.FindIndex(moments, moment => moment.IsKept is not null || (!InvariantHolds && ShowsWrong(moment)));
         moments[^1] = moments[^1] with { Event = Events.Count - 1 };
-        deciding = deciding < 0 ? moments.Length - 1 : deciding;
+        if (deciding < 0)
+        {
+            deciding = moments.Length - 1;
+        }
+
         moments[deciding] = WithVerdict(moments[deciding]);
         return new Situation(name, Settings.Query, Rows, [.. moments]);
     }
@@ -121,10 +125,20 @@ internal abstract class Narrator
     protected Moment WithVerdict(Moment moment) => moment with { IsKept = InvariantHolds };
 
     /// <summary>Returns the run's outcome. It holds only if every invariant holds and no operation fails.</summary>
-    protected Outcome GetOutcome(bool hasFailedOperation = false) =>
-        !InvariantHolds ? Outcome.Breaks
-        : hasFailedOperation || Run.Verdicts.Any(verdict => !verdict.Holds) ? Outcome.Unavailable
-        : Outcome.Holds;
+    protected Outcome GetOutcome(bool hasFailedOperation = false)
+    {
+        if (!InvariantHolds)
+        {
+            return Outcome.Breaks;
+        }
+
+        if (hasFailedOperation || Run.Verdicts.Any(verdict => !verdict.Holds))
+        {
+            return Outcome.Unavailable;
+        }
+
+        return Outcome.Holds;
+    }
 
     /// <summary>Like <see cref="GetOutcome"/>, but a good run of an unsafe design is only lucky.</summary>
     protected Outcome JudgeDesign(bool isSafe, bool hasFailedOperation = false) =>

@@ -11,7 +11,13 @@ internal static class TryPageText
         count == 1 ? $"1 {item}" : $"{FormatNumber(count)} {item}{ending}";
 
     /// <summary>Truncates text to a maximum length without splitting an emoji.</summary>
-    public static string Truncate(string text, int maxLength) => text.Length <= maxLength
-        ? text
-        : $"{text.AsSpan(0, char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)}…";
+    public static string Truncate(string text, int maxLength)
+    {
+        if (text.Length <= maxLength)
+        {
+            return text;
+        }
+
+        return $"{text.AsSpan(0, char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)}…";
+    }
 }

@@ -21,9 +21,12 @@ internal static class UrlTextCodec
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         var packed = new byte[maxLength / 4 * 3];
-        return BrotliEncoder.TryCompress(bytes, packed, out var written, bytes.Length > MaxBytes ? 5 : 9, window: 22)
-            ? Base64Url.EncodeToString(packed.AsSpan(0, written))
-            : null;
+        if (!BrotliEncoder.TryCompress(bytes, packed, out var written, bytes.Length > MaxBytes ? 5 : 9, window: 22))
+        {
+            return null;
+        }
+
+        return Base64Url.EncodeToString(packed.AsSpan(0, written));
     }
 
     /// <summary>Decodes text from a URL. Returns null if the URL was truncated or altered.</summary>

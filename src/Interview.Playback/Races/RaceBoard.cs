@@ -117,10 +117,15 @@ internal sealed class RaceBoard
         }
     }
 
-    private Command? FormatCommand(ExecutedStatement executed) =>
-        new CommandFormatter(Program, executed).Format() is { } command
-            ? command with { KeyClause = executed.Statement.IsHighlighted ? command.KeyClause ?? command.Text : null }
-            : null;
+    private Command? FormatCommand(ExecutedStatement executed)
+    {
+        if (new CommandFormatter(Program, executed).Format() is not { } command)
+        {
+            return null;
+        }
+
+        return command with { KeyClause = executed.Statement.IsHighlighted ? command.KeyClause ?? command.Text : null };
+    }
 
     private string Describe(string earlier, List<ExecutedStatement> finished)
     {

@@ -58,8 +58,11 @@ internal static class RaceLinks
             return new RaceSelection([]);
         }
 
-        return narrator.Replay(state.ChoicesToMoment!.Value) is { } played
-            ? new RaceSelection(narrator.Replay(choices)!.Order, played.IsComplete ? null : played.Order.Count)
-            : null;
+        if (narrator.Replay(state.ChoicesToMoment!.Value) is not { } played)
+        {
+            return null;
+        }
+
+        return new RaceSelection(narrator.Replay(choices)!.Order, played.IsComplete ? null : played.Order.Count);
     }
 }

@@ -44,10 +44,17 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
             };
         }
 
-        return query.Contains(ScenarioPageUrl.FinishKey) && address.State.Choices is not null ? FinishRun(address)
-            : query.Contains(ScenarioPageUrl.ReplayKey) && address.PreviousRuns is [var left, ..]
-                ? ReplayRun(address, playable, left, names)
-            : new(address);
+        if (query.Contains(ScenarioPageUrl.FinishKey) && address.State.Choices is not null)
+        {
+            return FinishRun(address);
+        }
+
+        if (query.Contains(ScenarioPageUrl.ReplayKey) && address.PreviousRuns is [var left, ..])
+        {
+            return ReplayRun(address, playable, left, names);
+        }
+
+        return new(address);
     }
 
     /// <summary>Plays the search result from the step where the search started.</summary>

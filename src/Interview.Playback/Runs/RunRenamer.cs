@@ -80,10 +80,13 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
         // With "n{0}: S{1}", n2 is S3.
         var stem = id.TrimEnd("0123456789".ToCharArray());
         var (key, value) = _names.FirstOrDefault(pair => pair.Key.StartsWith($"{stem}{{", StringComparison.Ordinal));
-        return key is not null && int.TryParse(id.AsSpan(stem.Length), CultureInfo.InvariantCulture, out var number)
-            ? CountRegex()
-                .Replace(value, first => $"{ParseCount(first) + number - ParseCount(CountRegex().Match(key))}")
-            : null;
+        if (key is not null && int.TryParse(id.AsSpan(stem.Length), CultureInfo.InvariantCulture, out var number))
+        {
+            return CountRegex()
+                .Replace(value, first => $"{ParseCount(first) + number - ParseCount(CountRegex().Match(key))}");
+        }
+
+        return null;
     }
 
     /// <summary>Some models give only the name of the violated invariant.</summary>
@@ -117,7 +120,8 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
 
     private string RewriteMention(string text, Match found)
     {
-        var (id, before) = (found.Groups["id"], text[..found.Index]);
+        var id = found.Groups["id"];
+        var before = text[..found.Index];
         var begins = before is "" or [.., '.' or '?', ' '];
         if (FindNounPhrase(id.Value) is not { } name)
         {
@@ -133,8 +137,17 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
             return found.Value;
         }
 
-        return isNamed ? name[(word.Length + 1)..] : begins || found.Value
-            is ['T', 'h', ..] ? Prose.Capitalize(name) : name;
+        if (isNamed)
+        {
+            return name[(word.Length + 1)..];
+        }
+
+        if (begins || found.Value is ['T', 'h', ..])
+        {
+            return Prose.Capitalize(name);
+        }
+
+        return name;
     }
 
     /// <summary>An ID such as <c>A</c> or <c>n0</c>, or a word after its article; not in a formula.</summary>

@@ -13,9 +13,15 @@ internal sealed partial class RunTerms(ImmutableSortedDictionary<string, string>
     public string GetName(string variable) => terms.GetValueOrDefault(variable, variable);
 
     /// <summary>Renames the variables in the text's comparisons.</summary>
-    public string RenameVariables(string text) => terms.IsEmpty
-        ? text
-        : VariableRegex().Replace(text, found => GetName(found.Value) is { Length: > 0 } word ? word : found.Value);
+    public string RenameVariables(string text)
+    {
+        if (terms.IsEmpty)
+        {
+            return text;
+        }
+
+        return VariableRegex().Replace(text, found => GetName(found.Value) is { Length: > 0 } word ? word : found.Value);
+    }
 
     [GeneratedRegex(
         @"\b\w+(?= (?:=|>=|\+) )|(?<=\b(?:locks|releases|counts) )\w+(?=[.,]| and )",

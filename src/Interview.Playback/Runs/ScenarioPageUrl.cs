@@ -67,12 +67,20 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>The same URL, remembering the current run if the user steered it.</summary>
-    public ScenarioPageUrl WithRunInHistory() => State.Choices is not { IsEmpty: false } ? this : this with
+    public ScenarioPageUrl WithRunInHistory()
     {
-        PreviousRuns =
-            [.. PreviousRuns.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal).Take(MaxPreviousRuns)],
-        DelayedMessages = [],
-    };
+        if (State.Choices is not { IsEmpty: false })
+        {
+            return this;
+        }
+
+        return this with
+        {
+            PreviousRuns =
+                [.. PreviousRuns.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal).Take(MaxPreviousRuns)],
+            DelayedMessages = [],
+        };
+    }
 
     /// <summary>The URL of another state, with a way back to the current run.</summary>
     public string BuildUrl(ScenarioState next) => (WithRunInHistory() with { State = next }).Url;

@@ -56,11 +56,23 @@ internal sealed class ScenarioQueryParser(
         try
         {
             var link = RunLink.Read(text);
-            return link.Scenario != scenario.Id ? Reject($"it is a run of {link.Scenario}.")
-                : link.Version != scenario.Version ? Reject(
-                    $"it uses version {link.Version} of the rules, but the current version is {scenario.Version}.")
-                : Settings.Read(scenario, link.Parameters).Notices is [var first, ..] ? Reject(first)
-                : link;
+            if (link.Scenario != scenario.Id)
+            {
+                return Reject($"it is a run of {link.Scenario}.");
+            }
+
+            if (link.Version != scenario.Version)
+            {
+                return Reject(
+                    $"it uses version {link.Version} of the rules, but the current version is {scenario.Version}.");
+            }
+
+            if (Settings.Read(scenario, link.Parameters).Notices is [var first, ..])
+            {
+                return Reject(first);
+            }
+
+            return link;
         }
         catch (FormatException malformed)
         {

@@ -17,7 +17,11 @@ public sealed class ScenarioView
     private ScenarioView(
         ScenarioStory? story, ILookup<string, string> query, SituationRunCache runs, ResolvedRun arrival)
     {
-        (Story, Query, _runs, Resolved, Names) = (story, query, runs, arrival, new RunRenamer(story));
+        Story = story;
+        Query = query;
+        _runs = runs;
+        Resolved = arrival;
+        Names = new RunRenamer(story);
     }
 
     internal ScenarioStory? Story { get; }

@@ -31,10 +31,19 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
     public string? BreakingUrl { get; private init; }
 
     /// <summary>A short result for the stage's closing card.</summary>
-    public string Brief => IsProof && From == 0
-        ? "No run breaks it with these settings. "
-            + $"The search proved that by checking all {SearchText.FormatStates(States)}. {Assumptions}"
-        : $"{Answer.Verdict}. {Answer.Text}";
+    public string Brief
+    {
+        get
+        {
+            if (IsProof && From == 0)
+            {
+                return "No run breaks it with these settings. "
+                    + $"The search proved that by checking all {SearchText.FormatStates(States)}. {Assumptions}";
+            }
+
+            return $"{Answer.Verdict}. {Answer.Text}";
+        }
+    }
 
     private string? Assumptions { get; init; }
 
@@ -50,7 +59,8 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
     /// </summary>
     public static RunSearch Execute(ScenarioView view, IModel model, CancellationToken cancel)
     {
-        var (sought, bounds) = (ListTargetProperties(view, model), ParseBounds(view.Query));
+        var sought = ListTargetProperties(view, model);
+        var bounds = ParseBounds(view.Query);
         if (view.Query.Contains(CountKey))
         {
             var count = model.Count(sought[0].Name, bounds.States, cancel);

@@ -77,7 +77,8 @@ internal static class SearchText
     public static string FormatPercent(BigInteger part, BigInteger whole)
     {
         // In units of 0.0001%.
-        var (rounded, all) = ((long)Fraction.Of(part * 100, whole).Rounded(4), 1_000_000);
+        var rounded = (long)Fraction.Of(part * 100, whole).Rounded(4);
+        var all = 1_000_000;
         return (rounded, part.IsZero || part == whole) switch
         {
             (0, false) => "under 0.0001%",

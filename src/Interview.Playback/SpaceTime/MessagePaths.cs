@@ -47,7 +47,8 @@ public sealed class MessagePaths
     /// <summary>The point at a distance from one point on the way to another.</summary>
     public static Point MoveToward(Point from, Point to, double distance)
     {
-        var (dx, dy) = (to.X - from.X, to.Y - from.Y);
+        var dx = to.X - from.X;
+        var dy = to.Y - from.Y;
         var share = distance / Math.Max(double.Hypot(dx, dy), double.Epsilon);
         return new Point(from.X + (dx * share), from.Y + (dy * share));
     }
@@ -56,7 +57,8 @@ public sealed class MessagePaths
     {
         var tip = MoveToward(arrow.End, arrow.Start, DotGap);
         var back = MoveToward(tip, arrow.Start, HeadLength);
-        var (dx, dy) = ((tip.X - back.X) / HeadLength * HeadHalfWidth, (tip.Y - back.Y) / HeadLength * HeadHalfWidth);
+        var dx = (tip.X - back.X) / HeadLength * HeadHalfWidth;
+        var dy = (tip.Y - back.Y) / HeadLength * HeadHalfWidth;
         _heads.AddArrowhead(tip, new Point(back.X - dy, back.Y + dx), new Point(back.X + dy, back.Y - dx));
     }
 }

@@ -27,7 +27,8 @@ internal sealed class SentenceColumn
 
     public SentenceColumn(Trace trace, SpaceTimeStyle look)
     {
-        (_trace, _style) = (trace, look);
+        _trace = trace;
+        _style = look;
         _stampX = GetWidth(happened => TraceEventText.FormatTime(happened).Length * CharWidth);
         _textX = _stampX
             + (look.HasStamps ? GetWidth(happened => TraceEventText.FormatStamp(happened).Length * CharWidth) : 0);

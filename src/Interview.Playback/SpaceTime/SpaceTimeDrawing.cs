@@ -13,7 +13,9 @@ public sealed class SpaceTimeDrawing
 
     public SpaceTimeDrawing(Trace trace, SpaceTimeStyle look)
     {
-        (_trace, _column, Look) = (trace, new SentenceColumn(trace, look), look);
+        _trace = trace;
+        _column = new SentenceColumn(trace, look);
+        Look = look;
         var scale = SpaceTimeScale.CreateOptions(trace, _column.Width);
         Layout = SpaceTimeLayout.Of(trace, scale);
         LanesWidth = scale.LaneDistance * trace.Lanes.Length;

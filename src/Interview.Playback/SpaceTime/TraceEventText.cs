@@ -15,12 +15,17 @@ internal static class TraceEventText
         : "";
 
     /// <summary>The event's sentence. Violations are labeled explicitly, since a mark alone is easy to miss.</summary>
-    public static string Describe(TraceEvent happened) =>
-        happened.Kind == TraceEventKind.Violation
-            && !happened.Text.StartsWith(ViolationPrefix, StringComparison.Ordinal)
-        && !happened.Text.StartsWith("That breaks", StringComparison.Ordinal)
-            ? $"{ViolationPrefix} {happened.Text}"
-            : happened.Text;
+    public static string Describe(TraceEvent happened)
+    {
+        if (happened.Kind == TraceEventKind.Violation
+                && !happened.Text.StartsWith(ViolationPrefix, StringComparison.Ordinal)
+            && !happened.Text.StartsWith("That breaks", StringComparison.Ordinal))
+        {
+            return $"{ViolationPrefix} {happened.Text}";
+        }
+
+        return happened.Text;
+    }
 
     /// <summary>Formats an event's vector clock, such as <c>[1,0,2]</c>.</summary>
     public static string FormatStamp(TraceEvent happened) => $"[{string.Join(',', happened.Stamp)}]";

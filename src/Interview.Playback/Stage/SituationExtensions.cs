@@ -12,10 +12,16 @@ internal static class SituationExtensions
             situation => Settings.Read(scenario, situation.Settings).Settings.Equals(settings));
 
     /// <summary>The labels of the settings and their values, as the widget's controls show them.</summary>
-    public static SettingWords GetSettingWords(this ScenarioStory? story) => story is null
-        ? SettingWords.None
-        : new SettingWords(story.Words.SetItems(story.Controls.Select(
+    public static SettingWords GetSettingWords(this ScenarioStory? story)
+    {
+        if (story is null)
+        {
+            return SettingWords.None;
+        }
+
+        return new SettingWords(story.Words.SetItems(story.Controls.Select(
             control => KeyValuePair.Create(control.Key, control.Value.Split(ScenarioStory.NoteSeparator)[0]))));
+    }
 
     /// <summary>The URL of a situation's page.</summary>
     public static string GetUrl(this Situation situation, IScenario scenario) =>

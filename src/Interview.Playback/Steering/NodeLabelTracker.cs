@@ -28,7 +28,8 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     public IEnumerable<StageAction> Advance(int index)
     {
         var happened = trace.Events[index];
-        var (node, variables) = (trace.Lanes[happened.Lane].Id, _variables[happened.Lane]);
+        var node = trace.Lanes[happened.Lane].Id;
+        var variables = _variables[happened.Lane];
 
         StateChange[] changes =
         [

@@ -34,7 +34,8 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
 
     private Moment NarrateStep(int step)
     {
-        var (first, end) = (run.Ends[step - 1], run.Ends[step]);
+        var first = run.Ends[step - 1];
+        var end = run.Ends[step];
         var (happens, why) = SteeredStepText.Describe(_trace, first, end);
         return new Moment(happens, why, [.. BuildActions(first, end)], IsKept: null, FindLastEvent(step));
     }
@@ -55,7 +56,8 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
             var node = _trace.Lanes[happened.Lane].Id;
             if (happened is { Kind: TraceEventKind.Receive or TraceEventKind.Drop, Cause: { } cause })
             {
-                var (sent, isLost) = (_trace.Events[cause], happened.Kind == TraceEventKind.Drop);
+                var sent = _trace.Events[cause];
+                var isLost = happened.Kind == TraceEventKind.Drop;
                 if (sent.Lane != happened.Lane)
                 {
                     var sender = _trace.Lanes[sent.Lane].Id;

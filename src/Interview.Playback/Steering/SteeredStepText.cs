@@ -76,7 +76,8 @@ internal static partial class SteeredStepText
     /// </summary>
     private static string[] DescribeResults(Trace trace, int first, int end)
     {
-        var (work, reply) = (trace.Events[first + 1], trace.Events[end - 1]);
+        var work = trace.Events[first + 1];
+        var reply = trace.Events[end - 1];
         var read = NodeLabelTracker.ParseReads(work).Select(FormatChange).ToArray();
         string[] results =
         [
@@ -84,9 +85,17 @@ internal static partial class SteeredStepText
             .. work.Changes.IsEmpty ? [] : (string[])[$"Now {Prose.FormatList(work.Changes.Select(FormatChange))}."],
             .. reply == work || AcknowledgmentRegex().IsMatch(reply.Text) ? [] : (string[])[reply.Text],
         ];
-        return results.Length > 0 ? results
-            : work.Text.Contains(" locks ", StringComparison.Ordinal) ? ["No one else gets that lock for now."]
-            : ["The others see no change yet."];
+        if (results.Length > 0)
+        {
+            return results;
+        }
+
+        if (work.Text.Contains(" locks ", StringComparison.Ordinal))
+        {
+            return ["No one else gets that lock for now."];
+        }
+
+        return ["The others see no change yet."];
     }
 
     private static string FormatChange(StateChange change) => $"{change.Variable} = {change.Value}";

@@ -19,7 +19,8 @@ internal sealed partial class SteeringChoices
 
     public SteeringChoices(SteeredRun run, ScenarioPageUrl address)
     {
-        (_run, _url) = (run, address);
+        _run = run;
+        _url = address;
         _delayed = [.. address.DelayedMessages.Where(message => message < run.Ends[run.Step])];
         var options = SortOptions(run.Now.Options, _delayed).ToArray();
         Flights = [.. ListInFlight(options)];
@@ -121,7 +122,8 @@ internal sealed partial class SteeringChoices
     /// </summary>
     private string GetUrlAfter(PlayOption option, ImmutableArray<int> delayed)
     {
-        var (step, state) = (_run.Step, _url.State);
+        var step = _run.Step;
+        var state = _url.State;
         var next = step < _run.Length && _run.Choices[step] == option.Choice
             ? _url with { State = state.WithChoices(_run.Choices, step + 1) }
             : (step < _run.Length ? _url.WithRunInHistory() : _url) with
@@ -136,13 +138,16 @@ internal sealed partial class SteeringChoices
         var others = options.Where(option => IsFaultFree(option) && FindMessage(option) != flight.Message);
         var waits = options.Any(
             option => GetKind(option) == SteeringChoiceKind.Deliver && FindMessage(option) == flight.Message);
-        return waits && others.FirstOrDefault() is { } next
-            ? new SteeringChoice(SteeringChoiceKind.Delay, "Delay it", flight.To)
+        if (waits && others.FirstOrDefault() is { } next)
+        {
+            return new SteeringChoice(SteeringChoiceKind.Delay, "Delay it", flight.To)
             {
                 Address = GetUrlAfter(next, [.. _delayed.Remove(flight.Message), flight.Message]),
                 Message = flight.Message,
-            }
-            : null;
+            };
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -150,7 +155,8 @@ internal sealed partial class SteeringChoices
     /// </summary>
     private IEnumerable<InFlightMessage> ListInFlight(PlayOption[] options)
     {
-        var (lanes, past) = (_run.Trace.Lanes, _run.Trace.Events[.._run.Ends[_run.Step]]);
+        var lanes = _run.Trace.Lanes;
+        var past = _run.Trace.Events[.._run.Ends[_run.Step]];
         var ended = past.Where(traceEvent => traceEvent.Kind is TraceEventKind.Receive or TraceEventKind.Drop)
             .Select(traceEvent => traceEvent.Cause).ToHashSet();
         foreach (var (index, sent) in past.Index().Where(entry => entry.Item.Kind == TraceEventKind.Send))

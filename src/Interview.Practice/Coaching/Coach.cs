@@ -12,7 +12,8 @@ internal static class Coach
     {
         var countdown = Countdown.Of(goal, today);
         var progress = StudyProgress.Of(syllabus, goal, history, day => day < today);
-        var (studied, lastStudied) = (progress.StudiedOn.Count, progress.StudiedOn.LastOrDefault());
+        var studied = progress.StudiedOn.Count;
+        var lastStudied = progress.StudiedOn.LastOrDefault();
         var morningEstimates = progress.Estimates.Copy();
 
         // After travel west, the latest work can be dated later than today.
@@ -27,7 +28,10 @@ internal static class Coach
         }
 
         var list = PlanDay(today, progress, countdown, todaysAnswers);
-        list = history.LessTime is { } less ? ShorterDay.Shorten(list, less) : list;
+        if (history.LessTime is { } less)
+        {
+            list = ShorterDay.Shorten(list, less);
+        }
 
         progress.Apply(history with { Answers = todaysAnswers }, day => day >= today);
         var marks = new CompletionChecker(today, progress, todaysAnswers);

@@ -29,6 +29,11 @@ internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableA
     public int GetDaysLeft(DateOnly day)
     {
         var place = Days.BinarySearch(day);
-        return Interview is null ? NoDate : Days.Length - (place >= 0 ? place : ~place);
+        if (Interview is null)
+        {
+            return NoDate;
+        }
+
+        return Days.Length - (place >= 0 ? place : ~place);
     }
 }

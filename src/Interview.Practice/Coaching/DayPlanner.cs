@@ -29,7 +29,10 @@ internal sealed class DayPlanner
 
     private DayPlanner(DateOnly day, StudyProgress progress, Countdown countdown)
     {
-        (_day, _progress, _countdown, _left) = (day, progress, countdown, countdown.GetDaysLeft(day));
+        _day = day;
+        _progress = progress;
+        _countdown = countdown;
+        _left = countdown.GetDaysLeft(day);
         _minutes = _left == 1 ? Math.Min(EveningBefore, progress.Goal.Minutes) : progress.Goal.Minutes;
         _unstarted = IsOver ? [] : [.. progress.Unstarted];
         _testMisses = [.. DueReviews.ListTestMisses(progress)];

@@ -70,8 +70,15 @@ internal static class DesignDays
         };
     }
 
-    private static Activity[] EverySeventh(int day) =>
-        day % 7 == 0 ? [day % 21 == 0 ? Activity.TimedDesign : Activity.GuidedDesign] : [];
+    private static Activity[] EverySeventh(int day)
+    {
+        if (day % 7 != 0)
+        {
+            return [];
+        }
+
+        return [day % 21 == 0 ? Activity.TimedDesign : Activity.GuidedDesign];
+    }
 
     /// <summary>The most asked design that's new. After the last, guided ones return as timed.</summary>
     private static (Activity, Design)? Choose(Activity wanted, StudyProgress progress)
@@ -87,8 +94,12 @@ internal static class DesignDays
             .OrderBy(design => progress.FindActionDate(StudyActionKind.Timed, design.Slug))
             .ThenBy(design => progress.FindActionDate(StudyActionKind.Guided, design.Slug) is null)
             .FirstOrDefault();
-        return again is null || wanted == Activity.ReadDesign ? null
-            : (canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign, again);
+        if (again is null || wanted == Activity.ReadDesign)
+        {
+            return null;
+        }
+
+        return (canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign, again);
 
         DateOnly? Last(Design design) => progress.FindActionDate(StudyActionKind.Timed, design.Slug)
             ?? progress.FindActionDate(StudyActionKind.Guided, design.Slug)

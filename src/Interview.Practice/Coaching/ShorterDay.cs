@@ -14,7 +14,11 @@ internal static class ShorterDay
         {
             var shorter = ShortenItem(item, free);
             var fits = shorter.Minutes > 0 && shorter.Minutes <= free;
-            free -= fits ? shorter.Minutes : 0;
+            if (fits)
+            {
+                free -= shorter.Minutes;
+            }
+
             items[item.Key] = fits ? shorter : item with { Moves = true };
         }
 
@@ -38,7 +42,12 @@ internal static class ShorterDay
         }
 
         var count = (int)(minutes * item.Lessons.Length / item.Minutes);
-        return count >= item.Lessons.Length ? item : item with
+        if (count >= item.Lessons.Length)
+        {
+            return item;
+        }
+
+        return item with
         {
             Subjects = item.Subjects[..count],
             Lessons = item.Lessons[..count],

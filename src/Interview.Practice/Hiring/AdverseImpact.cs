@@ -14,7 +14,11 @@ internal sealed record AdverseImpact
 
     private AdverseImpact(string group, int answers, double rate, double ratio, double pValue)
     {
-        (Group, Answers, Rate, Ratio, PValue) = (group, answers, rate, ratio, pValue);
+        Group = group;
+        Answers = answers;
+        Rate = rate;
+        Ratio = ratio;
+        PValue = pValue;
     }
 
     /// <summary>The group's name.</summary>
@@ -52,7 +56,12 @@ internal sealed record AdverseImpact
             .Select(group => (Name: group.Key, Count: group.Value, Rate: RateOf(group.Value)))
             .OrderByDescending(group => group.Rate).ThenBy(group => group.Name, StringComparer.Ordinal)
             .ToList();
-        return groups is not [var best, _, ..] ? [] :
+        if (groups is not [var best, _, ..])
+        {
+            return [];
+        }
+
+        return
         [
             .. groups.Select(group => new AdverseImpact(
                 group.Name,

@@ -26,7 +26,8 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     {
         for (var count = MinAnswers; count <= answers.Length; count += Every)
         {
-            var (earlier, later) = (answers[..(count - Latest)], answers[(count - Latest)..count]);
+            var earlier = answers[..(count - Latest)];
+            var later = answers[(count - Latest)..count];
             if (ZOf(earlier, later) is >= 1 and var z
                 && Period.Of(earlier) is { Correct: >= MinCorrect } before
                 && Period.Of(later) is { Correct: >= MinCorrect } after
@@ -42,7 +43,8 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     /// <summary>The two-sample statistic of the leads, with their pooled variance.</summary>
     private static double ZOf(Answer[] earlier, Answer[] later)
     {
-        var (before, after) = (Moments(earlier), Moments(later));
+        var before = Moments(earlier);
+        var after = Moments(later);
         var pooled = (before.Squares + after.Squares) / (earlier.Length + later.Length - 2);
         return (after.Mean - before.Mean) / Math.Sqrt(pooled * ((1.0 / earlier.Length) + (1.0 / later.Length)));
     }

@@ -11,7 +11,8 @@ internal static class FisherTest
     public static double PValue(GroupCount first, GroupCount second)
     {
         var advanced = first.Advanced + second.Advanced;
-        var (min, max) = (Math.Max(0, advanced - second.All), Math.Min(advanced, first.All));
+        var min = Math.Max(0, advanced - second.All);
+        var max = Math.Min(advanced, first.All);
 
         // Logarithms of the hypergeometric probabilities, up to a constant: factorials would overflow.
         var logs = new double[max - min + 1];
@@ -22,7 +23,8 @@ internal static class FisherTest
             logs[count - min + 1] = logs[count - min] + Math.Log(ratio);
         }
 
-        var (highest, seen) = (logs.Max(), logs[first.Advanced - min]);
+        var highest = logs.Max();
+        var seen = logs[first.Advanced - min];
         return logs.Where(log => log <= seen + Tolerance).Sum(log => Math.Exp(log - highest))
             / logs.Sum(log => Math.Exp(log - highest));
     }

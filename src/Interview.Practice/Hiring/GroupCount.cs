@@ -9,7 +9,8 @@ internal sealed record GroupCount
     {
         ArgumentOutOfRangeException.ThrowIfNegative(advanced);
         ArgumentOutOfRangeException.ThrowIfNegative(declined);
-        (Advanced, Declined) = (advanced, declined);
+        Advanced = advanced;
+        Declined = declined;
     }
 
     /// <summary>The number of candidates who advanced.</summary>

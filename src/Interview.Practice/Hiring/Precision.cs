@@ -36,6 +36,18 @@ internal sealed record Precision(double StandardError, CutScore? Line)
         line);
 
     /// <summary>Returns 1 for a pass, -1 for a fail, 0 if too close to call, or null with no passing score.</summary>
-    public int? SideOf(double total) =>
-        Line is null ? null : total >= Line.Points + Margin ? 1 : total <= Line.Points - Margin ? -1 : 0;
+    public int? SideOf(double total)
+    {
+        if (Line is null)
+        {
+            return null;
+        }
+
+        if (total >= Line.Points + Margin)
+        {
+            return 1;
+        }
+
+        return total <= Line.Points - Margin ? -1 : 0;
+    }
 }

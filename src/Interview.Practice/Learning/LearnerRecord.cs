@@ -22,7 +22,9 @@ public sealed class LearnerRecord
     public LearnerRecord(
         IReadOnlyList<PastAnswer> answers, SpacedRepetition schedule, Func<string, Rating> difficulty)
     {
-        (_answers, Schedule, _difficulty) = ([.. answers], schedule, difficulty);
+        _answers = [.. answers];
+        Schedule = schedule;
+        _difficulty = difficulty;
         foreach (var answer in answers)
         {
             if (answer is not { Score: >= 0 and <= 1, FirstScore: >= 0 and <= 1 })

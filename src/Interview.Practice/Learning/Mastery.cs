@@ -23,10 +23,17 @@ public sealed record Mastery(double Known, int Met, int Answers, DateTimeOffset 
     /// <param name="skills">The skills of the group that the learner has.</param>
     /// <param name="schedule">The learner's schedule.</param>
     /// <param name="now">The current time.</param>
-    public static Mastery? Of(IReadOnlyCollection<SkillRecord> skills, SpacedRepetition schedule, DateTimeOffset now) =>
-        skills.Count == 0 ? null : new Mastery(
+    public static Mastery? Of(IReadOnlyCollection<SkillRecord> skills, SpacedRepetition schedule, DateTimeOffset now)
+    {
+        if (skills.Count == 0)
+        {
+            return null;
+        }
+
+        return new Mastery(
             skills.Average(skill => skill.Known(schedule, now)),
             skills.Count,
             skills.Sum(skill => skill.Answers),
             skills.Max(skill => skill.LastAt));
+    }
 }

@@ -47,10 +47,20 @@ public sealed class FsrsParameters
     /// <summary>Creates parameters from custom weights, such as those that Anki shows.</summary>
     /// <param name="weights">21 of FSRS-6, or 19 of FSRS-5; w0 first.</param>
     /// <exception cref="ArgumentException">There is a <see cref="Fault"/>.</exception>
-    public static FsrsParameters Of(ReadOnlySpan<double> weights) =>
-        Fault(weights) is { } fault ? throw new ArgumentException(fault, nameof(weights))
-        : weights.Length == CountBefore ? new FsrsParameters([.. weights, 0, 0.5])
-        : new FsrsParameters([.. weights]);
+    public static FsrsParameters Of(ReadOnlySpan<double> weights)
+    {
+        if (Fault(weights) is { } fault)
+        {
+            throw new ArgumentException(fault, nameof(weights));
+        }
+
+        if (weights.Length == CountBefore)
+        {
+            return new FsrsParameters([.. weights, 0, 0.5]);
+        }
+
+        return new FsrsParameters([.. weights]);
+    }
 
     /// <summary>Validates weights, and returns an error message or null if they're valid.</summary>
     /// <param name="weights">The parameters, w0 first.</param>

@@ -32,7 +32,11 @@ public static class ReviewLoad
             var at = state.DueAt;
             var chance = schedule.Retrievability(state, at);
             var isRemembered = SeededRandom.Below(1_000_000, seed, number) < chance * 1_000_000;
-            reviews += at - state.LastReviewAt >= TimeSpan.FromDays(1) ? 1 : 0;
+            if (at - state.LastReviewAt >= TimeSpan.FromDays(1))
+            {
+                reviews++;
+            }
+
             state = schedule.Review(state, isRemembered ? Recall.Good : Recall.Again, at);
         }
 

@@ -40,9 +40,17 @@ public sealed class SpacedRepetition
         ArgumentOutOfRangeException.ThrowIfLessThan(score, 0);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(score, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(tries, 1);
-        return score < 1 ? Recall.Again
-            : certainty == Certainty.High && tries == 1 ? Recall.Easy
-            : Recall.Good;
+        if (score < 1)
+        {
+            return Recall.Again;
+        }
+
+        if (certainty == Certainty.High && tries == 1)
+        {
+            return Recall.Easy;
+        }
+
+        return Recall.Good;
     }
 
     /// <summary>Returns the recall probability, from 0 to 1, based on the whole days elapsed.</summary>
@@ -65,10 +73,13 @@ public sealed class SpacedRepetition
     {
         var step = LearningStep.After(before?.Phase ?? LearningPhase.Learning, before?.Step ?? 0, recall);
         var (stability, difficulty) = Next(before, recall, before is null ? 0 : WholeDays(before, at));
-        return step is { } next
-            ? new MemoryState(stability, difficulty, next.Phase, next.Index, at, at + next.Wait)
-            : new MemoryState(
-                stability, difficulty, LearningPhase.Review, 0, at, at.AddDays(Days(stability, at, fuzzSeed)));
+        if (step is { } next)
+        {
+            return new MemoryState(stability, difficulty, next.Phase, next.Index, at, at + next.Wait);
+        }
+
+        return new MemoryState(
+            stability, difficulty, LearningPhase.Review, 0, at, at.AddDays(Days(stability, at, fuzzSeed)));
     }
 
     /// <summary>
@@ -93,10 +104,16 @@ public sealed class SpacedRepetition
         return new MemoryState(stability, difficulty, phase, 0, at, at.AddDays(wait));
     }
 
-    private (double Stability, double Difficulty) Next(MemoryState? before, Recall recall, int days) => before is null
-        ? (_model.FirstStability(recall), _model.FirstDifficulty(recall))
-        : (_model.NextStability(before.Stability, before.Difficulty, days, recall),
+    private (double Stability, double Difficulty) Next(MemoryState? before, Recall recall, int days)
+    {
+        if (before is null)
+        {
+            return (_model.FirstStability(recall), _model.FirstDifficulty(recall));
+        }
+
+        return (_model.NextStability(before.Stability, before.Difficulty, days, recall),
             _model.NextDifficulty(before.Difficulty, recall));
+    }
 
     private static int WholeDays(MemoryState state, DateTimeOffset at) => Math.Max(0, (at - state.LastReviewAt).Days);
 
@@ -113,7 +130,8 @@ public sealed class SpacedRepetition
 
         var maxFuzz = 1 + (0.15 * (Math.Min(days, 7) - 2.5)) + (0.10 * Math.Max(0, Math.Min(days, 20) - 7))
             + (0.05 * Math.Max(0, days - 20));
-        var (from, to) = (Math.Max(2, Round(days - maxFuzz)), Round(days + maxFuzz));
+        var from = Math.Max(2, Round(days - maxFuzz));
+        var to = Round(days + maxFuzz);
         return from + SeededRandom.Below(to - from + 1, seed, number);
     }
 

@@ -43,7 +43,8 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
         ImmutableArray<Period> common = [];
         for (var (mine, theirs) = (0, 0); mine < Periods.Length && theirs < other.Periods.Length;)
         {
-            var (left, right) = (Periods[mine], other.Periods[theirs]);
+            var left = Periods[mine];
+            var right = other.Periods[theirs];
             var endsFirst = left.End < right.End;
             if (left.Overlaps(right))
             {

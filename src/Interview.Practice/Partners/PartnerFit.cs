@@ -20,13 +20,18 @@ internal static class PartnerFit
         && !Share(other.Teams, seeker.Applications);
 
     /// <summary>Returns the number of rounds that two users would have, or 0 if they're incompatible.</summary>
-    public static int CountRounds(Seeker seeker, Seeker other) =>
-        (seeker.Languages & other.Languages) != 0
-        && MayMeet(seeker, other)
-        && !seeker.Avoids.Contains(other.Id)
-        && !other.Avoids.Contains(seeker.Id)
-            ? (seeker.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && seeker.WantsToAnswer ? 1 : 0)
-            : 0;
+    public static int CountRounds(Seeker seeker, Seeker other)
+    {
+        if ((seeker.Languages & other.Languages) != 0
+            && MayMeet(seeker, other)
+            && !seeker.Avoids.Contains(other.Id)
+            && !other.Avoids.Contains(seeker.Id))
+        {
+            return (seeker.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && seeker.WantsToAnswer ? 1 : 0);
+        }
+
+        return 0;
+    }
 
     /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
     public static Offer? FindOffer(Seeker seeker, Seeker other, DateTimeOffset now)
@@ -37,10 +42,13 @@ internal static class PartnerFit
             return null;
         }
 
-        return (FindBest(both, rounds, now + GetNotice(seeker, other))
-            ?? FindBest(both, rounds, now + ShortNotice)) is { } slot
-            ? new Offer(seeker, other, slot) { LastStart = both.Periods.Last(time => time.Length >= Hour).End - Hour }
-            : null;
+        if ((FindBest(both, rounds, now + GetNotice(seeker, other))
+            ?? FindBest(both, rounds, now + ShortNotice)) is { } slot)
+        {
+            return new Offer(seeker, other, slot) { LastStart = both.Periods.Last(time => time.Length >= Hour).End - Hour };
+        }
+
+        return null;
     }
 
     /// <summary>Returns an offer for each compatible partner, best first.</summary>
@@ -64,7 +72,10 @@ internal static class PartnerFit
         foreach (var period in free.Periods)
         {
             var slot = Slot.Within(From(period, earliest), rounds);
-            best = slot?.Minutes > (best?.Minutes ?? 0) ? slot : best;
+            if (slot?.Minutes > (best?.Minutes ?? 0))
+            {
+                best = slot;
+            }
         }
 
         return best;

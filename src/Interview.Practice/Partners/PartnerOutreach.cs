@@ -24,7 +24,8 @@ internal static class PartnerOutreach
     public static IReadOnlyList<Offer> CreateInvitations(
         IEnumerable<Seeker> seekers, IEnumerable<Seeker> others, DateTimeOffset now)
     {
-        var (left, questions) = (others.ToList(), new List<Offer>());
+        var left = others.ToList();
+        var questions = new List<Offer>();
         foreach (var seeker in seekers.OrderBy(seeker => seeker.Since))
         {
             var asker = questions.Find(question => question.Partner.Id == seeker.Id)?.Seeker.Id;

@@ -21,7 +21,8 @@ internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffs
     public static Reliability Compute(IEnumerable<(DateTimeOffset At, bool Attended)> matches, DateTimeOffset now)
     {
         var last = matches.OrderBy(match => match.At).TakeLast(Window).ToList();
-        var (misses, run) = (new List<DateTimeOffset>(), 0);
+        var misses = new List<DateTimeOffset>();
+        var run = 0;
         foreach (var (at, attended) in last)
         {
             run = attended ? run + 1 : 0;

@@ -37,6 +37,11 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     public int? MinutesFrom(DateTimeOffset begin)
     {
         var each = ((int)Math.Ceiling((End - begin).TotalMinutes) / Rounds) - Break;
-        return begin < Start + Grace ? Minutes : each < MinMinutes ? null : each / Step * Step;
+        if (begin < Start + Grace)
+        {
+            return Minutes;
+        }
+
+        return each < MinMinutes ? null : each / Step * Step;
     }
 }

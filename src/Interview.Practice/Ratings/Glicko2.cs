@@ -48,7 +48,8 @@ public static class Glicko2
 
     private static (double Precision, double Surprise) Compare(Rating player, ReadOnlySpan<Game> games)
     {
-        var (precision, surprise) = (0.0, 0.0);
+        var precision = 0.0;
+        var surprise = 0.0;
         foreach (var (opponent, score) in games)
         {
             Check(opponent, nameof(games));
@@ -59,7 +60,8 @@ public static class Glicko2
 
             var weight = Weight(opponent.Deviation / Scale);
             var lead = weight * (player.Value - opponent.Value) / Scale;
-            var (win, loss) = (Chance(lead), Chance(-lead)); // 1 - win would be 0 for a great lead
+            var win = Chance(lead);
+            var loss = Chance(-lead); // 1 - win would be 0 for a great lead
             precision += weight * weight * win * loss;
             surprise += weight * ((score * loss) - ((1 - score) * win)); // score - win
         }

@@ -37,13 +37,15 @@ internal static class VolatilityStep
     /// <summary>Finds a root by the Illinois algorithm: regula falsi, halving a retained endpoint's weight.</summary>
     private static double Root(Func<double, double> slope, double a, double b)
     {
-        var (atA, atB) = (slope(a), slope(b));
+        var atA = slope(a);
+        var atB = slope(b);
         while (Math.Abs(b - a) > Tolerance)
         {
             var c = a + ((a - b) * atA / (atB - atA));
             var atC = slope(c);
             (a, atA) = atC * atB <= 0 ? (b, atB) : (a, atA / 2);
-            (b, atB) = (c, atC);
+            b = c;
+            atB = atC;
         }
 
         return a;

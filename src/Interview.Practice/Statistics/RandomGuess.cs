@@ -29,7 +29,8 @@ public static class RandomGuess
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static double OfMany(int right, int wrong, Func<int, int, double> score)
     {
-        var (rights, wrongs) = (Chances(right, nameof(right)), Chances(wrong, nameof(wrong)));
+        var rights = Chances(right, nameof(right));
+        var wrongs = Chances(wrong, nameof(wrong));
         return rights.Index().Sum(picked =>
             picked.Item * wrongs.Index().Sum(mistaken => mistaken.Item * score(picked.Index, mistaken.Index)));
     }

@@ -35,12 +35,21 @@ internal sealed class Sample
         : Ratio(Count * Powers(3) / ((Count - 1) * (Count - 2)), Variance * StandardDeviation);
 
     /// <summary>The excess kurtosis: the scaled fourth k-statistic, positive for heavy tails.</summary>
-    public double? Kurtosis => Count < 4
-        ? null
-        : Ratio(
-            ((Count * (Count + 1) * Powers(4)) - (3 * (Count - 1) * Powers(2) * Powers(2)))
-                / ((Count - 1) * (Count - 2) * (Count - 3)),
-            Variance * Variance);
+    public double? Kurtosis
+    {
+        get
+        {
+            if (Count < 4)
+            {
+                return null;
+            }
+
+            return Ratio(
+                ((Count * (Count + 1) * Powers(4)) - (3 * (Count - 1) * Powers(2) * Powers(2)))
+                    / ((Count - 1) * (Count - 2) * (Count - 3)),
+                Variance * Variance);
+        }
+    }
 
     private double Count => _deviations.Length;
 

@@ -110,11 +110,17 @@ public static class AnswerProof
             $"The drill needs {claim.Expected} ({claim.Fact}); the simulator says: {claim.Actual}.",
             advice);
 
-    private static Fault Refutation(ProvedClaim claim) => claim.Problem is { } problem
-        ? new(QuestionIds.GetFilePath(claim.Question), claim.Line, problem, "Correct the key or the run.")
-        : new(
+    private static Fault Refutation(ProvedClaim claim)
+    {
+        if (claim.Problem is { } problem)
+        {
+            return new(QuestionIds.GetFilePath(claim.Question), claim.Line, problem, "Correct the key or the run.");
+        }
+
+        return new(
             QuestionIds.GetFilePath(claim.Question),
             claim.Line,
             $"The check expects {claim.Fact} to be {claim.Expected}; {claim.Scenario} gives {claim.Actual}.",
             "Correct the expectation, and the answer if it depends on it.");
+    }
 }

@@ -102,18 +102,55 @@ internal sealed record LinkTargets(
         }
     }
 
-    private bool Exists(string path) =>
-        Pages.Contains(path) ? true
-        : StripPrefix(path, "/questions/") is { } question ? Questions.Contains(question)
-        : StripPrefix(path, "/code/") is { } exercise
-            ? Questions.Any(id => id.EndsWith($"/{exercise}", StringComparison.Ordinal))
-        : StripPrefix(path, "/quiz/") is { } quiz ? Quizzes.Contains(quiz)
-        : StripPrefix(path, "/docs/") is { } document ? Docs.Contains(document) || MovedDocs.Find(document) is not null
-        : StripPrefix(path, "/plans/") is { } plan ? Plans.Contains(plan)
-        : StripPrefix(path, "/designs/") is { } mock ? Mocks.Contains(mock)
-        : StripPrefix(path, "/lookup/") is { } lookup ? Lookups.Contains(lookup)
-        : PictureFile.IsBesideQuestions(path) ? PictureFile.PathOf("", path) is { } file && Content.Has(file)
-        : Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));
+    private bool Exists(string path)
+    {
+        if (Pages.Contains(path))
+        {
+            return true;
+        }
+
+        if (StripPrefix(path, "/questions/") is { } question)
+        {
+            return Questions.Contains(question);
+        }
+
+        if (StripPrefix(path, "/code/") is { } exercise)
+        {
+            return Questions.Any(id => id.EndsWith($"/{exercise}", StringComparison.Ordinal));
+        }
+
+        if (StripPrefix(path, "/quiz/") is { } quiz)
+        {
+            return Quizzes.Contains(quiz);
+        }
+
+        if (StripPrefix(path, "/docs/") is { } document)
+        {
+            return Docs.Contains(document) || MovedDocs.Find(document) is not null;
+        }
+
+        if (StripPrefix(path, "/plans/") is { } plan)
+        {
+            return Plans.Contains(plan);
+        }
+
+        if (StripPrefix(path, "/designs/") is { } mock)
+        {
+            return Mocks.Contains(mock);
+        }
+
+        if (StripPrefix(path, "/lookup/") is { } lookup)
+        {
+            return Lookups.Contains(lookup);
+        }
+
+        if (PictureFile.IsBesideQuestions(path))
+        {
+            return PictureFile.PathOf("", path) is { } file && Content.Has(file);
+        }
+
+        return Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));
+    }
 
     private static string? StripPrefix(string path, string folder) =>
         path.Length > folder.Length && path.StartsWith(folder, StringComparison.Ordinal) ? path[folder.Length..] : null;

@@ -7,11 +7,16 @@ namespace Interview.Questions.Checking;
 /// <summary>Checks that a run shows what it claims to: real variants, and the fact that was asked.</summary>
 internal static class RunChecks
 {
-    public static IEnumerable<Fault> FindFaults(Question question) =>
-        question.Run is { } run && !KeyProof.IsRefuted(question)
-            ? CheckVariants(run).Concat(question is DrillQuestion and not PredictQuestion ? [] : CheckHeadlines(run))
-                .Select(fault => new Fault(QuestionIds.GetFilePath(question.Id), run.Line, fault.Problem, fault.Advice))
-            : [];
+    public static IEnumerable<Fault> FindFaults(Question question)
+    {
+        if (question.Run is { } run && !KeyProof.IsRefuted(question))
+        {
+            return CheckVariants(run).Concat(question is DrillQuestion and not PredictQuestion ? [] : CheckHeadlines(run))
+                .Select(fault => new Fault(QuestionIds.GetFilePath(question.Id), run.Line, fault.Problem, fault.Advice));
+        }
+
+        return [];
+    }
 
     private static IEnumerable<(string Problem, string Advice)> CheckVariants(QuestionRun run)
     {

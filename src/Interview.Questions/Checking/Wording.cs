@@ -75,11 +75,16 @@ public static class Wording
 
     private static IEnumerable<Fault> CheckFile(BankFile file)
     {
-        var (isCode, isTerms) = (false, false);
+        var isCode = false;
+        var isTerms = false;
         foreach (var (index, line) in file.Text.Split('\n').Index())
         {
             isCode ^= line.TrimStart().StartsWith("```", StringComparison.Ordinal);
-            isTerms = line.StartsWith(' ') ? isTerms : line.TrimEnd() == "terms:";
+            if (!line.StartsWith(' '))
+            {
+                isTerms = line.TrimEnd() == "terms:";
+            }
+
             if (isCode || Data.IsMatch(line))
             {
                 continue;

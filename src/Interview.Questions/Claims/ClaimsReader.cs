@@ -52,7 +52,9 @@ internal static class ClaimsReader
         }
 
         var fields = new Fields(map, faults, Keys);
-        var (title, says, scenario) = (fields.Text("title"), fields.Text("says"), fields.Text("scenario"));
+        var title = fields.Text("title");
+        var says = fields.Text("says");
+        var scenario = fields.Text("scenario");
         if (ScenarioCatalog.Find(scenario) is { } found)
         {
             var settings = new ClaimSettings(found, fields, faults);

@@ -16,7 +16,9 @@ public sealed class Family
 
     internal Family(int line, ImmutableArray<VariantText> texts, Func<VariantText, Question?> read)
     {
-        (Line, _texts, _read) = (line, texts, read);
+        Line = line;
+        _texts = texts;
+        _read = read;
     }
 
     /// <summary>Every question that can be drawn; reading them all runs the scenario for each.</summary>
@@ -35,10 +37,15 @@ public sealed class Family
 
     /// <summary>Returns the variant for a seed, which is the same on every machine.</summary>
     /// <param name="seed">Any number.</param>
-    public Question Draw(ulong seed) =>
-        Order(seed).Select(Variant).OfType<Question>().FirstOrDefault() is { } question
-            ? question with { Seed = seed }
-            : throw new InvalidOperationException("No combination of the values makes a question.");
+    public Question Draw(ulong seed)
+    {
+        if (Order(seed).Select(Variant).OfType<Question>().FirstOrDefault() is not { } question)
+        {
+            throw new InvalidOperationException("No combination of the values makes a question.");
+        }
+
+        return question with { Seed = seed };
+    }
 
     /// <summary>The question with the values that a seed draws from another family, or null.</summary>
     internal Question? FindMatchingVariant(Family other, ulong seed)

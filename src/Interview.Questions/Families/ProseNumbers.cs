@@ -28,15 +28,20 @@ internal static partial class ProseNumbers
     }
 
     /// <summary>Adds thousands separators to a number. Other text is unchanged.</summary>
-    public static string GroupThousands(string text) =>
-        decimal.TryParse(
-            text,
-            NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-            CultureInfo.InvariantCulture,
-            out var number)
-        && Math.Abs(number) >= FirstGrouped
-            ? number.ToString($"N{number.Scale}", CultureInfo.InvariantCulture)
-            : text;
+    public static string GroupThousands(string text)
+    {
+        if (decimal.TryParse(
+                text,
+                NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
+                CultureInfo.InvariantCulture,
+                out var number)
+            && Math.Abs(number) >= FirstGrouped)
+        {
+            return number.ToString($"N{number.Scale}", CultureInfo.InvariantCulture);
+        }
+
+        return text;
+    }
 
     [GeneratedRegex(
         @"^[ -]*(?<key>[a-z][a-z-]*):", RegexOptions.ExplicitCapture | RegexOptions.Multiline, Timeout.Infinite)]

@@ -57,20 +57,28 @@ internal sealed partial record VariantText(
             }
 
             owed += place.ValueSpan.Count('\n');
-            return text is null
-                ? "?"
-                : ProseNumbers.IsProse(Template, place.Index) ? ProseNumbers.GroupThousands(text) : text;
+            if (text is null)
+            {
+                return "?";
+            }
+
+            return ProseNumbers.IsProse(Template, place.Index) ? ProseNumbers.GroupThousands(text) : text;
         });
     }
 
     /// <summary>Evaluates a condition against this variant's values.</summary>
     public FormulaResult Meets(string condition) => Formula.Compute(condition, Values().Number);
 
-    private static FormulaResult Value(Match hole, VariantValues values) =>
-        hole.Groups["formula"] is { Success: true } formula
-            ? Formula.Compute(OnOneLine(formula.Value), values.Number)
-            : new FormulaResult(
-                values.Text(hole.Groups["name"].Value), "it is neither varied nor a fact of the scenario");
+    private static FormulaResult Value(Match hole, VariantValues values)
+    {
+        if (hole.Groups["formula"] is { Success: true } formula)
+        {
+            return Formula.Compute(OnOneLine(formula.Value), values.Number);
+        }
+
+        return new FormulaResult(
+            values.Text(hole.Groups["name"].Value), "it is neither varied nor a fact of the scenario");
+    }
 
     /// <summary>Resolves names. The scenario link uses only drawn values, while other text can use facts.</summary>
     private VariantValues Values()

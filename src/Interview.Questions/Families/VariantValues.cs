@@ -23,12 +23,20 @@ internal sealed class VariantValues
     public string? Text(string name) => _varied.GetValueOrDefault(name) ?? Fact(name)?.Text;
 
     /// <summary>Returns a name's value for formulas, as a number or string, or null if it's unknown.</summary>
-    public object? Number(string name) =>
-        !_varied.ContainsKey(name) && Fact(name) is FractionValue fraction
-            ? (decimal)fraction.Number.ToDouble()
-            : Text(name) is not { } text
-            ? null
-            : decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : text;
+    public object? Number(string name)
+    {
+        if (!_varied.ContainsKey(name) && Fact(name) is FractionValue fraction)
+        {
+            return (decimal)fraction.Number.ToDouble();
+        }
+
+        if (Text(name) is not { } text)
+        {
+            return null;
+        }
+
+        return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : text;
+    }
 
     private FactValue? Fact(string name) => _facts.Value.FirstOrDefault(fact => fact.Definition.Name == name)?.Value;
 

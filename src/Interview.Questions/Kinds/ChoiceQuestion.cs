@@ -101,11 +101,14 @@ public abstract record ChoiceQuestion : Question
     private static RichText JoinOptions(IEnumerable<ChoiceOption> options)
     {
         var texts = options.Select(option => option.Text with { Html = option.LabelHtml }).ToList();
-        return texts is [var only]
-            ? only
-            : new RichText(
-                $"<ul>{string.Concat(texts.Select(text => $"<li>{text.Html}</li>"))}</ul>",
-                string.Join('\n', texts.Select(text => text.Plain)));
+        if (texts is [var only])
+        {
+            return only;
+        }
+
+        return new RichText(
+            $"<ul>{string.Concat(texts.Select(text => $"<li>{text.Html}</li>"))}</ul>",
+            string.Join('\n', texts.Select(text => text.Plain)));
     }
 }
 

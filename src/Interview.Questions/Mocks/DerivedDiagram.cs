@@ -57,7 +57,8 @@ internal static class DerivedDiagram
 
     private static void Add(DiagramBuilder diagram, SequencePart sequence)
     {
-        var (lanes, events) = (sequence.Trace.Lanes, sequence.Trace.Events);
+        var lanes = sequence.Trace.Lanes;
+        var events = sequence.Trace.Events;
         foreach (var happened in events)
         {
             var place = lanes[happened.Lane].Id;

@@ -54,8 +54,13 @@ internal sealed class DiagramBuilder
     public MockDiagram Build() => new([.. _parts], [.. _arrows], [.. _steps]);
 
     /// <summary>Adds a mention, merging it with any earlier mention in the current step.</summary>
-    private ImmutableArray<DiagramMention> With(ImmutableArray<DiagramMention> known, string words, bool isBroken) =>
-        known is [.. var earlier, var last] && last.Step == _steps.Count - 1
-            ? earlier.Add(new(last.Step, words.Length > 0 ? words : last.Words, isBroken || last.IsBroken))
-            : known.Add(new(_steps.Count - 1, words, isBroken));
+    private ImmutableArray<DiagramMention> With(ImmutableArray<DiagramMention> known, string words, bool isBroken)
+    {
+        if (known is [.. var earlier, var last] && last.Step == _steps.Count - 1)
+        {
+            return earlier.Add(new(last.Step, words.Length > 0 ? words : last.Words, isBroken || last.IsBroken));
+        }
+
+        return known.Add(new(_steps.Count - 1, words, isBroken));
+    }
 }

@@ -56,7 +56,8 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
     private void ReadStep(Match heading)
     {
-        var (name, title) = (heading.Groups["stage"].Value, heading.Groups["title"].Value.Trim());
+        var name = heading.Groups["stage"].Value;
+        var title = heading.Groups["title"].Value.Trim();
         var item = heading.Groups["item"] is { Success: true } number
             ? int.Parse(number.Value, CultureInfo.InvariantCulture)
             : 0;
@@ -92,7 +93,8 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             return;
         }
 
-        var (pieces, words) = (Arrows.Split(halves[0]), halves.ElementAtOrDefault(1) ?? "");
+        var pieces = Arrows.Split(halves[0]);
+        var words = halves.ElementAtOrDefault(1) ?? "";
         var boxes = pieces.Where((_, index) => index % 2 == 0).Select(box => Box.Match(box.Trim())).ToArray();
         if (!boxes.All(box => box.Success))
         {
@@ -112,7 +114,8 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             : boxes.Select(box => ReadPart(box)).ToArray();
         for (var i = 1; i < parts.Length; i++)
         {
-            var (sign, isLast) = (pieces[(2 * i) - 1], i == parts.Length - 1);
+            var sign = pieces[(2 * i) - 1];
+            var isLast = i == parts.Length - 1;
             if (parts[i - 1] == parts[i])
             {
                 AddFault("An arrow can't point at its own part.", "Say it in the part's note.");
@@ -127,7 +130,8 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
     private int ReadPart(Match box, string note = "", bool isBroken = false)
     {
-        var (name, declaredShape) = (box.Groups["name"].Value.Trim(), box.Groups["shape"]);
+        var name = box.Groups["name"].Value.Trim();
+        var declaredShape = box.Groups["shape"];
         var shape = Enum.GetValues<PartShape>().FirstOrDefault(known => Word(known) == declaredShape.Value);
         var index = _diagram.Find(name);
         if (declaredShape.Success && Word(shape) != declaredShape.Value)
@@ -155,11 +159,16 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         return $"{(isBroken ? "Trouble at " : "")}{string.Concat(path)}{(words.Length > 0 ? $": {words}" : "")}";
     }
 
-    private string Named(DiagramPart part) =>
-        part.Shape is PartShape.Service or PartShape.Client || part.Mentions[0].Step < _diagram.Steps.Count - 1
-        || part.Name.Contains(Word(part.Shape), StringComparison.OrdinalIgnoreCase)
-            ? part.Name
-            : $"{part.Name} ({Word(part.Shape)})";
+    private string Named(DiagramPart part)
+    {
+        if (part.Shape is PartShape.Service or PartShape.Client || part.Mentions[0].Step < _diagram.Steps.Count - 1
+            || part.Name.Contains(Word(part.Shape), StringComparison.OrdinalIgnoreCase))
+        {
+            return part.Name;
+        }
+
+        return $"{part.Name} ({Word(part.Shape)})";
+    }
 
     private void CheckWhole(MockDiagram diagram, int line)
     {

@@ -22,7 +22,9 @@ internal sealed class MockReader
 
     private MockReader(string slug, BankFile file, MarkdownFile markdown)
     {
-        (_slug, _file, _body) = (slug, file, markdown.Body);
+        _slug = slug;
+        _file = file;
+        _body = markdown.Body;
         _fields = new Fields(
             markdown.FrontMatter, file.Faults, ["title", "summary", "also", "rank", "kind", "topics", "answer", "run"]);
         _plan = ReadPlan();

@@ -11,15 +11,21 @@ namespace Interview.Questions.Pictures;
 internal static class PictureReader
 {
     /// <summary>Parses a block as a diagram, or returns null if it isn't one.</summary>
-    public static DocumentPart? Read(Block block, MarkdownBody body, FaultList faults) =>
-        block is not FencedCodeBlock code ? null
-        : code.Info switch
+    public static DocumentPart? Read(Block block, MarkdownBody body, FaultList faults)
+    {
+        if (block is not FencedCodeBlock code)
+        {
+            return null;
+        }
+
+        return code.Info switch
         {
             "sequence" => SequenceReader.Read(ReadLines(code, body, faults), faults),
             "flow" => FlowReader.Read(ReadLines(code, body, faults), faults),
             "race" => ReadRace(code, body, faults),
             _ => null,
         };
+    }
 
     private static RacePart? ReadRace(FencedCodeBlock code, MarkdownBody body, FaultList faults)
     {

@@ -49,7 +49,8 @@ internal sealed partial record BodyParts(
     /// <param name="faults">Collects the errors.</param>
     public static BodyParts Split(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {
-        var (own, explainsItself) = (kind?.Sections ?? [], kind?.ExplainsItself ?? false);
+        var own = kind?.Sections ?? [];
+        var explainsItself = kind?.ExplainsItself ?? false;
         var first = body.Blocks.Count > 0 ? body.LineOf(body.Blocks[0]) : 1;
         var parts = new BodyParts(
             first,
@@ -57,7 +58,8 @@ internal sealed partial record BodyParts(
             [],
             [],
             own.ToImmutableSortedDictionary(name => name, _ => new List<Block>(), StringComparer.Ordinal));
-        var (current, seen) = (parts.Prompt, new HashSet<string>(StringComparer.Ordinal));
+        var current = parts.Prompt;
+        var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var block in body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup))
         {
             if (block is HeadingBlock heading && !(explainsItself && IsLower(heading))

@@ -18,7 +18,8 @@ internal sealed class Fields
     /// <param name="known">The allowed keys.</param>
     public Fields(YamlMap map, FaultList faults, IEnumerable<string> known)
     {
-        (_map, _faults) = (map, faults);
+        _map = map;
+        _faults = faults;
         var names = known.ToImmutableArray();
         foreach (var entry in map.Entries.Where(entry => !names.Contains(entry.Key, StringComparer.Ordinal)))
         {

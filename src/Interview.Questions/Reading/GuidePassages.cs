@@ -61,7 +61,8 @@ internal static class GuidePassages
 
     private static List<DocumentPart> WithLabels(MarkdownBody body, IEnumerable<Block> blocks, FaultList faults)
     {
-        var (parts, before) = (new List<DocumentPart>(), new List<Block>());
+        var parts = new List<DocumentPart>();
+        var before = new List<Block>();
         foreach (var block in blocks)
         {
             if (block is ListBlock list && Labeled(body, list) is { } labeled)
@@ -88,10 +89,15 @@ internal static class GuidePassages
     }
 
     /// <summary>The colon may be bold or not.</summary>
-    private static string? Row(string html) =>
-        html.StartsWith(Bold, StringComparison.Ordinal)
-        && html[Bold.Length..].Split(EndOfBold, 2) is [var label, var text]
-        && (label.EndsWith(':') || text.StartsWith(':'))
-            ? $"<div><dt>{label.TrimEnd(':')}</dt><dd>{text.TrimStart(':', ' ')}</dd></div>"
-            : null;
+    private static string? Row(string html)
+    {
+        if (html.StartsWith(Bold, StringComparison.Ordinal)
+            && html[Bold.Length..].Split(EndOfBold, 2) is [var label, var text]
+            && (label.EndsWith(':') || text.StartsWith(':')))
+        {
+            return $"<div><dt>{label.TrimEnd(':')}</dt><dd>{text.TrimStart(':', ' ')}</dd></div>";
+        }
+
+        return null;
+    }
 }

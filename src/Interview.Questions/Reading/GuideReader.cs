@@ -28,7 +28,8 @@ internal static class GuideReader
         terms.Mark(markdown.Body.Blocks, topic);
         var fields = new Fields(
             markdown.FrontMatter, file.Faults, ["summary", "sources", "title", "covers", "interview"]);
-        var (summary, sources) = (fields.Text("summary"), registers.ReadCitations(fields, file.Faults));
+        var summary = fields.Text("summary");
+        var sources = registers.ReadCitations(fields, file.Faults);
         var parts = DocumentParts.Split(markdown.Body, markdown.Body.Blocks, file.Faults);
         var guide = new Guide(topic, summary, sources, parts)
         {

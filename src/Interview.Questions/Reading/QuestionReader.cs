@@ -32,13 +32,21 @@ internal static class QuestionReader
     /// <summary>Parses a question file. The result has no question if the file has errors.</summary>
     /// <param name="id">The ID derived from the file's path.</param>
     /// <param name="registers">The topics and sources.</param>
-    public static ReadQuestion Read(string id, BankFile file, Registers registers) =>
-        MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown
-            ? ReadQuestion.Nothing(id, file)
-            : markdown.FrontMatter.Entries.Any(entry => entry.Key == FamilyReader.Vary)
-                && ReadKind(markdown) is not CodeKind
-            ? FamilyFile.Read(id, file, markdown.FrontMatter, variant => ReadSingle(id, variant, registers))
-            : ReadSingle(id, file, markdown, registers);
+    public static ReadQuestion Read(string id, BankFile file, Registers registers)
+    {
+        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        {
+            return ReadQuestion.Nothing(id, file);
+        }
+
+        if (markdown.FrontMatter.Entries.Any(entry => entry.Key == FamilyReader.Vary)
+            && ReadKind(markdown) is not CodeKind)
+        {
+            return FamilyFile.Read(id, file, markdown.FrontMatter, variant => ReadSingle(id, variant, registers));
+        }
+
+        return ReadSingle(id, file, markdown, registers);
+    }
 
     /// <summary>Parses a file that may be outside the bank, so its ID is the one that it declares.</summary>
     public static ReadQuestion ReadWithDeclaredId(BankFile file, Registers registers)
@@ -126,7 +134,8 @@ internal static class QuestionReader
     private static QuestionHead ReadHead(
         string id, string text, QuestionFile file, BodyParts parts, Registers registers)
     {
-        var (fields, faults) = (file.Fields, file.Faults);
+        var fields = file.Fields;
+        var faults = file.Faults;
         if (parts.Prompt.Count == 0)
         {
             faults.Add(parts.FirstLine, "The prompt is missing.", "Write the question below the front matter.");

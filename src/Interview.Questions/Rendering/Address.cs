@@ -34,11 +34,16 @@ internal static class Address
         && !address.Contains("..", StringComparison.Ordinal);
 
     /// <summary>Converts <c>/guides/module#topic</c> to its page's URL, or returns null for any other URL.</summary>
-    public static string? PageOfGuide(string address) =>
-        address.Split('#') is [var chapter, { Length: > 0 } topic]
-        && chapter.Split('/') is ["", "guides", { Length: > 0 }]
-            ? $"{chapter}/{topic}"
-            : null;
+    public static string? PageOfGuide(string address)
+    {
+        if (address.Split('#') is [var chapter, { Length: > 0 } topic]
+            && chapter.Split('/') is ["", "guides", { Length: > 0 }])
+        {
+            return $"{chapter}/{topic}";
+        }
+
+        return null;
+    }
 
     private static AddressKind ClassifyScheme(string address, string scheme)
     {

@@ -78,11 +78,16 @@ internal sealed class MarkdownBody
     public int LineOf(MarkdownObject part) => part.Line + 1 + _linesBefore;
 
     /// <summary>Returns the URL and text of a paragraph that contains only a link, or null otherwise.</summary>
-    public static (string Address, string Words)? LoneLink(Block block) =>
-        block is ParagraphBlock { Inline: { FirstChild: LinkInline { IsImage: false, NextSibling: null } link } }
-        && (link.GetDynamicUrl?.Invoke() ?? link.Url) is { } address
-            ? (address, PlainText.Extract(link))
-            : null;
+    public static (string Address, string Words)? LoneLink(Block block)
+    {
+        if (block is ParagraphBlock { Inline: { FirstChild: LinkInline { IsImage: false, NextSibling: null } link } }
+            && (link.GetDynamicUrl?.Invoke() ?? link.Url) is { } address)
+        {
+            return (address, PlainText.Extract(link));
+        }
+
+        return null;
+    }
 
     /// <summary>Renders blocks as block-level HTML.</summary>
     public RichText Render(IReadOnlyList<Block> blocks)

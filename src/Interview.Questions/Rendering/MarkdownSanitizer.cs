@@ -88,7 +88,8 @@ internal sealed class MarkdownSanitizer(int topHeading)
             AcceptLink(link, kind, address!);
             if (Address.PageOfGuide(address!) is { } page)
             {
-                (link.Url, link.GetDynamicUrl) = (page, null);
+                link.Url = page;
+                link.GetDynamicUrl = null;
             }
 
             return;
@@ -178,7 +179,8 @@ internal sealed class MarkdownSanitizer(int topHeading)
 
         foreach (var column in table.ColumnDefinitions)
         {
-            (column.Alignment, column.Width) = (null, 0);
+            column.Alignment = null;
+            column.Width = 0;
         }
     }
 }

@@ -21,7 +21,8 @@ internal sealed class ScriptParser : InlineParser
     /// <inheritdoc/>
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
-        var (mark, length) = (slice.CurrentChar, 0);
+        var mark = slice.CurrentChar;
+        var length = 0;
         while (ScriptText.IsPart(slice.PeekChar(length + 1)))
         {
             length++;

@@ -29,13 +29,18 @@ internal static class TextLimits
             return new TextFault(1, $"The text is longer than {MaxLength / 1024} KB.", "Split it.");
         }
 
-        var (number, depth, length, marks) = (0, 0, 0, 0);
+        var number = 0;
+        var depth = 0;
+        var length = 0;
+        var marks = 0;
         foreach (var line in text.AsSpan().EnumerateLines())
         {
             number++;
             if (line.IsWhiteSpace())
             {
-                (depth, length, marks) = (0, 0, 0);
+                depth = 0;
+                length = 0;
+                marks = 0;
                 continue;
             }
 
@@ -59,7 +64,8 @@ internal static class TextLimits
     /// <summary>Returns an error if YAML text is nested too deeply, or null otherwise.</summary>
     public static TextFault? CheckYaml(string text)
     {
-        var (line, depth) = (1, 0);
+        var line = 1;
+        var depth = 0;
         foreach (var yamlLine in text.AsSpan().EnumerateLines())
         {
             if (Deepest(yamlLine, "[{", "]}", ref depth) > MaxDepth)

@@ -59,7 +59,8 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
                 return false;
             }
 
-            (at, gap) = (at + 1, 0);
+            at = at + 1;
+            gap = 0;
         }
 
         return true;

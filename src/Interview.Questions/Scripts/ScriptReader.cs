@@ -18,8 +18,10 @@ internal sealed class ScriptReader
 
     public ScriptReader(ReadMock mock, BankFile file, Registers registers)
     {
-        (_mock, _stated, _registers, _faults) =
-            (mock.Mock!, StatedNumber.FindAll(mock.File.Text), registers, file.Faults);
+        _mock = mock.Mock!;
+        _stated = StatedNumber.FindAll(mock.File.Text);
+        _registers = registers;
+        _faults = file.Faults;
         _map = (file.IsReadable ? YamlReader.Read(file.Text, 0, _faults) : null) ?? new YamlMap(1, []);
         _fields = new Fields(
             _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);
@@ -176,13 +178,19 @@ internal sealed class ScriptReader
     private static DeepDive ReadDive(MockPrompt prompt, Fields? dive) => new(
         dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"));
 
-    private Curveball ReadCurveball(MockPrompt prompt, Fields? entry) => entry is null
-        ? new Curveball()
-        : new CurveballReader(prompt, entry, _faults).Read() with
+    private Curveball ReadCurveball(MockPrompt prompt, Fields? entry)
+    {
+        if (entry is null)
+        {
+            return new Curveball();
+        }
+
+        return new CurveballReader(prompt, entry, _faults).Read() with
         {
             Way = entry.Has("way") ? ReadFact(entry, "way") : null,
             Dive = entry.Has("dive") ? entry.Integer("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
         };
+    }
 
     /// <summary>Reads a value for each prompt of a stage, from the entry with its title if there is one.</summary>
     private ImmutableArray<T> ReadPrompts<T>(

@@ -41,11 +41,23 @@ internal static partial class Stems
             return word;
         }
 
-        word = word is [_, _, .., 'i', 'e', 's'] ? $"{word[..^3]}y" : word;
-        word = word is [.., not ('s' or 'u' or 'i'), 's'] ? word[..^1] : word;
+        if (word is [_, _, .., 'i', 'e', 's'])
+        {
+            word = $"{word[..^3]}y";
+        }
+
+        if (word is [.., not ('s' or 'u' or 'i'), 's'])
+        {
+            word = word[..^1];
+        }
+
         word = Without(word, word.EndsWith("ing", StringComparison.Ordinal) ? "ing" : "ed", 3);
         var isDoubled = word is [_, _, .., var previous, var last] && previous == last && !"aeiouls".Contains(previous);
-        word = isDoubled ? word[..^1] : word;
+        if (isDoubled)
+        {
+            word = word[..^1];
+        }
+
         return word is [_, _, _, .., 'y'] ? $"{word[..^1]}i" : Without(word, "e", 3);
     }
 

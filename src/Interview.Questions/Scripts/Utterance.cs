@@ -28,10 +28,19 @@ internal sealed partial class Utterance(string text)
     public bool IsEmpty => Stems.All(Scripts.Stems.StopWords.Contains);
 
     /// <summary>Its sentences and lines that have a word.</summary>
-    public ImmutableArray<Utterance> Sentences => field.IsDefault
-        ? field =
-            [.. Ends.Split(text).Select(value => new Utterance(value.Trim())).Where(utterance => utterance.Length > 0)]
-        : field;
+    public ImmutableArray<Utterance> Sentences
+    {
+        get
+        {
+            if (field.IsDefault)
+            {
+                return field =
+                [.. Ends.Split(text).Select(value => new Utterance(value.Trim())).Where(utterance => utterance.Length > 0)];
+            }
+
+            return field;
+        }
+    }
 
     /// <summary>The numbers that it contains, in order.</summary>
     public ImmutableArray<StatedNumber> Numbers => field.IsDefault ? field = StatedNumber.FindAll(text) : field;

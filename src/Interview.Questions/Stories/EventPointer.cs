@@ -14,8 +14,15 @@ internal sealed record EventPointer(string Text, int Line, int Moment)
         int.TryParse(Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Returns the matching events. A valid reference matches exactly one.</summary>
-    public ImmutableArray<int> FindIn(EventNames names) =>
-        Number is not { } number ? names.Find(Text) : number < names.Count ? [number] : [];
+    public ImmutableArray<int> FindIn(EventNames names)
+    {
+        if (Number is not { } number)
+        {
+            return names.Find(Text);
+        }
+
+        return number < names.Count ? [number] : [];
+    }
 
     /// <summary>Returns the matching event's index, or null unless exactly one matches.</summary>
     public int? Resolve(EventNames names) => FindIn(names) is [var only] ? only : null;

@@ -55,12 +55,17 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
     }
 
     /// <summary>The number in <c>at 2.5</c>.</summary>
-    private static double? ReadTime(string code) =>
-        code.Split(' ') is ["at", var number]
-        && double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var time)
-        && double.IsFinite(time)
-            ? time
-            : null;
+    private static double? ReadTime(string code)
+    {
+        if (code.Split(' ') is ["at", var number]
+            && double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var time)
+            && double.IsFinite(time))
+        {
+            return time;
+        }
+
+        return null;
+    }
 
     // These two are static, so that a moment doesn't keep the parsed file alive.
     private static Lazy<EventNames?> NamesIn(string link) =>

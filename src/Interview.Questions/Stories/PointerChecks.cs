@@ -48,12 +48,19 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
             return null;
         }
 
-        var (before, pointer) = (read.Pointers[index - 1], read.Pointers[index]);
-        return before.Moment == pointer.Moment
-            ? ($"`@{before.Text}` and `@{pointer.Text}` are different events.", "Keep one of them in this moment.")
-            : earlier > _events[index]
-                ? ($"`@{pointer.Text}` happens before `@{before.Text}`.", "Let each moment end where the next begins.")
-                : null;
+        var before = read.Pointers[index - 1];
+        var pointer = read.Pointers[index];
+        if (before.Moment == pointer.Moment)
+        {
+            return ($"`@{before.Text}` and `@{pointer.Text}` are different events.", "Keep one of them in this moment.");
+        }
+
+        if (earlier > _events[index])
+        {
+            return ($"`@{pointer.Text}` happens before `@{before.Text}`.", "Let each moment end where the next begins.");
+        }
+
+        return null;
     }
 
     private string Choice(IEnumerable<int> events) =>

@@ -29,13 +29,20 @@ internal static class StageActionReader
             return ReadChange(text.Trim());
         }
 
-        var (before, after) = (text[..colon], text[(colon + 1)..].Trim());
+        var before = text[..colon];
+        var after = text[(colon + 1)..].Trim();
         var shown = ReadShown(before, after);
-        return before.StartsWith(Outline, StringComparison.Ordinal)
-            ? new NodesOutlined(before[Outline.Length..], ReadNames(after))
-            : before.Split(" => ") is [var node, var target]
-                ? new NodePoints(node, target, shown.Text, shown.IsWrong)
-                : ReadMessage(before, after) ?? (StageAction)shown;
+        if (before.StartsWith(Outline, StringComparison.Ordinal))
+        {
+            return new NodesOutlined(before[Outline.Length..], ReadNames(after));
+        }
+
+        if (before.Split(" => ") is [var node, var target])
+        {
+            return new NodePoints(node, target, shown.Text, shown.IsWrong);
+        }
+
+        return ReadMessage(before, after) ?? (StageAction)shown;
     }
 
     /// <summary>Reads <c>Client / (S1 (leader) | S2 | S3)</c>: rows from top to bottom.</summary>
@@ -64,12 +71,20 @@ internal static class StageActionReader
         return open > 0 && text.EndsWith(')') ? (text[..open], text[(open + 2)..^1]) : null;
     }
 
-    private static MessageTravels? ReadMessage(string ends, string text) =>
-        ends.Split(" -> ") is [var from, var to] ? new MessageTravels(
-            ReadNames(from), ReadNames(to), text, IsLost: false)
-        : ends.Split(" -x ") is [var sender, var missed]
-            ? new MessageTravels(ReadNames(sender), ReadNames(missed), text, IsLost: true)
-            : null;
+    private static MessageTravels? ReadMessage(string ends, string text)
+    {
+        if (ends.Split(" -> ") is [var from, var to])
+        {
+            return new MessageTravels(ReadNames(from), ReadNames(to), text, IsLost: false);
+        }
+
+        if (ends.Split(" -x ") is [var sender, var missed])
+        {
+            return new MessageTravels(ReadNames(sender), ReadNames(missed), text, IsLost: true);
+        }
+
+        return null;
+    }
 
     private static NodeShows ReadShown(string node, string text) =>
         new(node.Trim(), text.TrimEnd('!').TrimEnd(), text.EndsWith('!'));

@@ -25,7 +25,10 @@ internal sealed class StoryReader
     /// <summary>Creates a reader for a story in its own file or in the scenario's file.</summary>
     public StoryReader(string slug, BankFile file, MarkdownBody body, Fields fields)
     {
-        (_slug, _file, _body, _fields) = (slug, file, body, fields);
+        _slug = slug;
+        _file = file;
+        _body = body;
+        _fields = fields;
         _stage = StageActionReader.ReadStage(_fields.Text("stage"));
     }
 

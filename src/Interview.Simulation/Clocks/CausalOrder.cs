@@ -45,10 +45,22 @@ public sealed class CausalOrder
     {
         Check(first, nameof(first));
         Check(second, nameof(second));
-        return first == second ? Causality.Equal
-            : _pasts[second].Contains(first) ? Causality.Before
-            : _pasts[first].Contains(second) ? Causality.After
-            : Causality.Concurrent;
+        if (first == second)
+        {
+            return Causality.Equal;
+        }
+
+        if (_pasts[second].Contains(first))
+        {
+            return Causality.Before;
+        }
+
+        if (_pasts[first].Contains(second))
+        {
+            return Causality.After;
+        }
+
+        return Causality.Concurrent;
     }
 
     private void Check(int index, string name)

@@ -97,9 +97,12 @@ public sealed class EventScript
 
         var sending =
             Enumerable.Range(0, Events.Length).Where(index => AreEqual(Events[index].Sends, message)).ToArray();
-        return sending.Length > 0
-            ? sending[0]
-            : throw ScriptCursor.Fault(position, $"\"{message}\" is received and never sent.");
+        if (sending.Length == 0)
+        {
+            throw ScriptCursor.Fault(position, $"\"{message}\" is received and never sent.");
+        }
+
+        return sending[0];
     }
 
     private List<int> SortCausally(IReadOnlyList<(ScriptEvent Event, int Position)> written)

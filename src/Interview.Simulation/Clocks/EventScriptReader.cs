@@ -97,8 +97,11 @@ internal sealed class EventScriptReader(string text)
         var position = _cursor.SkipBlanks();
         var logical = _cursor.ReadNumber("a logical time");
         _cursor.Take(')', "\")\"");
-        return logical is >= 0 and <= int.MaxValue
-            ? new HybridTime(wall, (int)logical)
-            : throw ScriptCursor.Fault(position, $"the logical time must be from 0 to {int.MaxValue}.");
+        if (logical is >= 0 and <= int.MaxValue)
+        {
+            return new HybridTime(wall, (int)logical);
+        }
+
+        throw ScriptCursor.Fault(position, $"the logical time must be from 0 to {int.MaxValue}.");
     }
 }

@@ -76,22 +76,34 @@ internal sealed class ScriptCursor(string text)
             _next++;
         }
 
-        return _next > start ? text[start.._next] : throw Expected(what);
+        if (_next > start)
+        {
+            return text[start.._next];
+        }
+
+        throw Expected(what);
     }
 
     public long ReadNumber(string what)
     {
         var start = SkipBlanks();
-        _next += IsAt('-') ? 1 : 0;
+        if (IsAt('-'))
+        {
+            _next++;
+        }
+
         while (_next < text.Length && char.IsAsciiDigit(text[_next]))
         {
             _next++;
         }
 
-        return long.TryParse(
-            text.AsSpan(start.._next), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw Fault(start, $"expected {what}, a whole number.");
+        if (long.TryParse(
+            text.AsSpan(start.._next), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        throw Fault(start, $"expected {what}, a whole number.");
     }
 
     private static bool IsNameCharacter(char character) => char.IsAsciiLetterOrDigit(character) || character == '-';

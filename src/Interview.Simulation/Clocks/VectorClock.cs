@@ -93,8 +93,14 @@ public sealed record VectorClock
     /// <summary>Formats the clock as a tuple, such as <c>(1,0,2)</c>.</summary>
     public override string ToString() => $"({string.Join(',', Entries)})";
 
-    private VectorClock SameSize(VectorClock other) => other.Entries.Length == Entries.Length
-        ? other
-        : throw new ArgumentOutOfRangeException(
-            nameof(other), other.Entries.Length, $"The other clock must have {Entries.Length} entries.");
+    private VectorClock SameSize(VectorClock other)
+    {
+        if (other.Entries.Length != Entries.Length)
+        {
+            throw new ArgumentOutOfRangeException(
+                nameof(other), other.Entries.Length, $"The other clock must have {Entries.Length} entries.");
+        }
+
+        return other;
+    }
 }

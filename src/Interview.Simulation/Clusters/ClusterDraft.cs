@@ -23,7 +23,9 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         _messages.Load([]);
         _nodes = Array.ConvertAll([.. nodes.Items], PartOf);
-        (_history, _surroundings, Surroundings) = (_histories.Intern(history, history.Digest), null, new());
+        _history = _histories.Intern(history, history.Digest);
+        _surroundings = null;
+        Surroundings = new();
     }
 
     /// <summary>Returns the state after an action.</summary>
@@ -36,8 +38,10 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         Reaction<TState, TMessage>? reaction)
     {
         _messages.Load(state.MessageParts);
-        (_nodes, _history) = (state.NodeParts, state.HistoryPart);
-        (_surroundings, Surroundings) = (state.SurroundingsPart, state.SurroundingsPart.Value.After(action, options));
+        _nodes = state.NodeParts;
+        _history = state.HistoryPart;
+        _surroundings = state.SurroundingsPart;
+        Surroundings = state.SurroundingsPart.Value.After(action, options);
         if (action.Kind == ClusterActionKind.Drop
             || (action.Kind == ClusterActionKind.Deliver && network != Network.UnorderedDuplicating))
         {
@@ -62,8 +66,10 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         _messages.Load([]);
         Array.ForEach(messages, _messages.Send);
-        (_nodes, _history) = (nodes, _histories.Intern(history, history.Digest));
-        (_surroundings, Surroundings) = (null, surroundings);
+        _nodes = nodes;
+        _history = _histories.Intern(history, history.Digest);
+        _surroundings = null;
+        Surroundings = surroundings;
         return Finish();
     }
 

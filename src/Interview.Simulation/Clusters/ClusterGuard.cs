@@ -135,31 +135,50 @@ internal static class ClusterGuards
             return ClusterGuard.BehindAnother;
         }
 
-        return !isArriving
-            ? ClusterGuard.Open
-            : state.Cuts.IsCut(action.Other, action.Process) ? ClusterGuard.LinkCut : Acting(state, action.Process);
+        if (!isArriving)
+        {
+            return ClusterGuard.Open;
+        }
+
+        return state.Cuts.IsCut(action.Other, action.Process) ? ClusterGuard.LinkCut : Acting(state, action.Process);
     }
 
     private static ClusterGuard Acting<TState, TMessage>(ClusterState<TState, TMessage> state, int process)
         where TState : IEquatable<TState>
-        where TMessage : IEquatable<TMessage> => state.IsDown(process)
-            ? ClusterGuard.ReceiverDown
-            : state.IsPaused(process) ? ClusterGuard.ReceiverPaused : ClusterGuard.Open;
+        where TMessage : IEquatable<TMessage>
+    {
+        if (state.IsDown(process))
+        {
+            return ClusterGuard.ReceiverDown;
+        }
+
+        return state.IsPaused(process) ? ClusterGuard.ReceiverPaused : ClusterGuard.Open;
+    }
 
     private static ClusterGuard Partition<TState, TMessage>(
         ClusterState<TState, TMessage> state, ClusterAction action, ClusterOptions options)
         where TState : IEquatable<TState>
-        where TMessage : IEquatable<TMessage> => (uint)action.Other >= (uint)options.Partitions.Length
-            ? ClusterGuard.NotThere
-            : !state.Cuts.IsNone
-                ? ClusterGuard.AlreadyCut
-                : state.Faults.Partition == 0 ? ClusterGuard.BudgetSpent : ClusterGuard.Open;
+        where TMessage : IEquatable<TMessage>
+    {
+        if ((uint)action.Other >= (uint)options.Partitions.Length)
+        {
+            return ClusterGuard.NotThere;
+        }
+
+        if (!state.Cuts.IsNone)
+        {
+            return ClusterGuard.AlreadyCut;
+        }
+
+        return state.Faults.Partition == 0 ? ClusterGuard.BudgetSpent : ClusterGuard.Open;
+    }
 
     private static ClusterGuard Process<TState, TMessage>(ClusterState<TState, TMessage> state, ClusterAction action)
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
-        var (isDown, isPaused) = (state.IsDown(action.Process), state.IsPaused(action.Process));
+        var isDown = state.IsDown(action.Process);
+        var isPaused = state.IsPaused(action.Process);
         return action.Kind switch
         {
             ClusterActionKind.Restart => isDown ? ClusterGuard.Open : ClusterGuard.NotThere,

@@ -40,7 +40,8 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
     {
         _effects.Clear();
         var state = before.NodeParts[action.Process].Value;
-        var (process, reacts) = (action.Process, _reactions.React(before, action, _effects, out var reached));
+        var process = action.Process;
+        var reacts = _reactions.React(before, action, _effects, out var reached);
         switch (action.Kind)
         {
             case ClusterActionKind.Deliver:

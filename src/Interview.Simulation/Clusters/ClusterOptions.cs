@@ -32,14 +32,17 @@ public sealed record ClusterOptions(int Processes, Network Network)
         Cluster.CheckRange(FaultyProcesses, 0, Processes, nameof(Faulty));
         Cluster.CheckRange(JumpMicroseconds, 1, long.MaxValue, nameof(JumpMicroseconds));
         Faults.Check();
-        return Partitions.IsEmpty && Faults.Partition > 0
-            ? this with
+        if (Partitions.IsEmpty && Faults.Partition > 0)
+        {
+            return this with
             {
                 Partitions =
                 [
                     .. Enumerable.Range(0, FaultyProcesses).Select(i => Clusters.Partitions.Isolate(Processes, i)),
                 ],
-            }
-            : this;
+            };
+        }
+
+        return this;
     }
 }

@@ -22,7 +22,10 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
         Part<Surroundings> surroundings,
         ulong digest)
     {
-        (NodeParts, MessageParts, HistoryPart, SurroundingsPart) = (nodes, messages, history, surroundings);
+        NodeParts = nodes;
+        MessageParts = messages;
+        HistoryPart = history;
+        SurroundingsPart = surroundings;
         Digest = digest;
     }
 

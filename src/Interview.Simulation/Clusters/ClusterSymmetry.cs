@@ -30,7 +30,9 @@ internal sealed class ClusterSymmetry<TState, TMessage>
             "The node doesn't say which processes are interchangeable: implement ISymmetricNode.", nameof(system));
         var (first, count) = node.Interchangeable.GetOffsetAndLength(system.Options.Processes);
         Cluster.CheckRange(count, 0, MaxProcesses, "The number of interchangeable processes");
-        (_system, _draft, _all) = (system, draft, Renumbering.All(system.Options.Processes, first, count));
+        _system = system;
+        _draft = draft;
+        _all = Renumbering.All(system.Options.Processes, first, count);
         _nodes = new(_all, (state, other) => draft.PartOf(node.Renumbered(state, other.Numbers)));
         _messages = new(_all, (sent, other) => draft.CreateEnvelope(
             other.Numbers[sent.From], other.Numbers[sent.To], node.Renumbered(sent.Message, other.Numbers)));
@@ -76,13 +78,19 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     private Part<TState> Process(ClusterState<TState, TMessage> state, int renumbering, int number) =>
         _nodes.Of(state.NodeParts[_all[renumbering].OldOf(number)], renumbering);
 
-    private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int other) => other == 0
-        ? state
-        : _draft.Build(
-            [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
-            Array.ConvertAll(state.MessageParts, message => _messages.Of(message, other)),
-            _all[other].HistoryOf(state.History),
-            _all[other].SurroundingsOf(state.SurroundingsPart.Value));
+    private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int other)
+    {
+        if (other == 0)
+        {
+            return state;
+        }
+
+        return _draft.Build(
+        [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
+        Array.ConvertAll(state.MessageParts, message => _messages.Of(message, other)),
+        _all[other].HistoryOf(state.History),
+        _all[other].SurroundingsOf(state.SurroundingsPart.Value));
+    }
 
     /// <summary>Swapping two processes before the next step has to be the same as swapping them after it.</summary>
     private void ThrowIfAsymmetric(ClusterState<TState, TMessage> state)

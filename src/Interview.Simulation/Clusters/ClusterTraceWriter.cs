@@ -25,7 +25,9 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
 
     private ClusterTraceWriter(ClusterTraceWriter<TState, TMessage> other)
     {
-        (_describer, _operations, Trace) = (other._describer, [.. other._operations], other.Trace.Copy());
+        _describer = other._describer;
+        _operations = [.. other._operations];
+        Trace = other.Trace.Copy();
         _shown = Array.ConvertAll(other._shown, shown => new List<StateChange>(shown));
     }
 

@@ -37,7 +37,10 @@ public readonly record struct Cuts
         {
             for (var from = 0; from < processes; from++)
             {
-                blockedSenders[to] |= from != to && isCut(from, to) ? 1UL << from : 0;
+                if (from != to && isCut(from, to))
+                {
+                    blockedSenders[to] |= 1UL << from;
+                }
             }
         }
 

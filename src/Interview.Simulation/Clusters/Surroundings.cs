@@ -76,12 +76,15 @@ internal sealed record Surroundings
         }
 
         var isThere = place < Timers.Count && Timers[place] == timer;
-        return isThere == isSet
-            ? this
-            : this with
-            {
-                Timers = Sequence.Over(isSet ? Timers.Items.Insert(place, timer) : Timers.Items.RemoveAt(place)),
-            };
+        if (isThere == isSet)
+        {
+            return this;
+        }
+
+        return this with
+        {
+            Timers = Sequence.Over(isSet ? Timers.Items.Insert(place, timer) : Timers.Items.RemoveAt(place)),
+        };
     }
 
     private Sequence<int> Jumped(int process, int processes)

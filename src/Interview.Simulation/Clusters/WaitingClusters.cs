@@ -54,7 +54,8 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
         _messages.Clear();
         _rests.Clear();
         _counted.Clear();
-        (_level, SharedBytes) = (new(), 0);
+        _level = new();
+        SharedBytes = 0;
     }
 
     private void CountBytes<T>(ReadOnlySpan<Part<T>> parts)
@@ -65,7 +66,10 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
             if (part.CountedIn != _level)
             {
                 part.CountedIn = _level;
-                SharedBytes += _counted.Add(part.Digest) ? part.Bytes : 0;
+                if (_counted.Add(part.Digest))
+                {
+                    SharedBytes += part.Bytes;
+                }
             }
         }
     }

@@ -53,7 +53,10 @@ internal sealed class RoutedFlow
             {
                 // Two caches hold the same popular keys, so they count as one.
                 missRate = Math.Min(missRate, 1 - (hitRate.Get(isBest) * conditions.GetLiveShare(box)));
-                hotKeyRate = conditions.GetLiveShare(box) > 0 ? 0 : hotKeyRate;
+                if (conditions.GetLiveShare(box) > 0)
+                {
+                    hotKeyRate = 0;
+                }
             }
 
             if (box.Kind == BoxKind.Queue && Flow.Reads is null && !isQueued && isBest)

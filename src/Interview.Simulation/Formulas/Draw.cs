@@ -22,7 +22,10 @@ internal static class Draw
         var hits = 0;
         for (var i = 0; i < events; i++)
         {
-            hits += random.Happens(chance) ? 1 : 0;
+            if (random.Happens(chance))
+            {
+                hits++;
+            }
         }
 
         return hits;
@@ -35,7 +38,10 @@ internal static class Draw
         var hits = 0;
         for (var i = 0; i < trials; i++)
         {
-            hits += trial() ? 1 : 0;
+            if (trial())
+            {
+                hits++;
+            }
         }
 
         return new Estimate(hits, trials);

@@ -26,7 +26,8 @@ internal static class ErrorFunction
     /// <summary>x + 2 x³ / 3 + 4 x⁵ / 15 + …</summary>
     private static double Series(double x)
     {
-        var (term, sum) = (x, x);
+        var term = x;
+        var sum = x;
         for (var i = 1; i <= Depth; i++)
         {
             term *= 2 * x * x / ((2 * i) + 1);

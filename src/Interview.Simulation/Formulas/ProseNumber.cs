@@ -34,7 +34,10 @@ internal static class ProseNumber
         foreach (var limit in limits)
         {
             var distance = Math.Abs(number - limit);
-            step = distance > Tolerance ? Math.Min(step, distance) : step;
+            if (distance > Tolerance)
+            {
+                step = Math.Min(step, distance);
+            }
         }
 
         // Rounding to a step moves a number by half of it at most, so never as far as the nearest limit.

@@ -27,7 +27,8 @@ internal sealed class DoneOperations
         _returnOf = new int[operations];
         Array.Fill(_returnOf, _byReturn.Length);
         var free = new Stack<int>();
-        var (returns, bits) = (0, 0);
+        var returns = 0;
+        var bits = 0;
         foreach (var (operation, isReturn) in events)
         {
             if (isReturn)

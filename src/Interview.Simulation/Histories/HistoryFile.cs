@@ -38,7 +38,11 @@ public sealed partial record HistoryFile(
     public static HistoryFile Read(string text, string? initial = null)
     {
         text = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
-        text = JepsenJson.IsMatch(text) ? JepsenJson.ToEdn(text) : text;
+        if (JepsenJson.IsMatch(text))
+        {
+            text = JepsenJson.ToEdn(text);
+        }
+
         var isEdn = EventText.IsEdn(text);
         if (isEdn || EventText.IsLog(text))
         {
@@ -109,7 +113,8 @@ public sealed partial record HistoryFile(
     /// <summary>Returns the one-based number of the first line that makes the history invalid.</summary>
     private static int FindInvalidLine(string[] lines)
     {
-        var (low, high) = (1, lines.Length);
+        var low = 1;
+        var high = lines.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;
@@ -132,19 +137,27 @@ public sealed partial record HistoryFile(
         }
     }
 
-    private static HistoryFile OfTexts(ImmutableArray<Operation<Request, string>> operations) =>
-        operations.FirstOrDefault(
-            operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append)) is { } wrong
-            ? throw new FormatException($"A string supports read, write, and append, but not “{wrong.Input}”.")
-            : new HistoryFile(operations, ObjectKind.Text, string.Empty);
+    private static HistoryFile OfTexts(ImmutableArray<Operation<Request, string>> operations)
+    {
+        if (operations.FirstOrDefault(
+            operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append)) is { } wrong)
+        {
+            throw new FormatException($"A string supports read, write, and append, but not “{wrong.Input}”.");
+        }
+
+        return new HistoryFile(operations, ObjectKind.Text, string.Empty);
+    }
 
     private static HistoryFile Of(ImmutableArray<Operation<Request, string>> operations, string initial)
     {
         var kind = ObjectKinds.Of(operations);
-        return operations.FirstOrDefault(operation => operation.Input.Verb == Verb.Add && !long.TryParse(
-            operation.Input.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)) is { } wrong
-            ? throw new FormatException($"A counter can only add whole numbers, but the history has “{wrong.Input}”.")
-            : new HistoryFile(operations, kind, initial);
+        if (operations.FirstOrDefault(operation => operation.Input.Verb == Verb.Add && !long.TryParse(
+            operation.Input.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)) is { } wrong)
+        {
+            throw new FormatException($"A counter can only add whole numbers, but the history has “{wrong.Input}”.");
+        }
+
+        return new HistoryFile(operations, kind, initial);
     }
 
     private ConsistencyResult Check<TState>(

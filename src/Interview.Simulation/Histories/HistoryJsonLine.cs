@@ -8,7 +8,8 @@ internal sealed class HistoryJsonLine
 
     private HistoryJsonLine(JsonFields fields, HistoryTimes times)
     {
-        (_fields, _times) = (fields, times);
+        _fields = fields;
+        _times = times;
     }
 
     /// <summary>Reads a line.</summary>
@@ -34,10 +35,13 @@ internal sealed class HistoryJsonLine
                 client, call, end ?? throw _fields.Missing("return"), request);
         }
 
-        return end is null
-            ? RequireAbsent("result", "no result, since there is no return time",
-                Operation.Unknown<Request, string>(client, call, request))
-            : Operation.Returned(client, call, end.Value, request, Result(request));
+        if (end is null)
+        {
+            return RequireAbsent("result", "no result, since there is no return time",
+                Operation.Unknown<Request, string>(client, call, request));
+        }
+
+        return Operation.Returned(client, call, end.Value, request, Result(request));
     }
 
     private long? Time(string key) => _fields.Find(key) is { } text and not "null"
@@ -56,7 +60,11 @@ internal sealed class HistoryJsonLine
                     _fields.Text("key"),
                     hasValue ? _fields.Text("value") : string.Empty,
                     hasExpected ? _fields.Text("expected") : string.Empty);
-                request = hasValue ? request : RequireAbsent("value", $"no value, since {word} takes none", request);
+                if (!hasValue)
+                {
+                    request = RequireAbsent("value", $"no value, since {word} takes none", request);
+                }
+
                 return hasExpected
                     ? request
                     : RequireAbsent("expected", "no expected value, which only cas takes", request);
@@ -79,6 +87,13 @@ internal sealed class HistoryJsonLine
             : HistoryText.AnswerTo(request, _fields.Text("result"));
 
     /// <summary>Returns the value, or throws if a forbidden key is present.</summary>
-    private T RequireAbsent<T>(string key, string expected, T value) =>
-        _fields.Find(key) is null ? value : throw _fields.Fault(key, expected);
+    private T RequireAbsent<T>(string key, string expected, T value)
+    {
+        if (_fields.Find(key) is not null)
+        {
+            throw _fields.Fault(key, expected);
+        }
+
+        return value;
+    }
 }

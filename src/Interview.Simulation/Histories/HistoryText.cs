@@ -97,9 +97,12 @@ public static class HistoryText
         var text = length > 0
             ? cursor.Take(length)
             : HistoryTimes.Write(cursor.ReadInteger(expected), TimeNotation.Whole);
-        return length == 0 && cursor.Next is '-' or ':' or '/'
-            ? throw cursor.FaultAt(place, HistoryTimes.Expected)
-            : times.Read(text, wanted => cursor.FaultAt(place, wanted));
+        if (length == 0 && cursor.Next is '-' or ':' or '/')
+        {
+            throw cursor.FaultAt(place, HistoryTimes.Expected);
+        }
+
+        return times.Read(text, wanted => cursor.FaultAt(place, wanted));
     }
 
     private static Operation<Request, string> ReadOperation(TextCursor cursor, HistoryTimes times)
@@ -155,7 +158,12 @@ public static class HistoryText
         var isDone = cursor.IsAtEnd || cursor.Next is '\n' or ';' or '#';
         if (end is null)
         {
-            return isDone ? null : throw cursor.Fault("no answer, since there is no return time");
+            if (isDone)
+            {
+                return null;
+            }
+
+            throw cursor.Fault("no answer, since there is no return time");
         }
 
         if (isDone && IsPlain(request))
@@ -176,6 +184,11 @@ public static class HistoryText
 
         cursor.SkipBlanks();
         var answer = cursor.TakeWhile(character => character is not ('\n' or ';' or '#')).TrimEnd();
-        return answer.Length > 0 ? AnswerTo(request, answer) : throw cursor.Fault("an answer");
+        if (answer.Length == 0)
+        {
+            throw cursor.Fault("an answer");
+        }
+
+        return AnswerTo(request, answer);
     }
 }

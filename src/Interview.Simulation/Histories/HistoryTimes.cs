@@ -68,12 +68,17 @@ internal sealed partial class HistoryTimes
                 : throw fault(Expected);
         }
 
-        return (_form ??= form) == form ? time : throw fault(_form switch
+        if ((_form ??= form) != form)
         {
-            Form.Whole => "a whole number, like the times before it",
-            Form.Zoned => "an ISO time with a zone, like the times before it",
-            _ => "an ISO time without a zone, like the times before it",
-        });
+            throw fault(_form switch
+            {
+                Form.Whole => "a whole number, like the times before it",
+                Form.Zoned => "an ISO time with a zone, like the times before it",
+                _ => "an ISO time without a zone, like the times before it",
+            });
+        }
+
+        return time;
     }
 
     private static long? Nanoseconds(Match match)

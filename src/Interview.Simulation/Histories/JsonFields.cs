@@ -21,7 +21,8 @@ internal sealed class JsonFields
     /// <exception cref="FormatException">The line isn't an object with known keys and simple values.</exception>
     public JsonFields(string line, int number)
     {
-        (_line, _number) = (Encoding.UTF8.GetBytes(line), number);
+        _line = Encoding.UTF8.GetBytes(line);
+        _number = number;
         var json = new Utf8JsonReader(_line);
         try
         {
@@ -70,7 +71,8 @@ internal sealed class JsonFields
 
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
-            var (name, at) = (json.GetString()!, (int)json.TokenStartIndex);
+            var name = json.GetString()!;
+            var at = (int)json.TokenStartIndex;
             if (!Known.Contains(name, StringComparer.Ordinal))
             {
                 throw Fault(at, $"one of the keys {string.Join(", ", Known)}, found \"{name}\"");

@@ -15,8 +15,10 @@ internal sealed class NextOperations
     /// <param name="calls">When each operation was called.</param>
     public NextOperations(Processes processes, long[] calls)
     {
-        (_processes, _calls) = (processes, calls);
-        (_next, _previous) = (new int[calls.Length + 1], new int[calls.Length + 1]);
+        _processes = processes;
+        _calls = calls;
+        _next = new int[calls.Length + 1];
+        _previous = new int[calls.Length + 1];
         (_next[Head], _previous[Head]) = (Head, Head);
         foreach (var first in processes.All.Select(process => process[0]).Order(Comparer<int>.Create(Compare)))
         {

@@ -40,9 +40,12 @@ public static class ObjectKinds
         }
 
         var kind = distinctKinds is [var only] ? Of(only.Verb)!.Value : ObjectKind.Register;
-        return kind == ObjectKind.Queue && requests.Exists(input => input.Verb == Verb.Read)
-            ? throw new FormatException("A queue doesn't support read. Use dequeue.")
-            : kind;
+        if (kind == ObjectKind.Queue && requests.Exists(input => input.Verb == Verb.Read))
+        {
+            throw new FormatException("A queue doesn't support read. Use dequeue.");
+        }
+
+        return kind;
     }
 
     private static string Word(Request request) => Of(request.Verb).ToString()!.ToLowerInvariant();

@@ -12,7 +12,12 @@ public sealed record Operation<TOperation, TResult>
     internal Operation(
         string client, long call, long? end, TOperation input, OperationEnd outcome, TResult? result)
     {
-        (Client, Call, Return, Input, End, Result) = (client, call, end, input, outcome, result);
+        Client = client;
+        Call = call;
+        Return = end;
+        Input = input;
+        End = outcome;
+        Result = result;
     }
 
     /// <summary>The name of the calling client.</summary>
@@ -91,7 +96,13 @@ public static class Operation
         string client, long call, long end, TOperation input) =>
         new(client, call, NotBefore(call, end), input, OperationEnd.Failed, default);
 
-    private static long NotBefore(long call, long end) => end >= call
-        ? end
-        : throw new ArgumentOutOfRangeException(nameof(end), end, $"Must be at least {call}, the time of the call.");
+    private static long NotBefore(long call, long end)
+    {
+        if (end >= call)
+        {
+            return end;
+        }
+
+        throw new ArgumentOutOfRangeException(nameof(end), end, $"Must be at least {call}, the time of the call.");
+    }
 }

@@ -50,7 +50,11 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         {
             if (operation == None)
             {
-                _blocking = _placed.TryNoteLongest() || _blocking is null ? Blocking() : _blocking;
+                if (_placed.TryNoteLongest() || _blocking is null)
+                {
+                    _blocking = Blocking();
+                }
+
                 if (!TryBacktrack(out operation))
                 {
                     return new SearchResult(Outcome.Illegal, _placed.Longest, _blocking);
@@ -120,7 +124,11 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
 
         _placed.Push(operation, _state);
         _state = after;
-        _unanswered -= operations[operation].Return is null ? 0 : 1;
+        if (operations[operation].Return is not null)
+        {
+            _unanswered--;
+        }
+
         Do(operation);
         return true;
     }
@@ -146,7 +154,11 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         while (_placed.Count > 0)
         {
             var operation = _placed.Pop(out _state);
-            _unanswered += operations[operation].Return is null ? 0 : 1;
+            if (operations[operation].Return is not null)
+            {
+                _unanswered++;
+            }
+
             Undo(operation);
             if (!_isRead[operation])
             {

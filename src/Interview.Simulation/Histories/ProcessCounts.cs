@@ -16,7 +16,8 @@ internal sealed class ProcessCounts
     public ProcessCounts(IReadOnlyList<int> maxCounts)
     {
         _places = new (int, ulong)[maxCounts.Count];
-        var (word, bit) = (0, 0);
+        var word = 0;
+        var bit = 0;
         for (var process = 0; process < maxCounts.Count; process++)
         {
             var bits = BitOperations.Log2((uint)maxCounts[process]) + 1;

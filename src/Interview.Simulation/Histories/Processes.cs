@@ -14,7 +14,9 @@ internal sealed class Processes
 
     private Processes(int operations)
     {
-        (_processOf, _following, _earlier) = (new int[operations], new int[operations], new int[operations][]);
+        _processOf = new int[operations];
+        _following = new int[operations];
+        _earlier = new int[operations][];
     }
 
     /// <summary>The operations of each process, in its order.</summary>

@@ -21,12 +21,18 @@ public sealed class Xoshiro256
     public Xoshiro256(ulong seed)
     {
         var fill = new SplitMix64(seed);
-        (_s0, _s1, _s2, _s3) = (fill.Next(), fill.Next(), fill.Next(), fill.Next());
+        _s0 = fill.Next();
+        _s1 = fill.Next();
+        _s2 = fill.Next();
+        _s3 = fill.Next();
     }
 
     private Xoshiro256(ulong s0, ulong s1, ulong s2, ulong s3)
     {
-        (_s0, _s1, _s2, _s3) = (s0, s1, s2, s3);
+        _s0 = s0;
+        _s1 = s1;
+        _s2 = s2;
+        _s3 = s3;
     }
 
     /// <summary>Creates a generator from its four words of internal state.</summary>
@@ -35,9 +41,15 @@ public sealed class Xoshiro256
     /// <param name="s2">Third word.</param>
     /// <param name="s3">Fourth word.</param>
     /// <exception cref="ArgumentException">All four words are 0, which would produce only zeros.</exception>
-    public static Xoshiro256 FromState(ulong s0, ulong s1, ulong s2, ulong s3) => (s0 | s1 | s2 | s3) == 0
-        ? throw new ArgumentException("At least one of the four words must be nonzero.", nameof(s0))
-        : new(s0, s1, s2, s3);
+    public static Xoshiro256 FromState(ulong s0, ulong s1, ulong s2, ulong s3)
+    {
+        if ((s0 | s1 | s2 | s3) == 0)
+        {
+            throw new ArgumentException("At least one of the four words must be nonzero.", nameof(s0));
+        }
+
+        return new(s0, s1, s2, s3);
+    }
 
     /// <summary>Returns the next 64 random bits.</summary>
     public ulong Next()

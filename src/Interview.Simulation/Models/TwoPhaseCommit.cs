@@ -150,7 +150,10 @@ public sealed class TwoPhaseCommit
         var count = 0;
         for (var manager = 0; manager < Managers; manager++)
         {
-            count += state.StatusOf(manager) == status ? 1 : 0;
+            if (state.StatusOf(manager) == status)
+            {
+                count++;
+            }
         }
 
         return count;

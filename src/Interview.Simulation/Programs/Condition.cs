@@ -24,7 +24,8 @@ public sealed record Condition(Expression Left, Comparison Sign, Expression Righ
             return true;
         }
 
-        var (left, right) = (Left.Evaluate(valueOf), Right.Evaluate(valueOf));
+        var left = Left.Evaluate(valueOf);
+        var right = Right.Evaluate(valueOf);
         return Sign switch
         {
             Comparison.Equal => left == right,

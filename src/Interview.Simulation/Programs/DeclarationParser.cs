@@ -3,14 +3,30 @@ namespace Interview.Simulation.Programs;
 /// <summary>Reads the declaration of a variable or a label.</summary>
 internal static class DeclarationParser
 {
-    public static Storage? TryReadStorage(LineReader line) => true switch
+    public static Storage? TryReadStorage(LineReader line)
     {
-        _ when line.TryTake("shared") => Storage.Row,
-        _ when line.TryTake("marker") => Storage.Marker,
-        _ when line.TryTake("key") => Storage.Key,
-        _ when line.TryTake("queue") => Storage.Queue,
-        _ => null,
-    };
+        if (line.TryTake("shared"))
+        {
+            return Storage.Row;
+        }
+
+        if (line.TryTake("marker"))
+        {
+            return Storage.Marker;
+        }
+
+        if (line.TryTake("key"))
+        {
+            return Storage.Key;
+        }
+
+        if (line.TryTake("queue"))
+        {
+            return Storage.Queue;
+        }
+
+        return null;
+    }
 
     public static SharedVariable ParseVariable(LineReader line, Storage storage)
     {
@@ -31,7 +47,12 @@ internal static class DeclarationParser
 
         line.Expect("=", "and its initial value");
         var variable = new SharedVariable(name, line.ReadLiteral().Number);
-        return !line.TryTake("in") ? variable : variable with
+        if (!line.TryTake("in"))
+        {
+            return variable;
+        }
+
+        return variable with
         {
             Table = line.ReadName("the name of a table"),
             Column = line.TryTake(".") ? line.ReadName("the name of a column") : null,
@@ -39,15 +60,35 @@ internal static class DeclarationParser
     }
 
     /// <summary>Adds the line's label, or returns null if the line doesn't declare one.</summary>
-    public static ProgramLabels? TryParseLabel(LineReader line, ProgramLabels labels) => true switch
+    public static ProgramLabels? TryParseLabel(LineReader line, ProgramLabels labels)
     {
-        _ when line.TryTake("failure") => labels with { Failures = labels.Failures.Add(ParseMessage(line)) },
-        _ when line.TryTake("warning") => labels with { Warnings = labels.Warnings.Add(ParseMessage(line)) },
-        _ when line.TryTake("success") => labels with { Success = line.ReadText() },
-        _ when line.TryTake("noun") => labels with { Noun = line.ReadName("a word") },
-        _ when line.TryTake("example") => labels with { Example = line.ReadName("an order, such as ABAB") },
-        _ => null,
-    };
+        if (line.TryTake("failure"))
+        {
+            return labels with { Failures = labels.Failures.Add(ParseMessage(line)) };
+        }
+
+        if (line.TryTake("warning"))
+        {
+            return labels with { Warnings = labels.Warnings.Add(ParseMessage(line)) };
+        }
+
+        if (line.TryTake("success"))
+        {
+            return labels with { Success = line.ReadText() };
+        }
+
+        if (line.TryTake("noun"))
+        {
+            return labels with { Noun = line.ReadName("a word") };
+        }
+
+        if (line.TryTake("example"))
+        {
+            return labels with { Example = line.ReadName("an order, such as ABAB") };
+        }
+
+        return null;
+    }
 
     private static ProgramMessage ParseMessage(LineReader line) =>
         new(line.ReadText(), line.TryTake("when") ? line.ReadCondition() : null);

@@ -140,9 +140,12 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
         if (TryTakeAny("'", "\"") is not { } quote)
         {
             var value = ReadNumber();
-            return TryTake(FractionRegex()) is { } fraction && fraction.Value.Trim('.', '0').Length > 0
-                ? throw Fault(fraction.Index, "only integers are modeled. Write an amount in cents.")
-                : new Literal(value);
+            if (TryTake(FractionRegex()) is { } fraction && fraction.Value.Trim('.', '0').Length > 0)
+            {
+                throw Fault(fraction.Index, "only integers are modeled. Write an amount in cents.");
+            }
+
+            return new Literal(value);
         }
 
         var text = line[_at..].Split(quote, 2) is [var quoted, _] ? quoted : "";
@@ -166,7 +169,12 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
     public long ReadPositiveNumber()
     {
         var at = At;
-        return ReadNumber() is var number and > 0 ? number : throw Fault(at, "expected a number of 1 or more.");
+        if (ReadNumber() is var number and > 0)
+        {
+            return number;
+        }
+
+        throw Fault(at, "expected a number of 1 or more.");
     }
 
     /// <summary>Reads text in double quotes, or returns null if none comes next.</summary>
@@ -226,9 +234,12 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
     public Condition ReadCondition(Func<Term> readTerm)
     {
         var left = ReadExpression(readTerm);
-        return TryReadComparison() is { } sign
-            ? new Condition(left, sign, ReadExpression(readTerm))
-            : throw Expected("one of the operators = != < <= > >=");
+        if (TryReadComparison() is not { } sign)
+        {
+            throw Expected("one of the operators = != < <= > >=");
+        }
+
+        return new Condition(left, sign, ReadExpression(readTerm));
     }
 
     public Comparison? TryReadComparison() =>

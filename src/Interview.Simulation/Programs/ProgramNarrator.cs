@@ -147,7 +147,8 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
     private ImmutableArray<StateChange> Locals(Happening happened)
     {
         var names = _system.Program.Locals[happened.Thread];
-        var (before, after) = (happened.Before.Threads[happened.Thread], happened.After.Threads[happened.Thread]);
+        var before = happened.Before.Threads[happened.Thread];
+        var after = happened.After.Threads[happened.Thread];
         if (after.End != ThreadEnd.None)
         {
             return [];

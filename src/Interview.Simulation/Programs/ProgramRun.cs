@@ -24,7 +24,8 @@ public sealed record ProgramRun(
     /// <exception cref="ArgumentException">A turn is not possible.</exception>
     public static ProgramRun Of(ProgramSystem system, IEnumerable<(Turn Turn, long? AtMicroseconds)> turns)
     {
-        var (narrator, state) = (new ProgramNarrator(system), system.Initial);
+        var narrator = new ProgramNarrator(system);
+        var state = system.Initial;
         var taken = ImmutableArray.CreateBuilder<Turn>();
         var choices = ImmutableArray.CreateBuilder<ushort>();
         var enabled = new List<Turn>();
@@ -51,7 +52,9 @@ public sealed record ProgramRun(
     /// <param name="system">The program.</param>
     public static ProgramRun InTurn(ProgramSystem system)
     {
-        var (turns, state, enabled) = (new List<Turn>(), system.Initial, new List<Turn>());
+        var turns = new List<Turn>();
+        var state = system.Initial;
+        var enabled = new List<Turn>();
         var last = -1;
         while (!system.IsLast(state))
         {

@@ -134,10 +134,19 @@ public sealed class ProgramSystem
             return queue.GetMetric(name);
         }
 
-        var (variable, counter) = (Program.Variable(name), Program.Counters.IndexOf(name));
-        return variable >= 0 ? state.Values[variable]
-            : counter >= 0 ? state.Counters[counter]
-            : throw new ArgumentOutOfRangeException(nameof(name), name, "Must be a shared variable or a counter.");
+        var variable = Program.Variable(name);
+        var counter = Program.Counters.IndexOf(name);
+        if (variable >= 0)
+        {
+            return state.Values[variable];
+        }
+
+        if (counter >= 0)
+        {
+            return state.Counters[counter];
+        }
+
+        throw new ArgumentOutOfRangeException(nameof(name), name, "Must be a shared variable or a counter.");
     }
 
     /// <summary>Determines whether every thread has ended. In a final state, false means a deadlock.</summary>
@@ -147,7 +156,8 @@ public sealed class ProgramSystem
     /// <inheritdoc/>
     public string Name(in ProgramState state, in Turn action)
     {
-        var (thread, own) = (Program.Threads[action.Thread], state.Threads[action.Thread]);
+        var thread = Program.Threads[action.Thread];
+        var own = state.Threads[action.Thread];
         var step = Math.Max(own.Next, own.Given);
         return own.End != ThreadEnd.None
             ? $"{thread.Name} does nothing"
@@ -162,7 +172,8 @@ public sealed class ProgramSystem
             if (!Program.HasEnded(state, thread) && !CanTake(state, thread)
                 && new TurnRun(this, state, log: null).HolderFor(thread) is { } holder)
             {
-                var (name, other) = (Program.Threads[thread].Name, Program.Threads[holder].Name);
+                var name = Program.Threads[thread].Name;
+                var other = Program.Threads[holder].Name;
                 var step = ProgramText.Format(Program.Threads[thread].Steps[state.Threads[thread].Next]);
                 into.Add(new DisabledAction($"{name}: {step}", $"{name} waits for {other}."));
             }

@@ -31,9 +31,15 @@ public static class ProgramText
     /// <exception cref="FormatException">
     /// The program is invalid. The message gives the one-based line and column, and what was expected.
     /// </exception>
-    public static ConcurrentProgram Parse(string text) => text.Length > MostCharacters
-        ? throw new FormatException($"A program can have at most {MostCharacters} characters, not {text.Length}.")
-        : new ProgramParser(text).Parse();
+    public static ConcurrentProgram Parse(string text)
+    {
+        if (text.Length > MostCharacters)
+        {
+            throw new FormatException($"A program can have at most {MostCharacters} characters, not {text.Length}.");
+        }
+
+        return new ProgramParser(text).Parse();
+    }
 
     /// <summary>Formats a program as source text that parses to an equivalent program, without labels.</summary>
     /// <remarks>A program that was written with SQL's or Redis's own syntax is returned as it was written.</remarks>

@@ -79,9 +79,12 @@ internal sealed partial class RedisParser(LineReader line, string source)
     {
         var at = line.At;
         var milliseconds = line.ReadPositiveNumber();
-        return milliseconds % MillisecondsPerSecond == 0
-            ? milliseconds / MillisecondsPerSecond
-            : throw line.Fault(at, "time is modeled in whole seconds. Use a multiple of 1000.");
+        if (milliseconds % MillisecondsPerSecond != 0)
+        {
+            throw line.Fault(at, "time is modeled in whole seconds. Use a multiple of 1000.");
+        }
+
+        return milliseconds / MillisecondsPerSecond;
     }
 
     /// <summary>As in redis-cli, a word needs no quotes to be a text. The name of a local means its value.</summary>

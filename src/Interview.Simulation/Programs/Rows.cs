@@ -21,14 +21,17 @@ internal static class Rows
     public static ProgramState EnsureSnapshot(ProgramState state, int thread)
     {
         var own = state.Threads[thread];
-        return own.Open is { HasSnapshot: false, Level: not IsolationLevel.ReadCommitted } open
-            ? SerializableRules.Begin(
-                state.With(thread, own with
-                {
-                    Transaction = open with { HasSnapshot = true, Snapshot = state.Values },
-                }),
-                thread)
-            : state;
+        if (own.Open is { HasSnapshot: false, Level: not IsolationLevel.ReadCommitted } open)
+        {
+            return SerializableRules.Begin(
+            state.With(thread, own with
+            {
+                Transaction = open with { HasSnapshot = true, Snapshot = state.Values },
+            }),
+            thread);
+        }
+
+        return state;
     }
 
     /// <summary>Returns the value that a non-locking read sees.</summary>
@@ -102,7 +105,10 @@ internal static class Rows
         var values = state.Values;
         for (var row = 0; row < values.Count; row++)
         {
-            values = Has(open.Written, row) ? values.With(row, open.Pending[row]) : values;
+            if (Has(open.Written, row))
+            {
+                values = values.With(row, open.Pending[row]);
+            }
         }
 
         var published = Publish(
@@ -111,10 +117,16 @@ internal static class Rows
     }
 
     /// <summary>Rolls back a thread's transaction and removes it from conflict tracking.</summary>
-    public static ProgramState RollBack(ProgramState state, int thread) => state.Threads[thread].Open is null
-        ? state
-        : SerializableRules.Forget(state with { Events = state.Events?.RollBack(thread) }, thread)
+    public static ProgramState RollBack(ProgramState state, int thread)
+    {
+        if (state.Threads[thread].Open is null)
+        {
+            return state;
+        }
+
+        return SerializableRules.Forget(state with { Events = state.Events?.RollBack(thread) }, thread)
             .With(thread, state.Threads[thread] with { Transaction = null });
+    }
 
     public static bool Has(int bits, int index) => (bits >> index & 1) != 0;
 

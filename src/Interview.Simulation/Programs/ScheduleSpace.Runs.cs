@@ -13,7 +13,8 @@ public sealed partial class ScheduleSpace
     /// </summary>
     public WrongSchedule? ShortestWrong()
     {
-        var (paths, seen) = (new Queue<(int Node, ImmutableList<Turn> Turns)>(), new HashSet<int>());
+        var paths = new Queue<(int Node, ImmutableList<Turn> Turns)>();
+        var seen = new HashSet<int>();
         paths.Enqueue((_nodes.Length - 1, []));
         while (paths.TryDequeue(out var path))
         {
@@ -75,7 +76,10 @@ public sealed partial class ScheduleSpace
         for (var trial = 0; trial < trials; trial++)
         {
             random.Shuffle<int>(turns);
-            hits += isHit[End(turns)] ? 1 : 0;
+            if (isHit[End(turns)])
+            {
+                hits++;
+            }
         }
 
         return new Estimate(hits, trials);

@@ -61,9 +61,15 @@ public sealed partial class ScheduleSpace
     /// <summary>Counts the runs of a program with at most 200,000 states.</summary>
     /// <param name="system">The program; it must have at most 200,000 states.</param>
     /// <exception cref="InvalidOperationException">The program has too many states.</exception>
-    public static ScheduleSpace Of(ProgramSystem system) => Count(system) is { Space: { } space }
-        ? space
-        : throw new InvalidOperationException("The program has more than 200,000 states.");
+    public static ScheduleSpace Of(ProgramSystem system)
+    {
+        if (Count(system) is not { Space: { } space })
+        {
+            throw new InvalidOperationException("The program has more than 200,000 states.");
+        }
+
+        return space;
+    }
 
     /// <summary>Counts the runs whose final state matches a predicate.</summary>
     /// <param name="which">Selects the final states to count.</param>

@@ -28,7 +28,8 @@ public static class ScheduleText
             var thread = ThreadAt(program, text, at);
             if (--left[thread] < 0)
             {
-                var (name, steps) = (program.Threads[thread].Name, program.Threads[thread].Steps.Length);
+                var name = program.Threads[thread].Name;
+                var steps = program.Threads[thread].Steps.Length;
                 throw Fault(at, $"{name} has only {Count(steps)}.");
             }
 
@@ -37,10 +38,13 @@ public static class ScheduleText
         }
 
         var unfinished = Array.FindIndex(left, steps => steps > 0);
-        return unfinished < 0
-            ? turns.ToImmutable()
-            : throw Fault(
-                text.Length, $"expected {Count(left[unfinished])} more of {program.Threads[unfinished].Name}.");
+        if (unfinished < 0)
+        {
+            return turns.ToImmutable();
+        }
+
+        throw Fault(
+            text.Length, $"expected {Count(left[unfinished])} more of {program.Threads[unfinished].Name}.");
     }
 
     /// <summary>Formats a schedule as thread names, separated by spaces unless all are single letters.</summary>

@@ -48,7 +48,8 @@ internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, Cancell
 
     private int Add(ProgramState state, ImmutableArray<(Turn Turn, int Node)> next)
     {
-        var (total, right) = (BigInteger.Zero, BigInteger.Zero);
+        var total = BigInteger.Zero;
+        var right = BigInteger.Zero;
         foreach (var (_, node) in next)
         {
             total += _nodes[node].Total;

@@ -47,7 +47,10 @@ internal static class SerializableRules
         for (var other = 0; other < state.Threads.Count; other++)
         {
             var isWriting = Find(state, other) is { IsOpen: true } there && Rows.Has(there.Written & ~own.Changed, row);
-            overtaken |= isWriting || Rows.Has((int)own.ReplacedBy[other], row) ? 1 << other : 0;
+            if (isWriting || Rows.Has((int)own.ReplacedBy[other], row))
+            {
+                overtaken |= 1 << other;
+            }
         }
 
         var reads = own.Reads | 1 << row;
@@ -110,20 +113,25 @@ internal static class SerializableRules
         && Overtakers(state, own).Any(other => Find(state, other) is { IsOpen: false });
 
     /// <summary>Returns the conflict state to retain after a commit, or null if it isn't serializable.</summary>
-    public static TransactionState? AfterCommit(ProgramState state, TransactionState open) =>
-        open.Level != IsolationLevel.Serializable
-            ? null
-            : new TransactionState(open.Level)
-            {
-                IsOpen = false,
-                Written = open.Written,
-                Reads = open.Reads & ~open.Changed,
-                PageReads = open.PageReads,
-                Concurrent = open.Concurrent,
-                Overtaken = open.Overtaken,
-                Rank = Enumerable.Range(0, state.Threads.Count)
-                    .Count(other => Find(state, other) is { IsOpen: false }),
-            };
+    public static TransactionState? AfterCommit(ProgramState state, TransactionState open)
+    {
+        if (open.Level != IsolationLevel.Serializable)
+        {
+            return null;
+        }
+
+        return new TransactionState(open.Level)
+        {
+            IsOpen = false,
+            Written = open.Written,
+            Reads = open.Reads & ~open.Changed,
+            PageReads = open.PageReads,
+            Concurrent = open.Concurrent,
+            Overtaken = open.Overtaken,
+            Rank = Enumerable.Range(0, state.Threads.Count)
+                .Count(other => Find(state, other) is { IsOpen: false }),
+        };
+    }
 
     /// <summary>Removes a rolled-back transaction from the others' conflict sets.</summary>
     public static ProgramState Forget(ProgramState state, int thread)
@@ -143,11 +151,16 @@ internal static class SerializableRules
         return state;
     }
 
-    private static ProgramState DoomIfDangerous(ProgramState state, int thread) =>
-        Find(state, thread) is { IsOpen: true, IsDoomed: false, Overtaken: not 0 } own
-        && Overtakers(state, own).Any(other => ClosesAsSecond(state, thread, other) || ClosesAsFirst(state, other))
-            ? Put(state, thread, own with { IsDoomed = true })
-            : state;
+    private static ProgramState DoomIfDangerous(ProgramState state, int thread)
+    {
+        if (Find(state, thread) is { IsOpen: true, IsDoomed: false, Overtaken: not 0 } own
+            && Overtakers(state, own).Any(other => ClosesAsSecond(state, thread, other) || ClosesAsFirst(state, other)))
+        {
+            return Put(state, thread, own with { IsDoomed = true });
+        }
+
+        return state;
+    }
 
     /// <summary>Whether this thread is the pivot T2, where T3 has committed and T1 didn't commit before it.</summary>
     private static bool ClosesAsSecond(ProgramState state, int thread, int last) =>

@@ -70,7 +70,10 @@ internal static partial class SourceLines
         {
             if (quote is not null)
             {
-                quote = line[at] == quote ? null : quote;
+                if (line[at] == quote)
+                {
+                    quote = null;
+                }
             }
             else if (line[at] is '\'' or '"')
             {

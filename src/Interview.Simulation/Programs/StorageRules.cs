@@ -71,10 +71,13 @@ internal static class StorageRules
         }
 
         var modes = program.Statements.OfType<PollEvents>().Select(poll => poll.Mode).Distinct().ToList();
-        return modes is [] or [PollMode.Id] || (modes.Count == 1 && AppendsOnlyOnce(program))
-            ? null
-            : "A program that polls by horizon or log can't poll another way, claim, or have other variables, "
-                + "and each thread can append only once.";
+        if (modes is [] or [PollMode.Id] || (modes.Count == 1 && AppendsOnlyOnce(program)))
+        {
+            return null;
+        }
+
+        return "A program that polls by horizon or log can't poll another way, claim, or have other variables, "
+            + "and each thread can append only once.";
     }
 
     /// <summary>If so, event IDs and transaction IDs are in the same order.</summary>

@@ -119,9 +119,12 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
             return begin with { Level = level ?? begin.Level };
         }
 
-        return level == IsolationLevel.Snapshot
-            ? begin
-            : throw source.Fault("of MySQL's levels, only Repeatable Read is modeled. PostgreSQL has all three.");
+        if (level != IsolationLevel.Snapshot)
+        {
+            throw source.Fault("of MySQL's levels, only Repeatable Read is modeled. PostgreSQL has all three.");
+        }
+
+        return begin;
     }
 
     private void SetLevel(IsolationLevel level, SourceStatement source)

@@ -41,9 +41,14 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         _ => null,
     };
 
-    private string? Fault(Statement statement, IEnumerable<Statement> earlierInStep) => _crashed
-        ? "Nothing can follow a crash."
-        : statement switch
+    private string? Fault(Statement statement, IEnumerable<Statement> earlierInStep)
+    {
+        if (_crashed)
+        {
+            return "Nothing can follow a crash.";
+        }
+
+        return statement switch
         {
             Begin or Commit or Rollback or Acquire or Release or Crash or Restart or QueueStatement
                 when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\" in a step.",
@@ -81,17 +86,30 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             QueueStatement queued => CheckQueue(queued),
             _ => null,
         };
+    }
 
     private bool Has(string name, Storage storage) =>
         program.Variables.Any(variable => variable.Name == name && variable.Storage == storage);
 
-    private string? Variable(string name) => name switch
+    private string? Variable(string name)
     {
-        _ when Has(name, Storage.Row) => null,
-        _ when Has(name, Storage.Key) => $"\"{name}\" is a Redis key. Use get, set, del, incr, or expire.",
-        _ when Has(name, Storage.Marker) => $"\"{name}\" is a marker. Use insert, or a plain read.",
-        _ => $"There is no shared variable \"{name}\".",
-    };
+        if (Has(name, Storage.Row))
+        {
+            return null;
+        }
+
+        if (Has(name, Storage.Key))
+        {
+            return $"\"{name}\" is a Redis key. Use get, set, del, incr, or expire.";
+        }
+
+        if (Has(name, Storage.Marker))
+        {
+            return $"\"{name}\" is a marker. Use insert, or a plain read.";
+        }
+
+        return $"There is no shared variable \"{name}\".";
+    }
 
     private string? CheckOtherColumns(Update update)
     {

@@ -27,7 +27,11 @@ internal sealed class TurnRun
     public ProgramState Take(int thread)
     {
         var own = _state.Threads[thread];
-        _state = _counting == Counting.Schedules ? _state.With(thread, own with { Given = own.Given + 1 }) : _state;
+        if (_counting == Counting.Schedules)
+        {
+            _state = _state.With(thread, own with { Given = own.Given + 1 });
+        }
+
         if (_state.Queue.IndexOf(thread) < 0)
         {
             Advance(thread);
@@ -108,7 +112,11 @@ internal sealed class TurnRun
         for (var i = state.Threads[thread].Statement; i < statements.Length; i++)
         {
             var result = _statements.Execute(state, thread, statements[i]);
-            executed = _log is null ? executed : executed.Add(new(thread, statements[i], state, result));
+            if (_log is not null)
+            {
+                executed = executed.Add(new(thread, statements[i], state, result));
+            }
+
             state = result.State;
             if (result.Holder is { } holder)
             {

@@ -73,13 +73,25 @@ internal sealed class Race
     public BigInteger Count(RaceOutcome outcome) => Groups.Where(group => group.Result.Outcome == outcome)
         .Aggregate(BigInteger.Zero, (sum, group) => sum + group.Count);
 
-    public RaceOutcome GetOutcome(ProgramState state) => state switch
+    public RaceOutcome GetOutcome(ProgramState state)
     {
-        _ when System.IsBroken(state) => RaceOutcome.Fails,
-        _ when ListRejected(state).Any() => RaceOutcome.NeedsRetry,
-        _ when FindMessage(Program.Labels.Warnings, state) is not null => RaceOutcome.HasDrawback,
-        _ => RaceOutcome.Works,
-    };
+        if (System.IsBroken(state))
+        {
+            return RaceOutcome.Fails;
+        }
+
+        if (ListRejected(state).Any())
+        {
+            return RaceOutcome.NeedsRetry;
+        }
+
+        if (FindMessage(Program.Labels.Warnings, state) is not null)
+        {
+            return RaceOutcome.HasDrawback;
+        }
+
+        return RaceOutcome.Works;
+    }
 
     public RaceResult GetResult(ProgramState state) => new(
         GetOutcome(state),

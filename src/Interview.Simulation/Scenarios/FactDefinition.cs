@@ -9,10 +9,28 @@ public sealed record FactDefinition(string Name, string Label, string Meaning, s
 {
     /// <summary>Returns the unit to display after a number: singular for <c>1</c>, plural otherwise.</summary>
     /// <param name="number">The formatted number.</param>
-    public string UnitOf(string number) =>
-        number != "1" || Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal) ? Unit
-        : Unit.EndsWith("ies", StringComparison.Ordinal) ? $"{Unit[..^3]}y"
-        : Unit.EndsWith("shes", StringComparison.Ordinal) ? Unit[..^2]
-        : Unit.EndsWith('s') ? Unit[..^1]
-        : Unit;
+    public string UnitOf(string number)
+    {
+        if (number != "1" || Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal))
+        {
+            return Unit;
+        }
+
+        if (Unit.EndsWith("ies", StringComparison.Ordinal))
+        {
+            return $"{Unit[..^3]}y";
+        }
+
+        if (Unit.EndsWith("shes", StringComparison.Ordinal))
+        {
+            return Unit[..^2];
+        }
+
+        if (Unit.EndsWith('s'))
+        {
+            return Unit[..^1];
+        }
+
+        return Unit;
+    }
 }

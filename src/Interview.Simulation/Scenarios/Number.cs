@@ -19,10 +19,20 @@ internal static class Number
 
     /// <summary>Converts a fraction to a fact value: an integer if possible, otherwise a decimal.</summary>
     /// <param name="digits">The number of decimals to show for a non-integer.</param>
-    public static FactValue ToFactValue(Fraction number, int digits) =>
-        !number.IsWhole ? new DecimalValue(number.ToDouble(), digits)
-        : BigInteger.Abs(number.Numerator) <= int.MaxValue ? new WholeValue((int)number.Numerator)
-        : new FractionValue(number);
+    public static FactValue ToFactValue(Fraction number, int digits)
+    {
+        if (!number.IsWhole)
+        {
+            return new DecimalValue(number.ToDouble(), digits);
+        }
+
+        if (BigInteger.Abs(number.Numerator) <= int.MaxValue)
+        {
+            return new WholeValue((int)number.Numerator);
+        }
+
+        return new FractionValue(number);
+    }
 
     /// <summary>Converts a double to a fact value, rounding away floating-point error.</summary>
     /// <param name="digits">The number of decimals to show for a non-integer.</param>

@@ -51,8 +51,11 @@ public static class ScenarioCatalog
             return run;
         }
 
-        return scenario is IPlayableScenario playable
-            ? run with { Id = id, Trace = playable.Model(settings).Replay(id.Choices).Trace }
-            : throw new FormatException($"There are no steps to choose in {id.Scenario}.");
+        if (scenario is not IPlayableScenario playable)
+        {
+            throw new FormatException($"There are no steps to choose in {id.Scenario}.");
+        }
+
+        return run with { Id = id, Trace = playable.Model(settings).Replay(id.Choices).Trace };
     }
 }

@@ -16,9 +16,15 @@ public sealed class SettingWords(IReadOnlyDictionary<string, string> words)
 
     /// <summary>Returns the display text for a parameter's value, which is "yes" or "no" for a switch.</summary>
     /// <param name="value">The value, in query string form.</param>
-    public string ValueOf(Parameter parameter, string value) => parameter is Switch
-        ? value == Switch.On ? "yes" : "no"
-        : words.GetValueOrDefault($"{parameter.Name}={value}", value);
+    public string ValueOf(Parameter parameter, string value)
+    {
+        if (parameter is Switch)
+        {
+            return value == Switch.On ? "yes" : "no";
+        }
+
+        return words.GetValueOrDefault($"{parameter.Name}={value}", value);
+    }
 
     /// <summary>Formats a setting and its value for display, such as "Replicas: 3".</summary>
     /// <param name="value">The value, in query string form.</param>

@@ -90,7 +90,8 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 
     private string ReadDecimal(DecimalNumber parameter, string? text)
     {
-        var (name, value) = (GetDisplayName(parameter.Name), parameter.Default);
+        var name = GetDisplayName(parameter.Name);
+        var value = parameter.Default;
         const NumberStyles Styles = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
         if (text is not null && !decimal.TryParse(text, Styles, CultureInfo.InvariantCulture, out value))
         {
@@ -150,9 +151,12 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             return null;
         }
 
-        return long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : text.StartsWith('-') ? long.MinValue : long.MaxValue;
+        if (long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        return text.StartsWith('-') ? long.MinValue : long.MaxValue;
     }
 
     private static string Quote(string text) => $"\"{Truncate(text)}\"";

@@ -46,7 +46,8 @@ internal static partial class ClockFinder
     private static (List<LoggedEvent>, List<int>) OnTwoLines(Line[] lines)
     {
         var step = lines[0].Host is null && lines[^1].Host is not null ? -1 : 1;
-        var (events, skipped) = (new List<LoggedEvent>(), new List<int>());
+        var events = new List<LoggedEvent>();
+        var skipped = new List<int>();
         foreach (var (index, line) in lines.Index())
         {
             if (line.Host is { } host)
@@ -105,12 +106,21 @@ internal static partial class ClockFinder
         /// <summary>
         /// The process name if the line has only an optional number, the name, and a clock; otherwise null.
         /// </summary>
-        public string? Host => Clock is not null && string.IsNullOrWhiteSpace(After)
-            && Before.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [.., var host] words
-            && (words.Length == 1 || (words.Length == 2 && words[0].All(char.IsAsciiDigit)))
-            && Clock.Exists(entry => entry.Host == host)
-                ? host
-                : null;
+        public string? Host
+        {
+            get
+            {
+                if (Clock is not null && string.IsNullOrWhiteSpace(After)
+                    && Before.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [.., var host] words
+                    && (words.Length == 1 || (words.Length == 2 && words[0].All(char.IsAsciiDigit)))
+                    && Clock.Exists(entry => entry.Host == host))
+                {
+                    return host;
+                }
+
+                return null;
+            }
+        }
 
         /// <summary>Whether a process is named shortly before the clock.</summary>
         public bool Names(string host) =>
@@ -119,11 +129,16 @@ internal static partial class ClockFinder
         /// <summary>
         /// Returns the event text: what follows the process and clock, or else the line without the clock.
         /// </summary>
-        public string Rest(string host) =>
-            After.Any(char.IsLetter)
-            && Before.TrimEnd().TrimEnd(']', ')', ':').EndsWith(host, StringComparison.Ordinal)
-                ? After.Trim()
-                : $"{ClockLabel().Replace(Before, "")} {After.TrimStart()}".Trim();
+        public string Rest(string host)
+        {
+            if (After.Any(char.IsLetter)
+                && Before.TrimEnd().TrimEnd(']', ')', ':').EndsWith(host, StringComparison.Ordinal))
+            {
+                return After.Trim();
+            }
+
+            return $"{ClockLabel().Replace(Before, "")} {After.TrimStart()}".Trim();
+        }
     }
 
     [GeneratedRegex(

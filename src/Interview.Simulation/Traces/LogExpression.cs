@@ -74,7 +74,12 @@ internal sealed partial class LogExpression
         const string Slow = "takes too long on this log. Avoid nested quantifiers, such as (.*)*";
         try
         {
-            return cancel.IsCancellationRequested ? throw Fault(Slow) : _regex.Match(part, start);
+            if (cancel.IsCancellationRequested)
+            {
+                throw Fault(Slow);
+            }
+
+            return _regex.Match(part, start);
         }
         catch (RegexMatchTimeoutException)
         {

@@ -62,11 +62,15 @@ public static class MermaidText
     /// <summary>Returns the message name, or null if the receive event says more than a labeled arrow would.</summary>
     private static string? MessageOf(Trace trace, TraceEvent sent, TraceEvent arrival)
     {
-        var (from, to) = (trace.Lanes[sent.Lane].Id, trace.Lanes[arrival.Lane].Id);
-        return sent.Text.Split($" to {to}.")[0].Split(" sends ") is [_, var message]
-            && arrival.Text.Equals($"{to} gets {message} from {from}.", StringComparison.OrdinalIgnoreCase)
-                ? message
-                : null;
+        var from = trace.Lanes[sent.Lane].Id;
+        var to = trace.Lanes[arrival.Lane].Id;
+        if (sent.Text.Split($" to {to}.")[0].Split(" sends ") is [_, var message]
+            && arrival.Text.Equals($"{to} gets {message} from {from}.", StringComparison.OrdinalIgnoreCase))
+        {
+            return message;
+        }
+
+        return null;
     }
 
     private static string Mark(TraceEvent happened) => happened.Kind switch

@@ -22,7 +22,9 @@ public sealed class ShiVizLog
 
     private ShiVizLog(string name, (List<LoggedEvent> Events, List<int> Skipped) found)
     {
-        (Name, _events, SkippedLines) = (name, found.Events, [.. found.Skipped]);
+        Name = name;
+        _events = found.Events;
+        SkippedLines = [.. found.Skipped];
     }
 
     /// <summary>The run's name from the delimiter's <c>trace</c> group, or empty if it has none.</summary>
@@ -68,9 +70,14 @@ public sealed class ShiVizLog
                         : MatchEvents(parser, part.Text, part.Line, cancel)))
                 .Where(run => run.EventCount > 0),
         ];
-        return !runs.IsEmpty ? runs : throw new FormatException(parser is null
-            ? "No line has a vector clock such as {\"A\":1}."
-            : "The expression matches nothing in this log.");
+        if (runs.IsEmpty)
+        {
+            throw new FormatException(parser is null
+                ? "No line has a vector clock such as {\"A\":1}."
+                : "The expression matches nothing in this log.");
+        }
+
+        return runs;
     }
 
     /// <summary>Converts the run to a trace in causal order, as <see cref="ShiVizText.Read"/> does.</summary>
@@ -96,12 +103,15 @@ public sealed class ShiVizLog
     private static IEnumerable<(string Name, string Text, int Line)> Parts(
         string text, LogExpression delimiter, CancellationToken cancel)
     {
-        var (name, at, line) = (string.Empty, 0, 1);
+        var name = string.Empty;
+        var at = 0;
+        var line = 1;
         foreach (var (start, match) in delimiter.Matches(text, cancel))
         {
             yield return (name, text[at..start], line);
             line += text.AsSpan(at, start + match.Length - at).Count('\n');
-            (name, at) = (match.Groups["trace"].Value.Trim(), start + match.Length);
+            name = match.Groups["trace"].Value.Trim();
+            at = start + match.Length;
         }
 
         yield return (name, text[at..], line);
@@ -110,8 +120,10 @@ public sealed class ShiVizLog
     private static (List<LoggedEvent>, List<int>) MatchEvents(
         LogExpression parser, string text, int firstLine, CancellationToken cancel)
     {
-        var (events, used) = (new List<LoggedEvent>(), new HashSet<int>());
-        var (at, line) = (0, firstLine);
+        var events = new List<LoggedEvent>();
+        var used = new HashSet<int>();
+        var at = 0;
+        var line = firstLine;
         foreach (var (start, match) in parser.Matches(text, cancel))
         {
             (at, line) = (start, line + text.AsSpan(at, start - at).Count('\n'));
@@ -125,12 +137,16 @@ public sealed class ShiVizLog
 
     private static LoggedEvent EventOf(Match match, int line)
     {
-        var (host, clock) = (match.Groups["host"].Value.Trim(), match.Groups["clock"]);
+        var host = match.Groups["host"].Value.Trim();
+        var clock = match.Groups["clock"];
         line += match.ValueSpan[..Math.Clamp(clock.Index - match.Index, 0, match.Length)].Count('\n');
         var entries = ShiVizReader.ParseClock(clock.Value, line);
-        return entries.Exists(entry => entry.Host == host)
-            ? new LoggedEvent(line, host, entries, match.Groups["event"].Value.Trim())
-            : throw ShiVizReader.Fault(
+        if (!entries.Exists(entry => entry.Host == host))
+        {
+            throw ShiVizReader.Fault(
                 line, $"the clock has no entry for its host, \"{ShiVizReader.Truncate(host)}\".");
+        }
+
+        return new LoggedEvent(line, host, entries, match.Groups["event"].Value.Trim());
     }
 }

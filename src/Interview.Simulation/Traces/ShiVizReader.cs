@@ -87,9 +87,12 @@ internal sealed class ShiVizReader(string log)
         var (host, clock) = ReadHost();
         var number = _line + 1;
         _line++;
-        return _line < _lines.Length && _lines[_line].Length > 0
-            ? new LoggedEvent(number, host, clock, _lines[_line])
-            : throw new TextCursor(string.Empty, line: number + 1).Fault("the text of the event");
+        if (_line < _lines.Length && _lines[_line].Length > 0)
+        {
+            return new LoggedEvent(number, host, clock, _lines[_line]);
+        }
+
+        throw new TextCursor(string.Empty, line: number + 1).Fault("the text of the event");
     }
 
     private LoggedEvent ReadTextAndEvent()
@@ -116,9 +119,12 @@ internal sealed class ShiVizReader(string log)
         }
 
         var clock = ReadClock(cursor, host);
-        return clock.Exists(entry => entry.Host == host)
-            ? (host, clock.FindAll(entry => entry.Time > 0))
-            : throw cursor.FaultAt(0, $"a clock with an entry for {host}");
+        if (!clock.Exists(entry => entry.Host == host))
+        {
+            throw cursor.FaultAt(0, $"a clock with an entry for {host}");
+        }
+
+        return (host, clock.FindAll(entry => entry.Time > 0));
     }
 
     /// <summary>Whether a word is the time of day, which GoVector can write before the process.</summary>
@@ -153,7 +159,12 @@ internal sealed class ShiVizReader(string log)
         while (cursor.TryTake(','));
         Expect(cursor, '}', "a comma or a closing brace");
         cursor.SkipBlanks();
-        return cursor.IsAtEnd ? clock : throw cursor.Fault("the end of the line");
+        if (!cursor.IsAtEnd)
+        {
+            throw cursor.Fault("the end of the line");
+        }
+
+        return clock;
     }
 
     private static string ReadName(TextCursor cursor)

@@ -24,7 +24,8 @@ internal sealed class SpaceTimePlan
                 "Distances must be greater than 0, and labels can't be taller than the gap between events.");
         }
 
-        (_trace, _options) = (trace, options);
+        _trace = trace;
+        _options = options;
         _along = Along();
         _end = (_along is [.., var last] ? last : 0) + options.EventDistance;
     }
@@ -82,7 +83,8 @@ internal sealed class SpaceTimePlan
             }
             else if (happened is { Kind: TraceEventKind.Drop, Cause: { } lost })
             {
-                var (from, to) = (Across(_trace.Events[lost].Lane), Across(happened.Lane));
+                var from = Across(_trace.Events[lost].Lane);
+                var to = Across(happened.Lane);
                 var end = At(_along[i], from + ((to - from) * LostArrowFraction));
                 yield return new MessageArrow(lost, i, Place(lost), end, MessageFate.Lost);
             }

@@ -86,11 +86,16 @@ public sealed class TraceBuilder
     /// <summary>Sets the latest event's <see cref="TraceEvent.Data"/>.</summary>
     internal void SetData(object data) => _events[^1] = _events[^1] with { Data = data };
 
-    private TraceEvent GetSendEvent(int sending) =>
-        sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send
-            ? _events[sending]
-            : throw new ArgumentOutOfRangeException(
-                nameof(sending), sending, "The cause must be an earlier send event.");
+    private TraceEvent GetSendEvent(int sending)
+    {
+        if (sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send)
+        {
+            return _events[sending];
+        }
+
+        throw new ArgumentOutOfRangeException(
+            nameof(sending), sending, "The cause must be an earlier send event.");
+    }
 
     private int Add(
         int lane,

@@ -6,8 +6,18 @@ namespace Interview.Web.Hiring;
 /// <summary>Display text for whether candidates can start an assessment.</summary>
 internal static class AssessmentAvailabilityText
 {
-    public static string Describe(AssessmentTerms terms, DateTimeOffset now) =>
-        now < terms.OpensAt ? $"Opens {TimeText.FormatDateTime(terms.OpensAt)}"
-        : now < terms.ClosesAt ? $"Open until {TimeText.FormatDateTime(terms.ClosesAt)}"
-        : $"Closed since {TimeText.FormatDateTime(terms.ClosesAt)}";
+    public static string Describe(AssessmentTerms terms, DateTimeOffset now)
+    {
+        if (now < terms.OpensAt)
+        {
+            return $"Opens {TimeText.FormatDateTime(terms.OpensAt)}";
+        }
+
+        if (now < terms.ClosesAt)
+        {
+            return $"Open until {TimeText.FormatDateTime(terms.ClosesAt)}";
+        }
+
+        return $"Closed since {TimeText.FormatDateTime(terms.ClosesAt)}";
+    }
 }

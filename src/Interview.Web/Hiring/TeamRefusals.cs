@@ -111,11 +111,16 @@ internal static class TeamRefusals
         _ => DescribeForTeam(refusal),
     };
 
-    public static string DescribeForPassingScore(TeamOutcome refusal, double maxPoints) =>
-        refusal == TeamOutcome.InvalidPassingScore
-            ? $"Enter a passing score above 0 and up to {Numbers.Format(maxPoints)}, with at most two decimals, "
-                + "or a percentage such as 60%."
-            : DescribeForTeam(refusal);
+    public static string DescribeForPassingScore(TeamOutcome refusal, double maxPoints)
+    {
+        if (refusal == TeamOutcome.InvalidPassingScore)
+        {
+            return $"Enter a passing score above 0 and up to {Numbers.Format(maxPoints)}, with at most two decimals, "
+                + "or a percentage such as 60%.";
+        }
+
+        return DescribeForTeam(refusal);
+    }
 
     /// <summary>Returns null if the candidate's page already shows the reason, such as a passed deadline.</summary>
     public static string? DescribeForCandidate(TeamOutcome? refusal, string team) => refusal switch

@@ -46,8 +46,14 @@ internal static class TeamServices
 
         return new ReservedQuestionPolicy(AllowsAll: false, [.. entries.Select(ParseId)]);
 
-        static Guid ParseId(string text) => Guid.TryParse(text, out var id)
-            ? id
-            : throw new SettingException($"{Key} has \"{text}\". Use all, or team IDs separated by commas.");
+        static Guid ParseId(string text)
+        {
+            if (!Guid.TryParse(text, out var id))
+            {
+                throw new SettingException($"{Key} has \"{text}\". Use all, or team IDs separated by commas.");
+            }
+
+            return id;
+        }
     }
 }

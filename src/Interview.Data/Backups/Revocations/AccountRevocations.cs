@@ -34,9 +34,12 @@ internal static class AccountRevocations
 
         if (!await db.Accounts.AnyAsync(account => account.Id == entry.Subject))
         {
-            return entry.Act == UserAct.Block
-                ? throw new InvalidOperationException("The account isn't in the backup, so they can sign up again.")
-                : false;
+            if (entry.Act == UserAct.Block)
+            {
+                throw new InvalidOperationException("The account isn't in the backup, so they can sign up again.");
+            }
+
+            return false;
         }
 
         await UserActs.Apply(db, entry.Act, entry.Subject, entry.At);

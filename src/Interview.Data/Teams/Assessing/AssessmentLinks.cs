@@ -32,7 +32,8 @@ public sealed class AssessmentLinks
     /// <param name="browser">The browser's learner ID, or null if no learner exists yet.</param>
     public async Task<AssessmentOffer?> Open(string key, Guid? browser, CancellationToken cancel = default)
     {
-        var (hash, now) = (LinkKey.Hash(key), _time.GetNow());
+        var hash = LinkKey.Hash(key);
+        var now = _time.GetNow();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash, cancel);
         var assessment = await (candidate is { AssessmentId: var id }
@@ -77,7 +78,8 @@ public sealed class AssessmentLinks
         string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
         _transactions.Run<TeamResult<string>>(async db =>
         {
-            var (hash, now) = (LinkKey.Hash(openKey), _time.GetNow());
+            var hash = LinkKey.Hash(openKey);
+            var now = _time.GetNow();
             var person = new NewCandidate(name, email);
             if (!Candidates.IsValid(person))
             {

@@ -15,7 +15,9 @@ public sealed class AssessmentResults
 
     internal AssessmentResults(IDbContextFactory<InterviewDb> contexts, TimeProvider time, GradedAttempts attempts)
     {
-        (_contexts, _time, _attempts) = (contexts, time, attempts);
+        _contexts = contexts;
+        _time = time;
+        _attempts = attempts;
     }
 
     /// <summary>Returns the result of an attempt taken in this browser, or null if it hasn't ended.</summary>

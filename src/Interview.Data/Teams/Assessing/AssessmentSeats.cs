@@ -84,10 +84,13 @@ public sealed class AssessmentSeats
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var row = await db.Candidates.SingleOrDefaultAsync(
             row => row.Id == candidate && row.BrowserId == browser, cancel);
-        return row is { LearnerId: { } learner, SessionId: { } session }
-            && await db.Sessions.WhereRunning(learner, now).AnyAsync(sessionRow => sessionRow.Id == session, cancel)
-            ? new Seat(learner, session)
-            : null;
+        if (row is { LearnerId: { } learner, SessionId: { } session }
+            && await db.Sessions.WhereRunning(learner, now).AnyAsync(sessionRow => sessionRow.Id == session, cancel))
+        {
+            return new Seat(learner, session);
+        }
+
+        return null;
     }
 
     /// <summary>Gets an attempt's clock, or null if the attempt has moved to another browser or was deleted.</summary>

@@ -76,8 +76,15 @@ public sealed record AssessmentTerms
     public bool SkipsDemographicSurvey { get; init; }
 
     /// <summary>Returns a new invitation's deadline, or null if invitations don't have their own.</summary>
-    public DateTimeOffset? ComputeDeadline(DateTimeOffset now) =>
-        DaysToStart is { } days ? (now < OpensAt ? OpensAt : now).AddDays(days) : null;
+    public DateTimeOffset? ComputeDeadline(DateTimeOffset now)
+    {
+        if (DaysToStart is not { } days)
+        {
+            return null;
+        }
+
+        return (now < OpensAt ? OpensAt : now).AddDays(days);
+    }
 
     /// <summary>
     /// Returns a reissued link's deadline: the days to start reset, unless the old deadline is later.

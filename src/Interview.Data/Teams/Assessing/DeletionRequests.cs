@@ -14,7 +14,9 @@ public sealed class DeletionRequests
 
     internal DeletionRequests(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
     {
-        (_transactions, _time, _authorizer) = (transactions, time, authorizer);
+        _transactions = transactions;
+        _time = time;
+        _authorizer = authorizer;
     }
 
     /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>

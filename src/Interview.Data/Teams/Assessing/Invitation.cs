@@ -163,18 +163,31 @@ internal sealed partial record Invitation(
     private Invitation ReplaceLink(string? hash) =>
         With(Row with { KeyHash = hash, LockedKey = null, EmailState = null });
 
-    private Invitation SetExtraTime(int minutes) => minutes == Row.ExtraMinutes
-        ? this
-        : With(Row with { ExtraMinutes = minutes }).Audit(
+    private Invitation SetExtraTime(int minutes)
+    {
+        if (minutes == Row.ExtraMinutes)
+        {
+            return this;
+        }
+
+        return With(Row with { ExtraMinutes = minutes }).Audit(
             TeamAction.SetExtraTime,
             new() { Detail = $"{minutes}", Before = $"{Row.ExtraMinutes} minutes", After = $"{minutes} minutes" });
+    }
 
-    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAction act = TeamAction.SetDeadline) =>
-        deadline == Row.Deadline ? this : With(Row with { Deadline = deadline }).Audit(act, new()
+    private Invitation SetDeadline(DateTimeOffset? deadline, TeamAction act = TeamAction.SetDeadline)
+    {
+        if (deadline == Row.Deadline)
+        {
+            return this;
+        }
+
+        return With(Row with { Deadline = deadline }).Audit(act, new()
         {
             Before = TermsDiff.FormatTime(Terms.ClampDeadline(Row.Deadline)),
             After = TermsDiff.FormatTime(Terms.ClampDeadline(deadline)),
         });
+    }
 
     private Invitation With(CandidateRow row) => this with { Row = row };
 

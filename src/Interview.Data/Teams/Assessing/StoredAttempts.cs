@@ -45,7 +45,9 @@ internal sealed record StoredAttempts(
         var frozen = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
         return Attempts.ConvertAll(attempt =>
         {
-            var (free, items, took) = (slots.ToList(), new List<AttemptItem>(), 0L);
+            var free = slots.ToList();
+            var items = new List<AttemptItem>();
+            var took = 0L;
             foreach (var (index, answer) in attempt.Answers.Index())
             {
                 took += answer.TookMs ?? 0;
@@ -82,7 +84,8 @@ internal sealed record StoredAttempts(
 
     private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
     {
-        var (asked, corrections) = (Texts[answer.ContentHash], GetCorrections(answer.ContentHash));
+        var asked = Texts[answer.ContentHash];
+        var corrections = GetCorrections(answer.ContentHash);
         var saved = new ScoredAnswer(
             drawsVariant || !corrections.IsEmpty ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
             answer.Response == AttemptRow.GaveUp ? null : answer.Response,

@@ -58,7 +58,12 @@ public sealed class LiveInterviewControls
             return TeamOutcome.NotFound;
         }
 
-        return row.CanceledAt is null ? await change(row) : TeamOutcome.InterviewCanceled;
+        if (row.CanceledAt is null)
+        {
+            return await change(row);
+        }
+
+        return TeamOutcome.InterviewCanceled;
     }
 
     internal static async Task<TeamOutcome> End(TeamContext work, LiveInterviewRow interview)

@@ -79,7 +79,12 @@ public sealed class Scorecards
         });
         await work.WriteAuditEntry(TeamAction.SubmittedScorecard, interview.CandidateId);
         var isLast = !await LiveInterviewPanels.QueryMissing(work).AnyAsync(row => row.InterviewId == interview.Id);
-        return isLast ? await LiveInterviewControls.End(work, interview) : TeamOutcome.Succeeded;
+        if (isLast)
+        {
+            return await LiveInterviewControls.End(work, interview);
+        }
+
+        return TeamOutcome.Succeeded;
     }
 
     private static async Task Amend(

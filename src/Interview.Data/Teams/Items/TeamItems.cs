@@ -21,7 +21,9 @@ public sealed class TeamItems
 
     internal TeamItems(TeamAuthorizer authorizer, OwnQuestions own, ExerciseProofs proofs)
     {
-        (_authorizer, _own, _proofs) = (authorizer, own, proofs);
+        _authorizer = authorizer;
+        _own = own;
+        _proofs = proofs;
     }
 
     /// <summary>Lists an organization's custom questions, oldest first.</summary>
@@ -53,12 +55,15 @@ public sealed class TeamItems
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
-            return await QueryRows(work).AnyAsync(row => row.Id == key, cancel)
-                ? await work.Db.Contents
-                    .Where(content => content.Hash == contentHash && content.QuestionId == id)
-                    .Select(content => content.Source)
-                    .SingleOrDefaultAsync(cancel)
-                : null;
+            if (!await QueryRows(work).AnyAsync(row => row.Id == key, cancel))
+            {
+                return null;
+            }
+
+            return await work.Db.Contents
+                .Where(content => content.Hash == contentHash && content.QuestionId == id)
+                .Select(content => content.Source)
+                .SingleOrDefaultAsync(cancel);
         }, cancel);
 
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>

@@ -24,7 +24,8 @@ public sealed class ApiKeys
 
     internal ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts)
     {
-        (_authorizer, _contexts) = (authorizer, contexts);
+        _authorizer = authorizer;
+        _contexts = contexts;
     }
 
     /// <summary>Creates an API key.</summary>

@@ -22,7 +22,9 @@ public sealed class IdempotentInvitations
 
     internal IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue emails, QuestionSets sets)
     {
-        (_authorizer, _emails, _sets) = (authorizer, emails, sets);
+        _authorizer = authorizer;
+        _emails = emails;
+        _sets = sets;
     }
 
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
@@ -92,12 +94,15 @@ public sealed class IdempotentInvitations
     {
         // The lock lets a concurrent request for the same person see this invitation.
         await work.Lock();
-        return await FindStoredResponse(work, batch.Request.Name) is { } stored
-            ? new InvitationAnswer(stored.Body == batch.Body ? stored.Links : null, IsRepeated: true, stored.Emails)
-            {
-                Assessment = stored.Assessment,
-            }
-            : null;
+        if (await FindStoredResponse(work, batch.Request.Name) is not { } stored)
+        {
+            return null;
+        }
+
+        return new InvitationAnswer(stored.Body == batch.Body ? stored.Links : null, IsRepeated: true, stored.Emails)
+        {
+            Assessment = stored.Assessment,
+        };
     }
 
     private static async Task<InvitationAnswer> Add(TeamContext work, Guid assessment, Batch batch)
@@ -147,7 +152,9 @@ public sealed class IdempotentInvitations
             return null;
         }
 
-        var (user, hash, since) = (work.User, LinkKey.Hash(request), work.Now - Retention);
+        var user = work.User;
+        var hash = LinkKey.Hash(request);
+        var since = work.Now - Retention;
         await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
         var known = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
         return known is null

@@ -85,7 +85,8 @@ public sealed class Exposures
     private static IEnumerable<(string Question, TimedAnswer Answer, double Others)> WithRestScores(
         List<(string Question, TimedAnswer Answer)> answers)
     {
-        var (sum, others) = (answers.Sum(entry => entry.Answer.Score), Math.Max(1, answers.Count - 1));
+        var sum = answers.Sum(entry => entry.Answer.Score);
+        var others = Math.Max(1, answers.Count - 1);
         return answers.Select(entry => (entry.Question, entry.Answer, (sum - entry.Answer.Score) / others));
     }
 }

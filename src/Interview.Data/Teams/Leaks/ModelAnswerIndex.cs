@@ -43,7 +43,12 @@ internal sealed class ModelAnswerIndex(ImmutableArray<Question> questions)
 
         // One paragraph of a model answer is a match, but one idiom of a solution isn't.
         var overlap = (double)shared / (isCode ? model.Hashes.Count : Math.Min(model.Hashes.Count, answerSize));
-        return overlap >= (isCode ? MinCodeOverlap : MinProseOverlap) ? new(model.Question, overlap) : null;
+        if (overlap >= (isCode ? MinCodeOverlap : MinProseOverlap))
+        {
+            return new(model.Question, overlap);
+        }
+
+        return null;
     }
 
     private static IEnumerable<ModelAnswer> ListModelAnswers(Question question)

@@ -25,7 +25,8 @@ public sealed class Estimates
 
     internal Estimates(TeamAuthorizer authorizer, GradedAttempts attempts)
     {
-        (_authorizer, _attempts) = (authorizer, attempts);
+        _authorizer = authorizer;
+        _attempts = attempts;
     }
 
     /// <summary>

@@ -40,7 +40,9 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
 
     internal static ScoreScale Of(ImmutableArray<SetSlot> slots, CohortScores scores, StoredEstimates estimates)
     {
-        var (test, precision, done) = (scores.Test, scores.Precision, estimates.ListComplete(slots));
+        var test = scores.Test;
+        var precision = scores.Precision;
+        var done = estimates.ListComplete(slots);
         return new ScoreScale(
             scores.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
         {

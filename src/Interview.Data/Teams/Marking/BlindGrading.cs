@@ -20,7 +20,9 @@ public sealed class BlindGrading
         TeamAuthorizer authorizer, GradedAttempts attempts, WrittenAnswers written, CohortCache cohorts)
     {
         _cohorts = cohorts;
-        (_authorizer, _attempts, _written) = (authorizer, attempts, written);
+        _authorizer = authorizer;
+        _attempts = attempts;
+        _written = written;
     }
 
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>

@@ -19,7 +19,8 @@ internal static class GradeStore
     public static async Task Save(
         TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks, string? comment)
     {
-        var (candidate, member) = (attempt.Candidate!, work.User);
+        var candidate = attempt.Candidate!;
+        var member = work.User;
         var items = attempt.Items.ToDictionary(item => item.Place);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
         var all = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })

@@ -18,11 +18,16 @@ internal static class Graders
         .Select(member => member.UserId);
 
     /// <summary>Returns the members expected to grade: the graders, or curators and owners if there are none.</summary>
-    public static async Task<List<Guid>> ListResponsible(InterviewDb db, Guid assessment, CancellationToken cancel) =>
-        await QueryIds(db, assessment).ToListAsync(cancel) is [_, ..] markers
-            ? markers
-            : await QueryEligible(db, assessment).Where(member => member.Role != TeamRole.Reviewer)
-                .Select(member => member.UserId).ToListAsync(cancel);
+    public static async Task<List<Guid>> ListResponsible(InterviewDb db, Guid assessment, CancellationToken cancel)
+    {
+        if (await QueryIds(db, assessment).ToListAsync(cancel) is [_, ..] markers)
+        {
+            return markers;
+        }
+
+        return await QueryEligible(db, assessment).Where(member => member.Role != TeamRole.Reviewer)
+            .Select(member => member.UserId).ToListAsync(cancel);
+    }
 
     /// <summary>Queries the assessments for which <c>ListResponsible</c> includes the current member.</summary>
     public static IQueryable<AssessmentRow> QueryAssignedAssessments(TeamContext work)

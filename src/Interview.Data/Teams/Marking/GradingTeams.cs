@@ -14,7 +14,8 @@ public sealed class GradingTeams
 
     internal GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
     {
-        (_authorizer, _written) = (authorizer, written);
+        _authorizer = authorizer;
+        _written = written;
     }
 
     /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>

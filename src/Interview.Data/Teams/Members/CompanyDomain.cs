@@ -30,13 +30,16 @@ internal static class CompanyDomain
     public static string? Find(string? address)
     {
         var parts = address?.Split('@');
-        return parts is [{ Length: > 0 }, { Length: > 0 } typed]
+        if (parts is [{ Length: > 0 }, { Length: > 0 } typed]
             && ToAscii(typed.ToLowerInvariant()) is { } domain
             && domain.Contains('.', StringComparison.Ordinal)
             && !PublicDomains.Contains(domain)
-            && !PublicProviderNames.Contains(domain.Split('.')[0])
-                ? domain
-                : null;
+            && !PublicProviderNames.Contains(domain.Split('.')[0]))
+        {
+            return domain;
+        }
+
+        return null;
     }
 
     /// <summary>

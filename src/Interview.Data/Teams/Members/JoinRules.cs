@@ -19,7 +19,9 @@ public sealed class JoinRules
 
     internal JoinRules(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
     {
-        (_transactions, _time, _authorizer) = (transactions, time, authorizer);
+        _transactions = transactions;
+        _time = time;
+        _authorizer = authorizer;
     }
 
     /// <summary>Lists an organization's join rules, oldest first.</summary>

@@ -79,7 +79,8 @@ internal static class MemberMerge
             await db.SaveChangesAsync();
         }
 
-        var (role, given) = (both.Max(row => row.Role), both.ConvertAll(ViewerAccess.GetVisibleIds));
+        var role = both.Max(row => row.Role);
+        var given = both.ConvertAll(ViewerAccess.GetVisibleIds);
         var seen = role != TeamRole.Viewer ? ViewerAccess.EmptyJson
             : given.Contains(null) ? null
             : JsonSerializer.Serialize(given.SelectMany(ids => ids!).Distinct().Order());

@@ -32,7 +32,10 @@ public sealed class Organizations
         TeamAuthorizer authorizer,
         ReservedQuestionPolicy reserved)
     {
-        (_transactions, _contexts, _time, _authorizer) = (transactions, contexts, time, authorizer);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
+        _authorizer = authorizer;
         _reserved = reserved;
     }
 
@@ -365,7 +368,8 @@ public sealed class Organizations
 
     private IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key)
     {
-        var (hash, now) = (LinkKey.Hash(key), _time.GetNow());
+        var hash = LinkKey.Hash(key);
+        var now = _time.GetNow();
         return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
     }
 }

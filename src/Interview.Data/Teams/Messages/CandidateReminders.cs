@@ -41,7 +41,8 @@ public sealed class CandidateReminders
     /// <returns>The number of reminders queued.</returns>
     public async Task<int> SendDue(Func<Addressee, Email> write, CancellationToken cancel = default)
     {
-        var (now, sent) = (_time.GetNow(), 0);
+        var now = _time.GetNow();
+        var sent = 0;
         var near = now + LeadTime;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
@@ -79,7 +80,9 @@ public sealed class CandidateReminders
     private Task<bool> TryEnqueue(CandidateRow read, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
         _transactions.Run(async db =>
         {
-            var (id, hash, now) = (read.Id, read.KeyHash, _time.GetNow());
+            var id = read.Id;
+            var hash = read.KeyHash;
+            var now = _time.GetNow();
             var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
             if (await InvitationStore.ClearReminder(unchanged) == 0)
             {

@@ -22,7 +22,9 @@ public sealed class DecisionMessages
 
     internal DecisionMessages(TeamAuthorizer authorizer, EmailQueue emails, WrittenAnswers written)
     {
-        (_authorizer, _emails, _written) = (authorizer, emails, written);
+        _authorizer = authorizer;
+        _emails = emails;
+        _written = written;
     }
 
     /// <summary>
@@ -113,7 +115,8 @@ public sealed class DecisionMessages
 
     private static IQueryable<CandidateRow> QueryUnnotified(InterviewDb db, Guid assessment, DecisionMailing letter)
     {
-        var (ids, decision) = (letter.Candidates.ToList(), letter.Decision);
+        var ids = letter.Candidates.ToList();
+        var decision = letter.Decision;
         return QueryReachable(db, assessment)
             .Where(row => ids.Contains(row.Id) && row.Decision == decision)
             .Where(row => row.SentDecision == null || row.SentDecision != decision);
@@ -144,11 +147,20 @@ public sealed class DecisionMessages
             TeamAction.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
     }
 
-    private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionMailing letter) =>
-        !letter.SavesAsTemplate ? Task.CompletedTask
-        : letter.Decision == Decision.Advance
-            ? assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, letter.Message))
-            : assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, letter.Message));
+    private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionMailing letter)
+    {
+        if (!letter.SavesAsTemplate)
+        {
+            return Task.CompletedTask;
+        }
+
+        if (letter.Decision == Decision.Advance)
+        {
+            return assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, letter.Message));
+        }
+
+        return assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, letter.Message));
+    }
 
     /// <summary>
     /// Builds the encrypted emails, keyed by candidate. Returns null if the assessment doesn't exist.

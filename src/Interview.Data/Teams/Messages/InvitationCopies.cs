@@ -13,13 +13,15 @@ public sealed class InvitationCopies
 
     internal InvitationCopies(TeamAuthorizer authorizer, EmailQueue emails)
     {
-        (_authorizer, _emails) = (authorizer, emails);
+        _authorizer = authorizer;
+        _emails = emails;
     }
 
     /// <summary>Emails a sample invitation to a member's own confirmed address.</summary>
     public Task<TeamOutcome> SendSample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
     {
-        var (encrypted, address) = (_emails.Protect(sample), sample.Address);
+        var encrypted = _emails.Protect(sample);
+        var address = sample.Address;
         return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address))

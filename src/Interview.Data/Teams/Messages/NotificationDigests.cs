@@ -75,7 +75,12 @@ public sealed class NotificationDigests
         var member = await QueryRecipient(db, notices[0]).SingleOrDefaultAsync(cancel);
         var address = await db.Accounts.Where(row => row.Id == user && row.EmailConfirmed && row.BlockedAt == null)
             .Select(row => row.Email).SingleOrDefaultAsync(cancel);
-        return member is null || address is null ? null : new Digest(user, member.OrganizationId, address,
+        if (member is null || address is null)
+        {
+            return null;
+        }
+
+        return new Digest(user, member.OrganizationId, address,
         [
             .. notices.Where(notice => NotificationPreferences.GetSubscriptions(member).HasFlag(notice.Kind))
                 .CountBy(notice => (notice.Kind, notice.Subject))
@@ -86,7 +91,9 @@ public sealed class NotificationDigests
     private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
         _transactions.Run(async db =>
         {
-            var (first, ids, now) = (notices[0], notices.ConvertAll(notice => notice.Id), _time.GetNow());
+            var first = notices[0];
+            var ids = notices.ConvertAll(notice => notice.Id);
+            var now = _time.GetNow();
             var included = QueryNotices(db, first.OrganizationId, first.UserId).Where(row => ids.Contains(row.Id));
 
             // Lock the member's row, so that if two servers race, the second finds nothing to send.

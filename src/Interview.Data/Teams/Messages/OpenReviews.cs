@@ -13,7 +13,8 @@ public sealed class OpenReviews
 
     internal OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
     {
-        (_authorizer, _own) = (authorizer, own);
+        _authorizer = authorizer;
+        _own = own;
     }
 
     /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
@@ -21,7 +22,8 @@ public sealed class OpenReviews
         Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<OpenReview>>(user, organization, TeamRight.Review, async work =>
         {
-            var (db, found) = (work.Db, new List<OpenReview?>());
+            var db = work.Db;
+            var found = new List<OpenReview?>();
             var sets = await db.QuestionSets.Where(row => row.OrganizationId == organization)
                 .Where(row => row.IsInReview || db.ItemEvents.Any(
                     eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack))
@@ -57,12 +59,17 @@ public sealed class OpenReviews
     /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
     /// requested the review.
     /// </summary>
-    private static NoticeKinds GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps) =>
-        steps is [.., var asked, { Step: ItemStep.SentBack }]
-        && (isOwn || asked.By == work.User)
-        && work.Role.Allows(TeamRight.Curate)
-            ? NoticeKinds.ChangesWanted
-            : NoticeKinds.None;
+    private static NoticeKinds GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps)
+    {
+        if (steps is [.., var asked, { Step: ItemStep.SentBack }]
+            && (isOwn || asked.By == work.User)
+            && work.Role.Allows(TeamRight.Curate))
+        {
+            return NoticeKinds.ChangesWanted;
+        }
+
+        return NoticeKinds.None;
+    }
 
     private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<ItemEventRow> steps)
     {

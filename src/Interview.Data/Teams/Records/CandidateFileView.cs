@@ -40,7 +40,8 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     public CandidateFileAnswer ToFiledAnswer(AttemptItem item, DateTimeOffset? savedAt)
     {
         var isFree = !InUse.Contains(item.Question.Id) && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
-        var (isShown, isJudged) = (isFree && HasQuestions, JudgedUntil is not null);
+        var isShown = isFree && HasQuestions;
+        var isJudged = JudgedUntil is not null;
         return new CandidateFileAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
         {
             Uncounted = item.Uncounted?.Text ?? item.FailedCode,
@@ -59,9 +60,18 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
             mark.Comment);
     }
 
-    private static string? DescribeResponse(AttemptItem item) =>
-        item.Response is not { } given ? null
-        : item.Question is not CodeQuestion && item.Question.Read(given).Response is { } response
-            ? item.Question.Describe(response).Plain
-            : given;
+    private static string? DescribeResponse(AttemptItem item)
+    {
+        if (item.Response is not { } given)
+        {
+            return null;
+        }
+
+        if (item.Question is not CodeQuestion && item.Question.Read(given).Response is { } response)
+        {
+            return item.Question.Describe(response).Plain;
+        }
+
+        return given;
+    }
 }

@@ -27,7 +27,11 @@ public sealed class CandidateFiles
         WrittenAnswers written,
         SiteHeartbeat heartbeat)
     {
-        (_contexts, _time, _authorizer, _attempts, _written) = (contexts, time, authorizer, attempts, written);
+        _contexts = contexts;
+        _time = time;
+        _authorizer = authorizer;
+        _attempts = attempts;
+        _written = written;
         _heartbeat = heartbeat;
     }
 
@@ -79,7 +83,12 @@ public sealed class CandidateFiles
         var row = await db.Candidates
             .SingleOrDefaultAsync(
                 candidateRow => candidateRow.KeyHash == hash && candidateRow.BrowserId == browser, cancel);
-        return row is null ? null : await LoadForCandidate(db, row, cancel);
+        if (row is null)
+        {
+            return null;
+        }
+
+        return await LoadForCandidate(db, row, cancel);
     }
 
     /// <summary>Lists a learner's own files for all assessments that they participated in, oldest first.</summary>
@@ -107,7 +116,12 @@ public sealed class CandidateFiles
         var until = view.JudgedUntil;
         var reader = new LiveInterviewReader(work, ungraded: [], unscored: []);
         var loaded = (await reader.Load(interviews, cancel)).FindAll(interview => interview.At <= until);
-        return view.NamesMembers ? loaded : loaded.ConvertAll(interview => interview with
+        if (view.NamesMembers)
+        {
+            return loaded;
+        }
+
+        return loaded.ConvertAll(interview => interview with
         {
             Items = [.. interview.Items.Select((item, place) => item with { Title = $"Question {place + 1}" })],
             Scorecards = [.. interview.Scorecards.Select(scorecard => scorecard with { By = null })],
@@ -205,7 +219,8 @@ public sealed class CandidateFiles
             .OrderBy(evidenceRow => evidenceRow.Id)
             .Select(evidenceRow => new Evidence(evidenceRow.At, evidenceRow.Kind, evidenceRow.Size))
             .ToListAsync(cancel);
-        var (view, ended) = (viewOf(attempt?.IsFinal == true), session?.EndedAt(work.Now));
+        var view = viewOf(attempt?.IsFinal == true);
+        var ended = session?.EndedAt(work.Now);
         var file = new CandidateFile(
             team.Name, assessment.Terms, row.Number, row.Name, row.Email, row.ExternalId, row.ExtraMinutes)
         {

@@ -21,7 +21,9 @@ public sealed class DemographicSurveys
     internal DemographicSurveys(
         ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TeamAuthorizer authorizer)
     {
-        (_transactions, _contexts, _authorizer) = (transactions, contexts, authorizer);
+        _transactions = transactions;
+        _contexts = contexts;
+        _authorizer = authorizer;
     }
 
     /// <summary>
@@ -113,10 +115,15 @@ public sealed class DemographicSurveys
         }, cancel);
 
     /// <summary>Counts a deleted candidate's decision, because survey answers are weighted by all decisions.</summary>
-    internal static Task CountDeleted(InterviewDb db, CandidateRow row) =>
-        row is { IsColleague: false, Decision: not Decision.Open }
-            ? IncrementCounter(db, row.AssessmentId, row.Decision == Decision.Advance, DeletedCounter)
-            : Task.CompletedTask;
+    internal static Task CountDeleted(InterviewDb db, CandidateRow row)
+    {
+        if (row is not { IsColleague: false, Decision: not Decision.Open })
+        {
+            return Task.CompletedTask;
+        }
+
+        return IncrementCounter(db, row.AssessmentId, row.Decision == Decision.Advance, DeletedCounter);
+    }
 
     private static bool IsShown(GroupTable table) => !table.Groups.IsEmpty;
 

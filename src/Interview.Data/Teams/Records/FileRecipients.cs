@@ -24,7 +24,8 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
     internal static async Task<FileRecipients> Load(
         TeamContext work, CandidateRow row, DateTimeOffset? endedAt, bool namesMembers, CancellationToken cancel)
     {
-        var (db, team) = (work.Db, work.Organization);
+        var db = work.Db;
+        var team = work.Organization;
         var members = await db.Members.Where(memberRow => memberRow.OrganizationId == team).ToListAsync(cancel);
         var acts = await LoadActs(work, row, namesMembers, cancel);
         var firstInterviewAt = await db.LiveInterviews.Where(live => live.CandidateId == row.Id)

@@ -11,11 +11,24 @@ namespace Interview.Data.Teams.Reports;
 internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, ImmutableArray<Correction> Corrections)
 {
     /// <summary>The answer after all corrections.</summary>
-    public ScoredAnswer Result => Corrections.IsEmpty ? Saved
-        : Corrections.LastOrDefault(correction => !correction.IsLeftOut)
-            is { Entry.Key: { } key, Text: ChoiceQuestion choice }
-            ? ScoreByKey(AfterTextCorrections, [.. key.Select(place => choice.Options[place].Text.Plain)])
-        : AfterTextCorrections;
+    public ScoredAnswer Result
+    {
+        get
+        {
+            if (Corrections.IsEmpty)
+            {
+                return Saved;
+            }
+
+            if (Corrections.LastOrDefault(correction => !correction.IsLeftOut)
+                is { Entry.Key: { } key, Text: ChoiceQuestion choice })
+            {
+                return ScoreByKey(AfterTextCorrections, [.. key.Select(place => choice.Options[place].Text.Plain)]);
+            }
+
+            return AfterTextCorrections;
+        }
+    }
 
     /// <summary>
     /// Whether the score is still affected by an earlier release misreading the answer or its options.
@@ -52,9 +65,15 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
 
     /// <summary>Matches on the text of the chosen option.</summary>
     private static ScoredAnswer ScoreByKey(
-        ScoredAnswer answer, HashSet<string> correct) => answer.Response is { } response
-        ? answer with { Score = correct.Contains(answer.Question.Describe(response).Plain) ? 1 : 0 }
-        : answer;
+        ScoredAnswer answer, HashSet<string> correct)
+    {
+        if (answer.Response is { } response)
+        {
+            return answer with { Score = correct.Contains(answer.Question.Describe(response).Plain) ? 1 : 0 };
+        }
+
+        return answer;
+    }
 
     /// <summary>Rescores an answer against corrected text. An answer that can't be mapped is left unchanged.</summary>
     private ScoredAnswer ApplyCorrection(ScoredAnswer before, Correction correction)

@@ -14,9 +14,14 @@ internal sealed record AnswersVersion(
     private static readonly TimeSpan LateWriteWindow = Submission.MaxSaveDelay + TimeSpan.FromMinutes(5);
 
     public static async Task<List<AnswersVersion>> List(
-        InterviewDb db, List<Guid> sessions, CancellationToken cancel) => sessions.Count == 0
-        ? []
-        : await db.Sessions.Where(session => EF.Parameter(sessions).Contains(session.Id))
+        InterviewDb db, List<Guid> sessions, CancellationToken cancel)
+    {
+        if (sessions.Count == 0)
+        {
+            return [];
+        }
+
+        return await db.Sessions.Where(session => EF.Parameter(sessions).Contains(session.Id))
             .Select(session => new AnswersVersion(
                 session.Id,
                 session.FinishedAt ?? session.Deadline,
@@ -25,6 +30,7 @@ internal sealed record AnswersVersion(
                 db.SessionItems.Where(row => row.SessionId == session.Id).Sum(row => (long)row.DraftNumber),
                 db.SessionItems.Count(row => row.SessionId == session.Id && row.DraftLateSeconds != null)))
             .ToListAsync(cancel);
+    }
 
     /// <summary>Determines whether an answer, a verdict, or late text that needs a grade can still arrive.</summary>
     public bool CanChange(GradedAttempt attempt, DateTimeOffset now) => attempt.Candidate is not null

@@ -56,9 +56,12 @@ public sealed class AssessmentReports
             }
 
             var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync(cancel);
-            return await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is [var attempt]
-                ? await BuildReport(work, await LoadScoreboard(work, assessment, cancel), attempt, cancel)
-                : null;
+            if (await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
+            {
+                return null;
+            }
+
+            return await BuildReport(work, await LoadScoreboard(work, assessment, cancel), attempt, cancel);
         }, cancel);
 
     /// <summary>Loads all attempts as the viewer is allowed to see them.</summary>
@@ -68,7 +71,9 @@ public sealed class AssessmentReports
     private static async Task<CandidateReport> BuildReport(
         TeamContext work, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)
     {
-        var (id, seen, isBlind) = (attempt.Candidate!.Id, board.RedactIfBlind(attempt), board.IsBlind(attempt));
+        var id = attempt.Candidate!.Id;
+        var seen = board.RedactIfBlind(attempt);
+        var isBlind = board.IsBlind(attempt);
         var reviews = await work.Db.Reviews
             .Where(review => review.CandidateId == id)
             .OrderBy(review => review.At)
@@ -102,8 +107,13 @@ public sealed class AssessmentReports
         };
     }
 
-    private async Task<Scoreboard?> LoadScoreboard(TeamContext work, Guid assessment, CancellationToken cancel) =>
-        await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
-            ? await LoadScoreboard(work, row, cancel)
-            : null;
+    private async Task<Scoreboard?> LoadScoreboard(TeamContext work, Guid assessment, CancellationToken cancel)
+    {
+        if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+        {
+            return null;
+        }
+
+        return await LoadScoreboard(work, row, cancel);
+    }
 }

@@ -19,7 +19,8 @@ public sealed class CandidateDecisions
 
     internal CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written)
     {
-        (_authorizer, _written) = (authorizer, written);
+        _authorizer = authorizer;
+        _written = written;
     }
 
     /// <summary>Records or reopens the decision for a candidate.</summary>

@@ -18,7 +18,8 @@ public sealed class CandidateMocks
 
     internal CandidateMocks(TeamAuthorizer authorizer, WrittenAnswers written)
     {
-        (_authorizer, _written) = (authorizer, written);
+        _authorizer = authorizer;
+        _written = written;
     }
 
     /// <summary>Sets up an interview, in which the member interviews and the candidate joins by link.</summary>
@@ -70,7 +71,8 @@ public sealed class CandidateMocks
         Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            var (db, own) = (work.Db, work.QueryCandidate(candidate));
+            var db = work.Db;
+            var own = work.QueryCandidate(candidate);
 
             // The update locks the row until the transaction ends, so an interview is attached only once.
             var locked = await db.MockSessions
@@ -131,7 +133,12 @@ public sealed class CandidateMocks
         _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, organization, TeamRight.Read, async work =>
         {
             var own = work.QueryCandidate(candidate);
-            return await own.AnyAsync(cancel) ? await LoadInterviews(work, own, cancel) : null;
+            if (!await own.AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            return await LoadInterviews(work, own, cancel);
         }, cancel);
 
     /// <summary>
@@ -149,7 +156,8 @@ public sealed class CandidateMocks
     internal async Task<IReadOnlyList<CandidateMock>> LoadInterviews(
         TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
-        var (db, user) = (work.Db, work.User);
+        var db = work.Db;
+        var user = work.User;
         var seen = await QueryVisible(work, candidates, cancel);
         var rows = await (
             from interview in seen

@@ -16,7 +16,8 @@ public sealed class CandidateReviews
 
     internal CandidateReviews(TeamAuthorizer authorizer, GradedAttempts attempts)
     {
-        (_authorizer, _attempts) = (authorizer, attempts);
+        _authorizer = authorizer;
+        _attempts = attempts;
     }
 
     /// <summary>

@@ -10,7 +10,9 @@ public sealed record Correction
 {
     internal Correction(int number, Question text, CorrectionEntry entry)
     {
-        (Number, Text, Entry) = (number, text, entry);
+        Number = number;
+        Text = text;
+        Entry = entry;
     }
 
     /// <summary>The one-based number of this correction for its question.</summary>
@@ -35,11 +37,16 @@ public sealed record Correction
     /// </summary>
     /// <param name="text">The version of the question used for grading.</param>
     /// <param name="corrections">Its corrections, the oldest first.</param>
-    internal static IReadOnlyList<int>? FindAnswerKey(Question text, IEnumerable<Correction> corrections) =>
-        text is SingleChoiceQuestion { Family: null } choice
-            ? corrections.LastOrDefault(correction => !correction.IsLeftOut)?.Entry.Key
-                ?? [.. choice.Options.Index().Where(option => option.Item.IsRight).Select(option => option.Index)]
-            : null;
+    internal static IReadOnlyList<int>? FindAnswerKey(Question text, IEnumerable<Correction> corrections)
+    {
+        if (text is not SingleChoiceQuestion { Family: null } choice)
+        {
+            return null;
+        }
+
+        return corrections.LastOrDefault(correction => !correction.IsLeftOut)?.Entry.Key
+            ?? [.. choice.Options.Index().Where(option => option.Item.IsRight).Select(option => option.Index)];
+    }
 
     /// <summary>Creates a correction that hasn't been applied yet.</summary>
     internal static Correction CreatePending(int number, Question text, IReadOnlyDictionary<int, int> same) =>

@@ -42,12 +42,15 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     private Correction? PlanKeyChange(IReadOnlySet<int> key)
     {
         var now = Correction.FindAnswerKey(GradingVersion, Corrections);
-        return now is not null
+        if (now is not null
             && key.Count > 0
             && key.All(place => place >= 0 && place < GradingVersion.OptionCount)
-            && !key.SetEquals(now)
-            ? Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key)
-            : null;
+            && !key.SetEquals(now))
+        {
+            return Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key);
+        }
+
+        return null;
     }
 
     private Correction? PlanTextChange(CorrectionRequest request, Question? today)
@@ -68,7 +71,8 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     private CorrectionPreview BuildPreview(ImmutableArray<Correction> corrections, Correction? added)
     {
         var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
-        var (before, after) = (Stored.Grade(drawsVariants: true), changed.Grade(drawsVariants: true));
+        var before = Stored.Grade(drawsVariants: true);
+        var after = changed.Grade(drawsVariants: true);
         var was = new CohortScores(Stored, before, Estimates);
         var will = new CohortScores(changed, after, Estimates);
         var all = before.Zip(after)
@@ -103,7 +107,9 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
 
     private ScoreChange ComputeScoreChange(GradedAttempt before, GradedAttempt after)
     {
-        var (candidate, old, changed) = (before.Candidate!, FindAnswer(before), FindAnswer(after));
+        var candidate = before.Candidate!;
+        var old = FindAnswer(before);
+        var changed = FindAnswer(after);
         var saved = old?.Scoring.Saved is { Response: not null, Question: not (OpenQuestion or CodeQuestion) } given
             ? given
             : null;

@@ -86,12 +86,14 @@ public sealed record ItemReport(
     /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
     private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
     {
-        var (points, highest) = (0.0, 0.0);
+        var points = 0.0;
+        var highest = 0.0;
         foreach (var other in attempt.Items)
         {
             if (other.Place != item.Place && other.Score is { } score)
             {
-                (points, highest) = (points + (score * other.Points), highest + other.Points);
+                points = points + (score * other.Points);
+                highest = highest + other.Points;
             }
         }
 
@@ -117,11 +119,16 @@ public sealed record ItemReport(
     /// <summary>
     /// Identifies options by text, because an answer that a correction couldn't migrate has different indexes.
     /// </summary>
-    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item) =>
-        item is { Question: ChoiceQuestion choice, Response: { } response }
-            ? response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
-                .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text)
-            : [];
+    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
+    {
+        if (item is not { Question: ChoiceQuestion choice, Response: { } response })
+        {
+            return [];
+        }
+
+        return response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
+            .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text);
+    }
 }
 
 /// <summary>The fraction of candidates who chose an answer option.</summary>

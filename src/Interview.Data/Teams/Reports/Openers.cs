@@ -20,7 +20,9 @@ public sealed class Openers
 
     internal Openers(TeamAuthorizer authorizer, GradedAttempts attempts, IDbContextFactory<InterviewDb> contexts)
     {
-        (_authorizer, _attempts, _contexts) = (authorizer, attempts, contexts);
+        _authorizer = authorizer;
+        _attempts = attempts;
+        _contexts = contexts;
     }
 
     /// <summary>Returns an interview's team and candidate, or null unless the user is its interviewer.</summary>

@@ -24,7 +24,11 @@ public sealed class ReportLinks
         AssessmentReports reports,
         CandidateMocks interviews)
     {
-        (_contexts, _time, _authorizer, _reports, _interviews) = (contexts, time, authorizer, reports, interviews);
+        _contexts = contexts;
+        _time = time;
+        _authorizer = authorizer;
+        _reports = reports;
+        _interviews = interviews;
     }
 
     /// <summary>Creates a link that shares an assessment's results.</summary>
@@ -86,7 +90,8 @@ public sealed class ReportLinks
     /// </param>
     public async Task<SharedReport?> Open(string key, Guid? reader, CancellationToken cancel = default)
     {
-        var (hash, now) = (LinkKey.Hash(key), _time.GetNow());
+        var hash = LinkKey.Hash(key);
+        var now = _time.GetNow();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var link = await db.ReportLinks.SingleOrDefaultAsync(row => row.KeyHash == hash && row.ExpiresAt > now, cancel);
         if (link is null)

@@ -28,8 +28,10 @@ internal sealed class ResponseMapper
     /// <param name="same">The reworded parts that the team confirmed as equivalent, from old to new position.</param>
     public ResponseMapper(Question asked, Question corrected, IReadOnlyDictionary<int, int> same)
     {
-        (_asked, _corrected) = (asked, corrected);
-        (_before, _after) = (QuestionPart.Extract(asked), QuestionPart.Extract(corrected));
+        _asked = asked;
+        _corrected = corrected;
+        _before = QuestionPart.Extract(asked);
+        _after = QuestionPart.Extract(corrected);
         MatchParts((old, now) => now.Text == old.Text);
         Reworded =
         [
@@ -86,10 +88,20 @@ internal sealed class ResponseMapper
     /// <summary>
     /// Maps a part's index to its new value. A removed part maps to a value that no question accepts.
     /// </summary>
-    private string MapIndex(string place) => place.Length == 0 ? ""
-        : _places.TryGetValue(int.Parse(place, CultureInfo.InvariantCulture), out var now)
-            ? now.ToString(CultureInfo.InvariantCulture)
-            : "?";
+    private string MapIndex(string place)
+    {
+        if (place.Length == 0)
+        {
+            return "";
+        }
+
+        if (_places.TryGetValue(int.Parse(place, CultureInfo.InvariantCulture), out var now))
+        {
+            return now.ToString(CultureInfo.InvariantCulture);
+        }
+
+        return "?";
+    }
 
     /// <summary>
     /// Puts the entries for steps, gaps, or rows in their new order. Null if one was added or removed.

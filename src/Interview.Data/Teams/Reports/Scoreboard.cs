@@ -86,7 +86,8 @@ internal sealed class Scoreboard
 
     private RankedCandidate Summarize(GradedAttempt attempt)
     {
-        var (seen, isBlind) = (RedactIfBlind(attempt), IsBlind(attempt));
+        var seen = RedactIfBlind(attempt);
+        var isBlind = IsBlind(attempt);
         var answers = attempt.Items.Count(item => item.Response is not null);
         var ranked = Reports.AttemptScores.Summarize(seen, isNamed: !isBlind || _reader.Role.Allows(TeamRight.Curate));
         var total = ranked.Points + Cohort.CohortScores.ComputeAdjustment(seen);

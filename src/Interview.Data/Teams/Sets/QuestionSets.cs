@@ -22,7 +22,9 @@ public sealed class QuestionSets
     internal QuestionSets(
         TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reserved)
     {
-        (_authorizer, _items, _bank) = (authorizer, items, bank);
+        _authorizer = authorizer;
+        _items = items;
+        _bank = bank;
         _reserved = reserved;
     }
 
@@ -214,7 +216,8 @@ public sealed class QuestionSets
     /// <summary>Saves a validated title and a new draft.</summary>
     internal static async Task<TeamOutcome> Update(TeamContext work, Guid set, string title, SetDefinition draft)
     {
-        var (name, json) = (title.Trim(), JsonSerializer.Serialize(draft));
+        var name = title.Trim();
+        var json = JsonSerializer.Serialize(draft);
         var updated = await QuerySet(work, set).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Title, name)
             .SetProperty(row => row.Draft, json)

@@ -8,7 +8,8 @@ public abstract record SetChange
     /// <summary>Lists the changes between two versions: sections, questions, order, and exclusion groups.</summary>
     public static ImmutableArray<SetChange> Between(FrozenSet before, FrozenSet after)
     {
-        var (old, now) = (before.Definition, after.Definition);
+        var old = before.Definition;
+        var now = after.Definition;
         var sections =
             MatchPairs([.. old.Sections], [.. now.Sections], IsSame, (a, b) => a.Parts.Intersect(b.Parts).Any());
 

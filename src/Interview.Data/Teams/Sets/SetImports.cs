@@ -13,7 +13,8 @@ public sealed class SetImports
 
     internal SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs)
     {
-        (_authorizer, _proofs) = (authorizer, proofs);
+        _authorizer = authorizer;
+        _proofs = proofs;
     }
 
     /// <summary>Saves a set's draft and its questions atomically.</summary>

@@ -8,7 +8,9 @@ public sealed class SetMerge
 {
     private SetMerge(SetDraft basis, SetDraft mine, SetDraft theirs)
     {
-        var (before, own, other) = (basis.Definition, mine.Definition, theirs.Definition);
+        var before = basis.Definition;
+        var own = mine.Definition;
+        var other = theirs.Definition;
         Draft = new SetDraft(
             MergeValue(basis.Title, mine.Title, theirs.Title),
             new SetDefinition(
@@ -35,7 +37,8 @@ public sealed class SetMerge
     /// <summary>Sections have no IDs, so they're matched by unchanged content, or else by position.</summary>
     private static int FindSectionIndex(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> now)
     {
-        var (section, list) = (basis[place], now.ToList());
+        var section = basis[place];
+        var list = now.ToList();
         int[] places =
         [
             place < now.Length && now[place].Title == section.Title ? place : -1,

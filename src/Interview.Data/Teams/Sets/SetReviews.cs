@@ -13,7 +13,8 @@ public sealed class SetReviews
 
     internal SetReviews(TeamAuthorizer authorizer, QuestionSets sets)
     {
-        (_authorizer, _sets) = (authorizer, sets);
+        _authorizer = authorizer;
+        _sets = sets;
     }
 
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>

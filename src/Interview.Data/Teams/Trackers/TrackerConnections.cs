@@ -21,7 +21,8 @@ public sealed class TrackerConnections
     internal TrackerConnections(
         TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts, IDataProtectionProvider protection)
     {
-        (_authorizer, _contexts) = (authorizer, contexts);
+        _authorizer = authorizer;
+        _contexts = contexts;
         _protector = protection.CreateProtector("applicant tracking systems");
     }
 
@@ -81,16 +82,19 @@ public sealed class TrackerConnections
         var connection = await db.Webhooks.SingleOrDefaultAsync(
             row => db.Deliveries.Any(deliveryRow => deliveryRow.Id == delivery.Id && deliveryRow.WebhookId == row.Id),
             cancel);
-        return candidate is not null
+        if (candidate is not null
             && connection is { Tracker: { } tracker }
-            && Unprotect(connection.Secret) is { } secret
-            ? new TrackerCall(
+            && Unprotect(connection.Secret) is { } secret)
+        {
+            return new TrackerCall(
                 tracker,
                 new ApiCaller(connection.Id, connection.OrganizationId, Scopes),
                 candidate.Id,
                 candidate.TrackerAddress,
-                secret)
-            : null;
+                secret);
+        }
+
+        return null;
     }
 
     private string? Unprotect(string encrypted)

@@ -30,7 +30,9 @@ public sealed class DeliveryQueue
 
     internal DeliveryQueue(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
     {
-        (_transactions, _contexts, _time) = (transactions, contexts, time);
+        _transactions = transactions;
+        _contexts = contexts;
+        _time = time;
     }
 
     /// <summary>Leases the deliveries that are due, so that no other sender gets them.</summary>

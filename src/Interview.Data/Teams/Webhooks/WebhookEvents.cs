@@ -48,7 +48,12 @@ internal static class WebhookEvents
         {
             Decision = type == CandidateDecided ? $"{candidate.Decision}".ToLowerInvariant() : null,
         };
-        return candidate.IsColleague ? Task.CompletedTask : Publish(db, webhooks, type, data, now);
+        if (candidate.IsColleague)
+        {
+            return Task.CompletedTask;
+        }
+
+        return Publish(db, webhooks, type, data, now);
     }
 
     /// <summary>Publishes the new statuses of an assessment's invitations.</summary>
@@ -85,7 +90,8 @@ internal static class WebhookEvents
     {
         if (candidate.ExternalId is not null)
         {
-            var (id, webhooks) = ($"{candidate.Id}", QueryReceivers(db, candidate.AssessmentId).Select(row => row.Id));
+            var id = $"{candidate.Id}";
+            var webhooks = QueryReceivers(db, candidate.AssessmentId).Select(row => row.Id);
             await db.Deliveries
                 .Where(row => webhooks.Contains(row.WebhookId) && row.Body.Contains(id)).ExecuteDeleteAsync();
         }

@@ -22,9 +22,12 @@ internal static class Arithmetic
 
         if (!left.IsInt || !right.IsInt || op == Operator.Divide || (op == Operator.Power && m.ToInteger(right) < 0))
         {
-            return op <= Operator.Power
-                ? m.Pool.Float(m.CalculateFloat(op, m.ToDouble(left), m.ToDouble(right)))
-                : throw m.Unsupported(op, left, right);
+            if (op <= Operator.Power)
+            {
+                return m.Pool.Float(m.CalculateFloat(op, m.ToDouble(left), m.ToDouble(right)));
+            }
+
+            throw m.Unsupported(op, left, right);
         }
 
         var result = m.CalculateInt(op, m.ToInteger(left), m.ToInteger(right));
@@ -57,9 +60,17 @@ internal static class Arithmetic
         }
 
         var real = m.ToDouble(number);
-        return !digits.IsGiven ? m.FloatToInt(Math.Round(real, MidpointRounding.ToEven))
-            : !double.IsFinite(real) ? number
-            : m.Pool.Float(Math.CopySign(double.Parse($"{Scale(real, places)}E{-places}", null), real));
+        if (!digits.IsGiven)
+        {
+            return m.FloatToInt(Math.Round(real, MidpointRounding.ToEven));
+        }
+
+        if (!double.IsFinite(real))
+        {
+            return number;
+        }
+
+        return m.Pool.Float(Math.CopySign(double.Parse($"{Scale(real, places)}E{-places}", null), real));
     }
 
     private static BigInteger DivideRounded(BigInteger numerator, BigInteger denominator)

@@ -54,10 +54,22 @@ internal static class Comparisons
             return string.CompareOrdinal(m.ToText(left), m.ToText(right));
         }
 
-        return !left.IsNumber || !right.IsNumber ? null
-            : left.IsInt && right.IsInt ? m.ToInteger(left).CompareTo(m.ToInteger(right))
-            : double.IsNaN(m.ToDouble(left)) || double.IsNaN(m.ToDouble(right)) ? null
-            : m.ToDouble(left).CompareTo(m.ToDouble(right));
+        if (!left.IsNumber || !right.IsNumber)
+        {
+            return null;
+        }
+
+        if (left.IsInt && right.IsInt)
+        {
+            return m.ToInteger(left).CompareTo(m.ToInteger(right));
+        }
+
+        if (double.IsNaN(m.ToDouble(left)) || double.IsNaN(m.ToDouble(right)))
+        {
+            return null;
+        }
+
+        return m.ToDouble(left).CompareTo(m.ToDouble(right));
     }
 
     /// <summary>Evaluates <c>&lt;</c>, <c>&lt;=</c>, <c>&gt;</c>, or <c>&gt;=</c>.</summary>
@@ -70,7 +82,8 @@ internal static class Comparisons
         }
 
         using var nested = m.Nest();
-        var (mirrored, kind) = (Operator.Less + ((op - Operator.Less) ^ 2), m.Heap.GetKind(left));
+        var mirrored = Operator.Less + ((op - Operator.Less) ^ 2);
+        var kind = m.Heap.GetKind(left);
         if (m.CallOverload(
             left, Operators.GetMethodName(op), right, Operators.GetMethodName(mirrored)) is { IsSet: true } answer)
         {
@@ -86,9 +99,12 @@ internal static class Comparisons
                 : Holds(op, lengths);
         }
 
-        return m.IsSetLike(left) && m.IsSetLike(right)
-            ? Holds(op, lengths) && (op < Operator.Greater ? m.IsSubset(left, right) : m.IsSubset(right, left))
-            : !(left.IsNumber && right.IsNumber) && m.IsTrue(m.OperateUnwrapped(op, left, right));
+        if (m.IsSetLike(left) && m.IsSetLike(right))
+        {
+            return Holds(op, lengths) && (op < Operator.Greater ? m.IsSubset(left, right) : m.IsSubset(right, left));
+        }
+
+        return !(left.IsNumber && right.IsNumber) && m.IsTrue(m.OperateUnwrapped(op, left, right));
     }
 
     public static bool Contains(this Machine m, Value container, Value item)
@@ -127,7 +143,8 @@ internal static class Comparisons
                 return places;
             }
 
-            var (first, second) = (Sort(places[..(places.Length / 2)]), Sort(places[(places.Length / 2)..]));
+            var first = Sort(places[..(places.Length / 2)]);
+            var second = Sort(places[(places.Length / 2)..]);
             for (int i = 0, j = 0; i + j < places.Length;)
             {
                 var takesSecond = i == first.Length || (j < second.Length && (isReversed

@@ -10,7 +10,8 @@ internal static class Constructors
 {
     public static void Define(Machine machine)
     {
-        var (types, builtins) = (machine.Types, new Natives(machine, machine.Modules.Builtins));
+        var types = machine.Types;
+        var builtins = new Natives(machine, machine.Modules.Builtins);
         builtins
             .Add("int(x=, /, base=)", ConstructInt, hook: "__int__")
             .Add("float(x=)", ConstructFloat, hook: "__float__")
@@ -53,7 +54,8 @@ internal static class Constructors
                 : m.Pool.Int(m.ToInteger(a[0].Or(false)));
         }
 
-        var (text, radix) = (Bare(m, a[0]), a[1].IsSet ? m.ToIndex(a[1]) : 10);
+        var text = Bare(m, a[0]);
+        var radix = a[1].IsSet ? m.ToIndex(a[1]) : 10;
         if ((radix, text.TrimStart('-')) is (0, _) or (2, ['0', 'b', ..]) or (8 or 16, ['0', 'o' or 'x', ..]))
         {
             throw new UnsupportedException("The judge's `int` needs a base, and digits without a prefix.");
@@ -62,10 +64,13 @@ internal static class Constructors
         var digits = text[(text is ['-' or '+', ..] ? 1 : 0)..]
             .Select(digit => "0123456789abcdefghijklmnopqrstuvwxyz".IndexOf(digit, StringComparison.Ordinal)).ToList();
         m.Budget.Spend(20L * Pool.RequireBits(3 * digits.Count));
-        return digits.Count > 0 && digits.TrueForAll(digit => digit >= 0 && digit < radix) && radix <= 36
-            ? m.Pool.Int((text[0] == '-' ? -1 : 1)
-                * digits.Aggregate(BigInteger.Zero, (n, digit) => (n * radix) + digit))
-            : throw m.ValueError($"invalid literal for int() with base {radix}: {m.Describe(a[0])}");
+        if (digits.Count > 0 && digits.TrueForAll(digit => digit >= 0 && digit < radix) && radix <= 36)
+        {
+            return m.Pool.Int((text[0] == '-' ? -1 : 1)
+                * digits.Aggregate(BigInteger.Zero, (n, digit) => (n * radix) + digit));
+        }
+
+        throw m.ValueError($"invalid literal for int() with base {radix}: {m.Describe(a[0])}");
     }
 
     private static Value ConstructFloat(Machine m, Value[] a) => m.Pool.Float(a[0].Tag != Tag.Text
@@ -87,8 +92,11 @@ internal static class Constructors
     private static Value ConstructRange(Machine m, Value[] a)
     {
         Value[] given = a[1].IsSet ? [a[0], a[1], a[2].Or(true)] : [false, a[0], true];
-        return m.ToIndex(given[2]) != 0
-            ? m.Heap.New(Kind.Range, Array.ConvertAll(given, bound => m.Pool.Int(m.ToIndex(bound))))
-            : throw m.ValueError("range() arg 3 must not be zero");
+        if (m.ToIndex(given[2]) == 0)
+        {
+            throw m.ValueError("range() arg 3 must not be zero");
+        }
+
+        return m.Heap.New(Kind.Range, Array.ConvertAll(given, bound => m.Pool.Int(m.ToIndex(bound))));
     }
 }

@@ -50,7 +50,11 @@ internal static partial class Formatting
         var (sign, text) = value.IsNumber
             ? m.FormatNumber(value, Part("type"), precision)
             : ("", Part("type") is "" or "s" ? m.ToText(value) : throw m.BadCode(Part("type"), value));
-        sign = sign.Length == 0 && value.IsNumber ? Part("sign").Trim('-') : sign;
+        if (sign.Length == 0 && value.IsNumber)
+        {
+            sign = Part("sign").Trim('-');
+        }
+
         text = value.IsNumber
             ? GroupDigits(text, Part("group"))
             : text[..Math.Min(text.Length, precision ?? text.Length)];
@@ -74,8 +78,13 @@ internal static partial class Formatting
             var field = match.Groups["field"].Value;
             if (match.Value is "{{" or "}}" || field.AsSpan().ContainsAny('.', '['))
             {
-                return field.Length == 0 ? match.Value[..1] : throw new UnsupportedException(
-                    "The judge's `format` can't look up attributes or items. Use an f-string.");
+                if (field.Length != 0)
+                {
+                    throw new UnsupportedException(
+                        "The judge's `format` can't look up attributes or items. Use an f-string.");
+                }
+
+                return match.Value[..1];
             }
 
             var index = field.Length == 0 ? next++ : int.TryParse(field, NumberStyles.None, null, out var n) ? n : -1;
@@ -92,7 +101,8 @@ internal static partial class Formatting
         var left = new Queue<Value>(m.Heap.GetKind(arguments) == Kind.Tuple ? m.Materialize(arguments) : [arguments]);
         var text = m.ReplaceMatches(Percent, template, match =>
         {
-            var (key, flags) = (match.Groups["key"].Value, match.Groups["flags"].Value);
+            var key = match.Groups["key"].Value;
+            var flags = match.Groups["flags"].Value;
             var type = match.Groups["type"].Value;
             if (type == "%")
             {
@@ -111,9 +121,12 @@ internal static partial class Formatting
             var code = type == "r" ? "s" : type == "i" ? "d" : type;
             return m.Format(value, layout + match.Groups["size"].Value + code);
         });
-        return left.Count == 0 || m.Heap.GetKind(arguments) is Kind.Dict or Kind.List
-            ? text
-            : throw m.TypeError("not all arguments converted during string formatting");
+        if (left.Count == 0 || m.Heap.GetKind(arguments) is Kind.Dict or Kind.List)
+        {
+            return text;
+        }
+
+        throw m.TypeError("not all arguments converted during string formatting");
     }
 
     private static string ReplaceMatches(this Machine m, Regex pattern, string template, Func<Match, string> replace)
@@ -129,11 +142,25 @@ internal static partial class Formatting
         });
     }
 
-    private static Value Required(this Machine m, Value dict, string key) =>
-        m.Get(dict, m.Pool.Text(key)) is { IsSet: true } value ? value : throw m.KeyError(m.Pool.Text(key));
+    private static Value Required(this Machine m, Value dict, string key)
+    {
+        if (m.Get(dict, m.Pool.Text(key)) is not { IsSet: true } value)
+        {
+            throw m.KeyError(m.Pool.Text(key));
+        }
 
-    private static Value ApplyConversion(this Machine m, Value value, string conversion) =>
-        conversion is "r" or "s" ? m.Pool.Text(conversion == "r" ? m.Repr(value) : m.Str(value)) : value;
+        return value;
+    }
+
+    private static Value ApplyConversion(this Machine m, Value value, string conversion)
+    {
+        if (conversion is "r" or "s")
+        {
+            return m.Pool.Text(conversion == "r" ? m.Repr(value) : m.Str(value));
+        }
+
+        return value;
+    }
 
     private static PythonException BadCode(this Machine m, string type, Value value) =>
         m.ValueError($"Unknown format code '{type}' for object of type '{m.GetClass(value).Name}'");
@@ -142,7 +169,8 @@ internal static partial class Formatting
     {
         if (value.IsInt && type is "" or "d" or "b" or "o" or "x" or "X")
         {
-            var (whole, radix) = (m.ToInteger(value), type switch { "b" => 2, "o" => 8, "x" or "X" => 16, _ => 10 });
+            var whole = m.ToInteger(value);
+            var radix = type switch { "b" => 2, "o" => 8, "x" or "X" => 16, _ => 10 };
             var digits = "";
             for (var rest = BigInteger.Abs(whole); rest > 0 || digits.Length == 0; rest /= radix)
             {

@@ -10,7 +10,11 @@ internal static class FunctionAttributes
     /// <summary>An attribute of a function or a bound method; unset for any other value.</summary>
     public static Value GetFunctionAttribute(this Machine m, Value function, Value name)
     {
-        function = m.Heap.GetKind(function) == Kind.Method ? m.Heap[function, 0] : function;
+        if (m.Heap.GetKind(function) == Kind.Method)
+        {
+            function = m.Heap[function, 0];
+        }
+
         return m.FindFunctionCode(function) is not null && m.FindTable() is { IsSet: true } table
             ? m.Get(table, m.NewTuple(function, name))
             : Value.Unset;

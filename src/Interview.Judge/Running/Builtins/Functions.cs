@@ -64,9 +64,15 @@ internal static class Functions
         var result => m.Pool.Float(result),
     };
 
-    private static Value Reversed(Machine m, Value[] a) => m.Heap.GetKind(a[0]) is Kind.Set or Kind.Iterator
-        ? throw m.TypeError($"'{m.GetClass(a[0]).Name}' object is not reversible")
-        : m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Materialize(a[0]))]));
+    private static Value Reversed(Machine m, Value[] a)
+    {
+        if (m.Heap.GetKind(a[0]) is Kind.Set or Kind.Iterator)
+        {
+            throw m.TypeError($"'{m.GetClass(a[0]).Name}' object is not reversible");
+        }
+
+        return m.NewIterator(m.NewTuple([.. Enumerable.Reverse(m.Materialize(a[0]))]));
+    }
 
     private static Value Print(Machine m, Value[] a)
     {
@@ -86,16 +92,20 @@ internal static class Functions
     private static Value FindExtreme(Machine m, Value[] a, Operator beats)
     {
         var items = m.GetLength(a[1]) == 0 ? m.Materialize(a[0]) : [a[0], .. m.GetItems(a[1])];
-        var (best, bestKey) = (Value.Unset, Value.Unset);
+        var best = Value.Unset;
+        var bestKey = Value.Unset;
         foreach (var item in items)
         {
             var key = a[2].IsGiven ? m.CallQuietly(a[2], item) : item;
             (best, bestKey) = !best.IsSet || m.Compare(beats, key, bestKey) ? (item, key) : (best, bestKey);
         }
 
-        return best.Or(a[3]) is { IsSet: true } found
-            ? found
-            : throw m.ValueError($"{(beats == Operator.Less ? "min" : "max")}() arg is an empty sequence");
+        if (best.Or(a[3]) is not { IsSet: true } found)
+        {
+            throw m.ValueError($"{(beats == Operator.Less ? "min" : "max")}() arg is an empty sequence");
+        }
+
+        return found;
     }
 
     /// <summary>Returns an object's ID. IDs are assigned in the order in which they're first requested.</summary>
@@ -129,14 +139,33 @@ internal static class Functions
             return m.Materialize(value).Aggregate(0L, (all, item) => all ^ Hash(m, item));
         }
 
-        return value.IsInt ? m.ToIndex(value)
-            : value.Tag == Tag.Float ? (long)m.ToDouble(value)
-            : value.Tag == Tag.Text ? (long)(Fingerprint.Of(m.ToText(value) + GetHashSalt(m)) >> 40)
-            : m.FindHook(value, "__hash__") is { IsSet: true } hook ? m.ToIndex(m.CallQuietly(hook, value))
-            : m.HasLength(value)
-                ? (long)(m.Materialize(value)
-                    .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40)
-            : GetIdentity(m, value);
+        if (value.IsInt)
+        {
+            return m.ToIndex(value);
+        }
+
+        if (value.Tag == Tag.Float)
+        {
+            return (long)m.ToDouble(value);
+        }
+
+        if (value.Tag == Tag.Text)
+        {
+            return (long)(Fingerprint.Of(m.ToText(value) + GetHashSalt(m)) >> 40);
+        }
+
+        if (m.FindHook(value, "__hash__") is { IsSet: true } hook)
+        {
+            return m.ToIndex(m.CallQuietly(hook, value));
+        }
+
+        if (m.HasLength(value))
+        {
+            return (long)(m.Materialize(value)
+                .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40);
+        }
+
+        return GetIdentity(m, value);
     }
 
     /// <summary>As in CPython, a string's hash differs between processes.</summary>
@@ -151,8 +180,11 @@ internal static class Functions
 
         m.Disable(Reductions.Symmetry);
         var process = m.GetMember(m.Modules["interview"], m.Pool.Text("Process"));
-        return m.IsSubclass(m.GetClass(m.Heap[oldest, Thread.Object]), process)
-            ? m.Str(m.Heap[oldest, Thread.Number])
-            : throw new UnsupportedException("A thread that outlives its process can't hash a string. Use `hashlib`.");
+        if (!m.IsSubclass(m.GetClass(m.Heap[oldest, Thread.Object]), process))
+        {
+            throw new UnsupportedException("A thread that outlives its process can't hash a string. Use `hashlib`.");
+        }
+
+        return m.Str(m.Heap[oldest, Thread.Number]);
     }
 }

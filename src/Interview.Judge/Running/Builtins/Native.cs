@@ -21,7 +21,11 @@ internal sealed class Native : Definition
         : base(header[..header.IndexOf('(', StringComparison.Ordinal)], Author.Library)
     {
         var written = header[(Name.Length + 1)..^1].Split(", ", StringSplitOptions.RemoveEmptyEntries);
-        written = owner is null ? written : ["self", .. written];
+        if (owner is not null)
+        {
+            written = ["self", .. written];
+        }
+
         Body = body;
         Owner = owner;
         _parameters = Array.FindAll(written, each => each is not ("/" or "*"));
@@ -67,9 +71,12 @@ internal sealed class Native : Definition
             }
         }
 
-        return Owner is null || machine.GetClass(slots[0]).Is(Owner)
-            ? slots
-            : throw machine.TypeError($"{Name}() needs a '{Owner.Name}' object");
+        if (Owner is null || machine.GetClass(slots[0]).Is(Owner))
+        {
+            return slots;
+        }
+
+        throw machine.TypeError($"{Name}() needs a '{Owner.Name}' object");
     }
 }
 

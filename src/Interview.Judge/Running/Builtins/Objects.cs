@@ -170,10 +170,15 @@ internal static class Objects
     public static Value IncrementCounter(this Machine m, int counter) =>
         m[counter] = Value.Small(m[counter].Payload + 1);
 
-    public static string ToText(this Machine m, Value value) =>
-        (value.Tag == Tag.Text ? value : m.Unwrap(value)) is { Tag: Tag.Text } text
-            ? (string)m.Pool[text]
-            : throw m.TypeError($"must be str, not {m.GetClass(value).Name}");
+    public static string ToText(this Machine m, Value value)
+    {
+        if ((value.Tag == Tag.Text ? value : m.Unwrap(value)) is not { Tag: Tag.Text } text)
+        {
+            throw m.TypeError($"must be str, not {m.GetClass(value).Name}");
+        }
+
+        return (string)m.Pool[text];
+    }
 
     public static BigInteger ToInteger(this Machine m, Value value) => value.Tag switch
     {

@@ -44,9 +44,12 @@ internal static class Operators
     public static Value OperateUnwrapped(this Machine m, Operator op, Value left, Value right)
     {
         using var nested = m.Nest();
-        return m.Unwrap(left) != left || m.Unwrap(right) != right
-            ? m.Operate(op, m.Unwrap(left), m.Unwrap(right))
-            : throw m.Unsupported(op, left, right);
+        if (m.Unwrap(left) != left || m.Unwrap(right) != right)
+        {
+            return m.Operate(op, m.Unwrap(left), m.Unwrap(right));
+        }
+
+        throw m.Unsupported(op, left, right);
     }
 
     /// <summary>The items of a union, an intersection, or a difference of a set and any iterable.</summary>
@@ -73,7 +76,8 @@ internal static class Operators
 
     private static Value Combine(this Machine m, Operator op, Value left, Value right, bool inPlace)
     {
-        var (kind, method) = (m.Heap.GetKind(left), GetMethodName(op));
+        var kind = m.Heap.GetKind(left);
+        var method = GetMethodName(op);
         if (m.HasAttributes(left) || m.HasAttributes(right))
         {
             var answer = inPlace ? m.Ask(left, "__i" + method[2..], right) : Value.Unset;

@@ -9,10 +9,25 @@ internal static class Printing
 {
     private static readonly string[] Views = ["keys", "values", "items"];
 
-    public static string Str(this Machine m, Value value) => value.Tag == Tag.Text ? m.ToText(value)
-        : m.FindHook(value, "__str__") is { IsSet: true } hook ? m.ToText(m.CallQuietly(hook, value))
-        : m.GetClass(value).IsError ? m.GetMessage(value, Repr)
-        : m.Repr(value);
+    public static string Str(this Machine m, Value value)
+    {
+        if (value.Tag == Tag.Text)
+        {
+            return m.ToText(value);
+        }
+
+        if (m.FindHook(value, "__str__") is { IsSet: true } hook)
+        {
+            return m.ToText(m.CallQuietly(hook, value));
+        }
+
+        if (m.GetClass(value).IsError)
+        {
+            return m.GetMessage(value, Repr);
+        }
+
+        return m.Repr(value);
+    }
 
     public static string Repr(this Machine m, Value value) => m.Repr(value, []);
 
@@ -26,7 +41,12 @@ internal static class Printing
     {
         if (!double.IsFinite(number))
         {
-            return double.IsNaN(number) ? "nan" : number > 0 ? "inf" : "-inf";
+            if (double.IsNaN(number))
+            {
+                return "nan";
+            }
+
+            return number > 0 ? "inf" : "-inf";
         }
 
         // .NET finds the same shortest digits as Python, and only places the point differently.
@@ -82,10 +102,13 @@ internal static class Printing
             .Select(each => (Name: m.ToText(each[0]), Value: each[1])).ToList();
         var owner = m.GetClass(value);
         var isLibrary = Array.Exists(owner.Order, each => each is { Author: Author.Library, Body: not null });
-        return isLibrary && attributes.Find(each => each.Name is "name" or "hex").Value is { Tag: Tag.Text } name
-            ? m.ToText(name)
-            : $"{owner.Name}({string.Join(", ", attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
-                .Select(each => $"{each.Name}={m.Describe(each.Value)}"))})";
+        if (isLibrary && attributes.Find(each => each.Name is "name" or "hex").Value is { Tag: Tag.Text } name)
+        {
+            return m.ToText(name);
+        }
+
+        return $"{owner.Name}({string.Join(", ", attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
+            .Select(each => $"{each.Name}={m.Describe(each.Value)}"))})";
     }
 
     private static string FormatValue(this Machine m, Value value, Func<Value, string> write, int maxItems)

@@ -79,7 +79,8 @@ internal static class SequenceMethods
 
     private static void Rotate(Machine m, Value[] a)
     {
-        var (items, length) = (m.Materialize(a[0]), Math.Max(m.GetLength(a[0]), 1));
+        var items = m.Materialize(a[0]);
+        var length = Math.Max(m.GetLength(a[0]), 1);
         var by = (int)(((m.ToIndex(a[1].Or(true)) % length) + length) % length);
         Replace(m, a[0], [.. items[^by..], .. items[..^by]]);
     }
@@ -100,8 +101,13 @@ internal static class SequenceMethods
     private static int ClampIndex(Machine m, Value of, Value index) =>
         (int)Math.Clamp(m.ToIndex(index) + (m.ToIndex(index) < 0 ? m.GetLength(of) : 0), 0, m.GetLength(of));
 
-    private static int Place(Machine m, Value of, Value item, int start) =>
-        Array.FindIndex(m.Materialize(of), start, each => m.AreSame(each, item)) is >= 0 and var at
-            ? at
-            : throw m.ValueError($"{m.Describe(item)} is not in {m.GetClass(of).Name}");
+    private static int Place(Machine m, Value of, Value item, int start)
+    {
+        if (Array.FindIndex(m.Materialize(of), start, each => m.AreSame(each, item)) is >= 0 and var at)
+        {
+            return at;
+        }
+
+        throw m.ValueError($"{m.Describe(item)} is not in {m.GetClass(of).Name}");
+    }
 }

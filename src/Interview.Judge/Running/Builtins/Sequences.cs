@@ -86,7 +86,8 @@ internal static class Sequences
             return m.Materialize(m.CallQuietly(m.Modules.GetIntrinsic(m.Pool.Text("_collect")), of));
         }
 
-        var (iterator, items) = (kind == Kind.Iterator ? of : m.NewIterator(of), new List<Value>());
+        var iterator = kind == Kind.Iterator ? of : m.NewIterator(of);
+        var items = new List<Value>();
         while (m.Advance(iterator, out var item))
         {
             m.Budget.Spend(3);
@@ -107,7 +108,9 @@ internal static class Sequences
     public static bool Advance(this Machine m, Value iterator, out Value item)
     {
         var fields = m.Heap.GetFields(iterator);
-        var (of, at, length) = (fields[0], fields[1].Payload, m.GetLength(fields[0]));
+        var of = fields[0];
+        var at = fields[1].Payload;
+        var length = m.GetLength(fields[0]);
         if (fields[2].Tag == Tag.Object)
         {
             length = m.GetLength(fields[2]);
@@ -137,17 +140,32 @@ internal static class Sequences
     {
         var items = m.Materialize(source);
         var surplus = items.Length - targets;
-        return starred < 0 && surplus > 0 ? throw m.ValueError($"too many values to unpack (expected {targets})")
-            : surplus < (starred < 0 ? 0 : -1)
-                ? throw m.ValueError($"not enough values to unpack (expected {targets}, got {items.Length})")
-            : starred < 0 ? items
-            : [.. items[..starred], m.NewList(items.AsSpan(starred, surplus + 1)), .. items[(starred + surplus + 1)..]];
+        if (starred < 0 && surplus > 0)
+        {
+            throw m.ValueError($"too many values to unpack (expected {targets})");
+        }
+
+        if (surplus < (starred < 0 ? 0 : -1))
+        {
+            throw m.ValueError($"not enough values to unpack (expected {targets}, got {items.Length})");
+        }
+
+        if (starred < 0)
+        {
+            return items;
+        }
+
+        return [.. items[..starred], m.NewList(items.AsSpan(starred, surplus + 1)), .. items[(starred + surplus + 1)..]];
     }
 
     /// <summary>What must not change during a loop: the keys of an OrderedDict, or else the length.</summary>
     private static Value GetShape(this Machine m, Value container)
     {
-        container = m.Heap.GetKind(container) == Kind.View ? m.Heap[container, 0] : container;
+        if (m.Heap.GetKind(container) == Kind.View)
+        {
+            container = m.Heap[container, 0];
+        }
+
         return m.IsOrderedDict(container)
             ? m.NewTuple([.. m.GetItems(container).ToArray().Where((_, index) => index % 2 == 0)])
             : m.Pool.Int(m.GetLength(container));

@@ -22,9 +22,12 @@ internal static class Slices
         if (m.Pool.FindDefinition(of) is Class generic)
         {
             // deque[int] is a deque.
-            return m.Find(generic, m.Pool.Text("__class_getitem__")).IsSet
-                ? throw new UnsupportedException("The judge doesn't call `__class_getitem__`. Use a class method.")
-                : of;
+            if (m.Find(generic, m.Pool.Text("__class_getitem__")).IsSet)
+            {
+                throw new UnsupportedException("The judge doesn't call `__class_getitem__`. Use a class method.");
+            }
+
+            return of;
         }
 
         if (!m.HasLength(of) || kind is Kind.Set or Kind.View)
@@ -40,7 +43,8 @@ internal static class Slices
         var (start, count, step) = m.GetBounds(of, key);
         if (kind == Kind.Range && count > 0)
         {
-            var (first, stride) = (m.ToIndex(m.ItemAt(of, start)), step * m.ToIndex(m.Heap[of, 2]));
+            var first = m.ToIndex(m.ItemAt(of, start));
+            var stride = step * m.ToIndex(m.Heap[of, 2]);
             return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
         }
 
@@ -74,9 +78,12 @@ internal static class Slices
             ? m.ToIndex(key)
             : throw m.TypeError($"{m.GetClass(of).Name} indices must be integers, not {m.GetClass(key).Name}");
         var length = m.GetLength(of);
-        return index >= -length && index < length
-            ? index + (index < 0 ? length : 0)
-            : throw m.Error("IndexError", $"{m.GetClass(of).Name} index out of range");
+        if (index >= -length && index < length)
+        {
+            return index + (index < 0 ? length : 0);
+        }
+
+        throw m.Error("IndexError", $"{m.GetClass(of).Name} index out of range");
     }
 
     private static void SetSlice(this Machine m, Value of, Value slice, Value value)
@@ -105,7 +112,8 @@ internal static class Slices
 
     private static (long Start, long Count, long Step) GetBounds(this Machine m, Value of, Value slice)
     {
-        var (length, step) = (m.GetLength(of), m.Heap[slice, 2].IsGiven ? m.ToIndex(m.Heap[slice, 2]) : 1);
+        var length = m.GetLength(of);
+        var step = m.Heap[slice, 2].IsGiven ? m.ToIndex(m.Heap[slice, 2]) : 1;
         var (lowest, highest) = step > 0 ? (0, length)
             : step < 0 ? (-1L, length - 1)
             : throw m.ValueError("slice step cannot be zero");

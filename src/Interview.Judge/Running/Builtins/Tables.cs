@@ -49,7 +49,8 @@ internal static class Tables
     /// <summary>Removes a key, and returns its value, or for a set, the key; unset if it wasn't there.</summary>
     public static Value Remove(this Machine m, Value table, Value key)
     {
-        var (at, width) = (m.IndexOfKey(table, key), m.Heap.GetKind(table) == Kind.Dict ? 2 : 1);
+        var at = m.IndexOfKey(table, key);
+        var width = m.Heap.GetKind(table) == Kind.Dict ? 2 : 1;
         var removed = at < 0 ? Value.Unset : m.GetItems(table)[at + width - 1];
         m.Splice(table, Math.Max(at, 0), at < 0 ? 0 : width);
         return removed;
@@ -92,7 +93,8 @@ internal static class Tables
         }
 
         using var nested = m.Nest();
-        var (kind, owner) = (m.Heap.GetKind(key), m.GetClass(key));
+        var kind = m.Heap.GetKind(key);
+        var owner = m.GetClass(key);
         var isMutable = kind is (>= Kind.List and <= Kind.Set) or Kind.View or Kind.Slice
             && !owner.Is(m.Types.FrozenSet);
         if (kind == Kind.Tuple)

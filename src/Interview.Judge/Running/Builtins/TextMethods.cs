@@ -39,9 +39,18 @@ internal static class TextMethods
 
     private static Value Find(Machine m, Value[] a)
     {
-        var (text, start) = (m.ToText(a[0]), a[2].IsGiven ? m.ToIndex(a[2]) : 0);
-        start = start < 0 ? Math.Max(0, start + text.Length) : start;
-        text = a[3].IsSet ? Slice(m, a[0], Value.None, a[3]) : text;
+        var text = m.ToText(a[0]);
+        var start = a[2].IsGiven ? m.ToIndex(a[2]) : 0;
+        if (start < 0)
+        {
+            start = Math.Max(0, start + text.Length);
+        }
+
+        if (a[3].IsSet)
+        {
+            text = Slice(m, a[0], Value.None, a[3]);
+        }
+
         return Value.Small(start > text.Length ? -1 : m.Search(text, m.ToText(a[1]), (int)start));
     }
 
@@ -50,7 +59,8 @@ internal static class TextMethods
 
     private static Value Split(Machine m, Value[] a)
     {
-        var (text, separator) = (m.ToText(a[0]), a[1].IsGiven ? m.ToText(a[1]) : null);
+        var text = m.ToText(a[0]);
+        var separator = a[1].IsGiven ? m.ToText(a[1]) : null;
         var maxSplits = a[2].IsSet && m.ToIndex(a[2]) is >= 0 and < Budget.MaxItems and var splits
             ? (int)splits + 1
             : int.MaxValue;
@@ -66,7 +76,8 @@ internal static class TextMethods
 
     private static Value Strip(Machine m, Value[] a, Func<string, char[]?, string> trim)
     {
-        var (text, chars) = (m.ToText(a[0]), a[1].IsGiven ? m.ToText(a[1]).ToCharArray() : null);
+        var text = m.ToText(a[0]);
+        var chars = a[1].IsGiven ? m.ToText(a[1]).ToCharArray() : null;
         m.Budget.Spend(text.Length * (1L + (chars?.Length ?? 0)) / 8);
         return chars is [] ? a[0] : m.Pool.Text(trim(text, chars));
     }

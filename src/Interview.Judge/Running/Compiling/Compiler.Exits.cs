@@ -23,9 +23,11 @@ internal sealed partial class Compiler
 
     private void CompileWithin(Block block, int handler, List<Node> body)
     {
-        (_block, _handler) = (block, handler);
+        _block = block;
+        _handler = handler;
         Compile(body);
-        (_block, _handler) = (block.Outer, block.Handler);
+        _block = block.Outer;
+        _handler = block.Handler;
     }
 
     /// <summary>
@@ -33,16 +35,19 @@ internal sealed partial class Compiler
     /// </summary>
     private void Leave(Func<Block?, bool> isTarget, Action<Block?> exit)
     {
-        var (block, handler) = (_block, _handler);
+        var block = _block;
+        var handler = _handler;
         while (!isTarget(_block))
         {
             var left = _block ?? throw Refuse("`break` and `continue` only work inside a loop.");
-            (_block, _handler) = (left.Outer, left.Handler);
+            _block = left.Outer;
+            _handler = left.Handler;
             left.Cleanup?.Invoke();
         }
 
         exit(_block);
-        (_block, _handler) = (block, handler);
+        _block = block;
+        _handler = handler;
     }
 
     private void LeaveIteration(bool endsLoop) => Leave(
@@ -73,7 +78,8 @@ internal sealed partial class Compiler
 
     private void TryExcept(TryExcept attempt)
     {
-        var (failed, end) = (NewLabel(), NewLabel());
+        var failed = NewLabel();
+        var end = NewLabel();
         CompileWithin(new(_block, _handler), failed, attempt.Body);
         Compile(attempt.Otherwise);
         Emit(Op.Jump, end);
@@ -134,7 +140,9 @@ internal sealed partial class Compiler
     /// <summary>Compiles a body with cleanup code for each normal exit, and recovery code for exceptions.</summary>
     private void Guard(List<Node> body, Action cleanup, Action<Name> recover)
     {
-        var (failed, end, site) = (NewLabel(), NewLabel(), _site);
+        var failed = NewLabel();
+        var end = NewLabel();
+        var site = _site;
         void CleanUpHere()
         {
             var before = Visit(site);

@@ -158,7 +158,8 @@ internal sealed partial class Compiler
 
     private void CompileConditional(Expression test, Expression then, Expression otherwise, TestNarration narration)
     {
-        var (second, end) = (NewLabel(), NewLabel());
+        var second = NewLabel();
+        var end = NewLabel();
         EmitBranch(test, outcome: false, second, narration);
         Apply(Op.Jump, end, [then]);
         MarkLabel(second);
@@ -178,7 +179,8 @@ internal sealed partial class Compiler
 
     private void Compare(Chain chain)
     {
-        var (failed, end) = (NewLabel(), NewLabel());
+        var failed = NewLabel();
+        var end = NewLabel();
         Compile(chain.First);
         foreach (var (op, operand) in chain.Links[..^1])
         {

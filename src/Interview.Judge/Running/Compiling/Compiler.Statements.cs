@@ -121,7 +121,8 @@ internal sealed partial class Compiler
 
     private void CompileIf(Expression test, List<Node> then, List<Node> otherwise)
     {
-        var (second, end) = (NewLabel(), NewLabel());
+        var second = NewLabel();
+        var end = NewLabel();
         EmitBranch(test, outcome: false, second, TestNarration.AsItIs);
         Compile(then);
         if (otherwise.Count > 0)
@@ -136,7 +137,8 @@ internal sealed partial class Compiler
 
     private void CompileWhile(While loop)
     {
-        var (turn, done) = (NewLabel(), NewLabel());
+        var turn = NewLabel();
+        var done = NewLabel();
         MarkLabel(turn);
         EmitBranch(loop.Test, outcome: false, done, TestNarration.AsItIs);
         CompileLoop(turn, loop.Body, done, loop.Otherwise);
@@ -144,7 +146,8 @@ internal sealed partial class Compiler
 
     private void CompileFor(For loop)
     {
-        var (turn, done) = (NewLabel(), NewLabel());
+        var turn = NewLabel();
+        var done = NewLabel();
         Apply(Op.Iterate, 0, [loop.Items]);
         var iterator = StoreTemporary();
         MarkLabel(turn);

@@ -61,7 +61,8 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         _code.Instructions = [.. _instructions.Select(Resolve)];
         _code.Sites = [.. _sites];
         _code.Variables = [.. _scope.Variables.Select(_pool.Text)];
-        (_code.Cells, _code.Captures) = ([.. _scope.Cells], [.. _scope.Captures]);
+        _code.Cells = [.. _scope.Cells];
+        _code.Captures = [.. _scope.Captures];
         _code.Live = FlowAnalysis.ComputeLiveness(_code.Instructions, _pool);
         _code.Jitter = compilation.Jitter;
         if (compilation.ReadsHandledError)
@@ -78,7 +79,10 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         _code.HandledErrors = [.. _handledErrors.Select(name => name is null ? -1 : _scope.Find(name))];
         foreach (var (index, variable) in _code.HandledErrors.Index())
         {
-            _code.Live[index] |= variable is >= 0 and < 64 ? 1UL << variable : 0;
+            if (variable is >= 0 and < 64)
+            {
+                _code.Live[index] |= 1UL << variable;
+            }
         }
     }
 
@@ -94,14 +98,20 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
             return instruction;
         }
 
-        var (name, loads) = (new Value(instruction.Argument), instruction.Op == Op.LoadGlobal);
+        var name = new Value(instruction.Argument);
+        var loads = instruction.Op == Op.LoadGlobal;
         var variable = _scope.Find((string)_pool[name]);
         if (!loads && routine.Kind != RoutineKind.Module && (variable < 0 || _scope.IsCaptured(variable)))
         {
             compilation.Reassigned.Add(name);
         }
 
-        return variable < 0 ? instruction : instruction with
+        if (variable < 0)
+        {
+            return instruction;
+        }
+
+        return instruction with
         {
             Op = _scope.IsCaptured(variable) || _scope.Cells.Contains(variable)
                 ? loads ? Op.LoadCell : Op.StoreCell

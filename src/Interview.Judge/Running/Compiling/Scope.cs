@@ -48,8 +48,15 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
         kind == RoutineKind.Function && _isGlobal.TryGetValue(name, out var isGlobal) && !isGlobal && Find(name) < 0;
 
     /// <summary>Resolves a name to its variable slot, or -1 for a global.</summary>
-    public int Find(string name) =>
-        _own.TryGetValue(name, out var own) ? own : _isGlobal.GetValueOrDefault(name) ? -1 : Capture(name);
+    public int Find(string name)
+    {
+        if (_own.TryGetValue(name, out var own))
+        {
+            return own;
+        }
+
+        return _isGlobal.GetValueOrDefault(name) ? -1 : Capture(name);
+    }
 
     public bool IsCaptured(int variable) => _captured.ContainsValue(variable);
 

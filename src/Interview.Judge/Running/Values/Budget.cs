@@ -17,8 +17,15 @@ internal sealed class Budget(long work, CancellationToken cancel)
     /// <summary>The fraction of the budget that's spent, from 0 to 1.</summary>
     public double Used => (double)_taken / work;
 
-    public static int CheckLimit(long items) =>
-        items <= MaxItems ? (int)Math.Max(items, 0) : throw OverBudgetException.Memory;
+    public static int CheckLimit(long items)
+    {
+        if (items <= MaxItems)
+        {
+            return (int)Math.Max(items, 0);
+        }
+
+        throw OverBudgetException.Memory;
+    }
 
     public void Spend(long units)
     {

@@ -79,7 +79,8 @@ internal sealed class Heap(Budget budget) : IDisposable
         var hasRoom = block.IsSet && (Cells[block.Payload].Payload & HasRoom) != 0;
         if (length > (hasRoom ? GetCapacity(old.Length) : old.Length))
         {
-            (block, hasRoom) = (Allocate(Kind.Block, GetCapacity(length)), true);
+            block = Allocate(Kind.Block, GetCapacity(length));
+            hasRoom = true;
             old[..at].CopyTo(GetFields(block));
         }
 
@@ -117,20 +118,30 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// <summary>Takes a snapshot into a buffer that the next snapshot overwrites.</summary>
     public ReadOnlySpan<Value> Compact(Value root)
     {
-        var (cells, copy) = (Cells, _copy);
+        var cells = Cells;
+        var copy = _copy;
         var free = Move(cells, root.Payload, copy, 0);
         for (var scan = 0; scan < free; scan++)
         {
             if (copy[scan].Tag == Tag.Object)
             {
                 var address = copy[scan].Payload;
-                free = cells[address].Tag == Tag.Header ? Move(cells, address, copy, free) : free;
+                if (cells[address].Tag == Tag.Header)
+                {
+                    free = Move(cells, address, copy, free);
+                }
+
                 copy[scan] = cells[address];
             }
         }
 
         budget.Spend(free / 2);
-        return free <= MaxSnapshotCells ? copy.AsSpan(0, free) : throw OverBudgetException.Memory;
+        if (free <= MaxSnapshotCells)
+        {
+            return copy.AsSpan(0, free);
+        }
+
+        throw OverBudgetException.Memory;
     }
 
     /// <summary>Takes a snapshot without invalidating the heap.</summary>

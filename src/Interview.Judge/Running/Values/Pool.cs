@@ -49,7 +49,15 @@ internal sealed class Pool(Budget budget)
     }
 
     /// <summary>Throws if an int would exceed the maximum number of bits.</summary>
-    public static int RequireBits(BigInteger bits) => bits <= MaxBits ? (int)bits : throw OverBudgetException.Memory;
+    public static int RequireBits(BigInteger bits)
+    {
+        if (bits <= MaxBits)
+        {
+            return (int)bits;
+        }
+
+        throw OverBudgetException.Memory;
+    }
 
     public T Define<T>(T definition)
         where T : Definition

@@ -49,8 +49,10 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var (majority, crashes) = (GetFact("majority"), GetEvents(TraceEventKind.Crash));
-        var (down, answers) = (GetLanes(crashes.Reverse()), GetEvents(TraceEventKind.Receive, "client"));
+        var majority = GetFact("majority");
+        var crashes = GetEvents(TraceEventKind.Crash);
+        var down = GetLanes(crashes.Reverse());
+        var answers = GetEvents(TraceEventKind.Receive, "client");
         var voters = GetLanes(answers.Select(runEvent => runEvent.Cause!));
         var stored = GetLanes(Events.Where(runEvent => runEvent["stored"] == "yes"));
         yield return CreateStep(

@@ -19,11 +19,23 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         $"T1 locks {GetFirstLock("t1")} first, and T2 locks {GetFirstLock("t2")} first.",
         $"{Row.Label} A, {Row.Label} B: free");
 
-    private string Conclusion => InvariantHolds
-        ? GetFirstLock("t1") == GetFirstLock("t2")
-            ? "Both lock the accounts in the same order, so they can't deadlock."
-            : "The detector breaks any deadlock, so both transfers finish."
-        : "That's a deadlock: there's no error, and both hang.";
+    private string Conclusion
+    {
+        get
+        {
+            if (!InvariantHolds)
+            {
+                return "That's a deadlock: there's no error, and both hang.";
+            }
+
+            if (GetFirstLock("t1") == GetFirstLock("t2"))
+            {
+                return "Both lock the accounts in the same order, so they can't deadlock.";
+            }
+
+            return "The detector breaks any deadlock, so both transfers finish.";
+        }
+    }
 
     public override IReadOnlyList<Slot> Slots => [Transaction, Row];
 

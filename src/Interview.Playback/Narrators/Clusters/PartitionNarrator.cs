@@ -183,7 +183,8 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 "No side has a majority. The data stays consistent, but the cluster is unavailable.");
         }
 
-        var (conflicts, stale) = (GetFact("conflicts"), GetFact("stale-reads"));
+        var conflicts = GetFact("conflicts");
+        var stale = GetFact("stale-reads");
         if (!InvariantHolds && conflicts == 0)
         {
             return CreateStep(
@@ -193,20 +194,23 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
                 ListOldReads());
         }
 
-        return InvariantHolds
-            ? CreateStep(
+        if (InvariantHolds)
+        {
+            return CreateStep(
                 null,
                 "Every client that gets an answer gets the latest value.",
                 GetFact("served") < 1
                     ? $"Just {Prose.FormatPercent(Math.Round(GetFact("served"), 2))} of the clients can write during "
                         + "the split."
-                    : $"No {Item} is written on two sides, so there's nothing to merge.")
-            : CreateStep(
-                null,
-                "The sides give different answers.",
-                $"{Prose.FormatCount(conflicts, $"{Item} has", $"{Item.Plural} have")} more than one saved value, "
-                + $"and {Prose.FormatCount(stale, "read misses", "reads miss")} a saved write. That's split brain.",
-                saved.Select(entry => $"{entry.Client}: reads {entry.Value}"
-                    + MarkWrong(saved.Exists(other => other.Key == entry.Key && other != entry))));
+                    : $"No {Item} is written on two sides, so there's nothing to merge.");
+        }
+
+        return CreateStep(
+            null,
+            "The sides give different answers.",
+            $"{Prose.FormatCount(conflicts, $"{Item} has", $"{Item.Plural} have")} more than one saved value, "
+            + $"and {Prose.FormatCount(stale, "read misses", "reads miss")} a saved write. That's split brain.",
+            saved.Select(entry => $"{entry.Client}: reads {entry.Value}"
+                + MarkWrong(saved.Exists(other => other.Key == entry.Key && other != entry))));
     }
 }

@@ -54,7 +54,9 @@ internal sealed class PbsNarrator : ReplicasNarrator
     {
         var stored = Events.Where(runEvent => runEvent["version"] == "new")
             .ToLookup(runEvent => runEvent.Kind == TraceEventKind.Receive);
-        var (first, later, answers) = (GetLanes(stored[true]), GetLanes(stored[false]), GetReplies("reader"));
+        var first = GetLanes(stored[true]);
+        var later = GetLanes(stored[false]);
+        var answers = GetReplies("reader");
         yield return CreateStep(
             null,
             $"{Prose.FormatCount(GetInt("n"), "replica holds", "replicas hold")} the old version.",

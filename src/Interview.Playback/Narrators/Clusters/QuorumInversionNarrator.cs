@@ -65,7 +65,8 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
         var changed =
             Events.Where(runEvent => runEvent["value"] == "new")
                 .ToLookup(runEvent => runEvent.Cause?.Lane is "reader 1" or "reader 2");
-        var (reached, isSaved) = (GetLanes(changed[false]), GetFact("acknowledged") > 0);
+        var reached = GetLanes(changed[false]);
+        var isSaved = GetFact("acknowledged") > 0;
         yield return CreateStep(
             Events[Replicas.Length - 1],
             $"{Replicas.Length} replicas hold the old {Item}.",
@@ -104,7 +105,8 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
 
     private IEnumerable<Moment> NarrateSecondRead()
     {
-        var (first, second) = (GetReplies("reader 1"), GetReplies("reader 2"));
+        var first = GetReplies("reader 1");
+        var second = GetReplies("reader 2");
         yield return CreateStep(
             Events[second[0].Cause!.Number - 1],
             $"After that, reader 2 asks {Prose.FormatList(GetSenders(second))}.",

@@ -129,7 +129,8 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
 
     private Moment NarrateReload(RunEvent read, bool isCopied)
     {
-        var (server, value) = (Prose.Capitalize(read.Cause!.Lane), read.Mentions("old") ? "old" : "new");
+        var server = Prose.Capitalize(read.Cause!.Lane);
+        var value = read.Mentions("old") ? "old" : "new";
         var why = (value, server) switch
         {
             ("old", _) => "That replica doesn't have your change yet, so it looks as if the save failed. "

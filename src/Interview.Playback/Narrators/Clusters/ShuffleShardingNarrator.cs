@@ -45,7 +45,8 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var (dead, states) = (GetServers(0), Events.Where(runEvent => runEvent["state"] is not null).ToArray());
+        var dead = GetServers(0);
+        var states = Events.Where(runEvent => runEvent["state"] is not null).ToArray();
         yield return CreateStep(
             null,
             $"Your tenants share {Shards.Servers} "

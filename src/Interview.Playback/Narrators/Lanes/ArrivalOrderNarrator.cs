@@ -66,7 +66,8 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         var values = ListValues("store", "state").ToArray();
         foreach (var runEvent in GetEvents(TraceEventKind.Receive))
         {
-            var (sent, number) = (runEvent.Cause!, (int)runEvent.Numbers[0]);
+            var sent = runEvent.Cause!;
+            var number = (int)runEvent.Numbers[0];
             picture.Marks.Add(new Mark(
                 GetLane(sent),
                 GetX(sent),

@@ -65,9 +65,20 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     }
 
     protected override double GetWidth(
-        RunEvent runEvent) => GetLabel(runEvent) is not null || runEvent.Kind == TraceEventKind.Timer ? 1
-        : runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("stores") ? 1
-        : 0.08;
+        RunEvent runEvent)
+    {
+        if (GetLabel(runEvent) is not null || runEvent.Kind == TraceEventKind.Timer)
+        {
+            return 1;
+        }
+
+        if (runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("stores"))
+        {
+            return 1;
+        }
+
+        return 0.08;
+    }
 
     protected override void Fill(LanesScene picture)
     {
@@ -160,14 +171,30 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     private string? GetLabel(RunEvent runEvent) =>
         runEvent.Kind == TraceEventKind.Receive ? FindLabel(runEvent.Cause!) : null;
 
-    private string? FindLabel(RunEvent sent) => sent switch
+    private string? FindLabel(RunEvent sent)
     {
-        _ when sent.Mentions("$40") => OldValue.Text,
-        _ when sent.Mentions("$45") || sent.Mentions("sends the new price") => NewValue.Text,
-        _ when sent.Mentions("deletes") || sent.Mentions("the delete ") => "delete",
-        _ when sent.Mentions("a miss") || sent.Mentions("no price") => "miss",
-        _ => null,
-    };
+        if (sent.Mentions("$40"))
+        {
+            return OldValue.Text;
+        }
+
+        if (sent.Mentions("$45") || sent.Mentions("sends the new price"))
+        {
+            return NewValue.Text;
+        }
+
+        if (sent.Mentions("deletes") || sent.Mentions("the delete "))
+        {
+            return "delete";
+        }
+
+        if (sent.Mentions("a miss") || sent.Mentions("no price"))
+        {
+            return "miss";
+        }
+
+        return null;
+    }
 
     private static int GetHue(string price) => price == "$40" ? 5 : 0;
 

@@ -135,11 +135,20 @@ internal sealed class EventTimeNarrator : Narrator
                 : Verdict.Reason);
     }
 
-    private string Rule => HasSetting("count-by", "arrival")
-        ? $"The job counts each {Item} by when it arrives."
-        : $"The job counts each {Item} by when it happened, "
-            + $"and {(GetInt("wait") == 0 ? "doesn't wait" : $"waits {Prose.FormatTime(GetInt("wait"))}")} "
-            + "for stragglers.";
+    private string Rule
+    {
+        get
+        {
+            if (HasSetting("count-by", "arrival"))
+            {
+                return $"The job counts each {Item} by when it arrives.";
+            }
+
+            return $"The job counts each {Item} by when it happened, "
+                + $"and {(GetInt("wait") == 0 ? "doesn't wait" : $"waits {Prose.FormatTime(GetInt("wait"))}")} "
+                + "for stragglers.";
+        }
+    }
 
     private string DescribeCause()
     {
@@ -149,9 +158,12 @@ internal sealed class EventTimeNarrator : Narrator
             return $"The {Item.Plural} from 12:00 all arrive within that minute";
         }
 
-        return Model.CountsByArrival
-            ? $"Some {Item.Plural} from 12:00 [count-by|arrive] at [tunnel|{FormatTick(Model.Exit)}]"
-            : $"[tunnel|{lateness} s late] {(Model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
-                + $"[lateness|{GetInt("lateness")} s lateness]";
+        if (Model.CountsByArrival)
+        {
+            return $"Some {Item.Plural} from 12:00 [count-by|arrive] at [tunnel|{FormatTick(Model.Exit)}]";
+        }
+
+        return $"[tunnel|{lateness} s late] {(Model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
+            + $"[lateness|{GetInt("lateness")} s lateness]";
     }
 }

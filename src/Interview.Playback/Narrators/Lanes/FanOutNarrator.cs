@@ -23,10 +23,23 @@ internal sealed class FanOutNarrator : LanesNarrator
 
     private RunEvent Answer => GetEvents(TraceEventKind.Return)[0];
 
-    private string Share =>
-        RoundedShare < 0.0001 && GetDouble("slow") > 0 ? "Under 0.01%"
-        : RoundedShare > 0.9999 ? "Over 99.99%"
-        : Prose.FormatPercent(RoundedShare);
+    private string Share
+    {
+        get
+        {
+            if (RoundedShare < 0.0001 && GetDouble("slow") > 0)
+            {
+                return "Under 0.01%";
+            }
+
+            if (RoundedShare > 0.9999)
+            {
+                return "Over 99.99%";
+            }
+
+            return Prose.FormatPercent(RoundedShare);
+        }
+    }
 
     private double RoundedShare => Math.Round(GetFact("slow-requests"), 5);
 

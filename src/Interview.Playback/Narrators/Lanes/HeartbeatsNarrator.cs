@@ -52,8 +52,15 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
     }
 
     /// <summary>Gives the crash extra width, to separate the first heartbeats from the silence after them.</summary>
-    protected override double GetWidth(RunEvent runEvent) =>
-        runEvent.Kind == TraceEventKind.Crash ? 2 : base.GetWidth(runEvent) * (runEvent.Seconds > 0 ? 1 : 0.2);
+    protected override double GetWidth(RunEvent runEvent)
+    {
+        if (runEvent.Kind == TraceEventKind.Crash)
+        {
+            return 2;
+        }
+
+        return base.GetWidth(runEvent) * (runEvent.Seconds > 0 ? 1 : 0.2);
+    }
 
     /// <summary>A pause that starts right before a heartbeat is due adds a whole interval to the silence.</summary>
     private bool ToleratesPauseAtAnyTime =>

@@ -124,7 +124,8 @@ internal abstract class LanesNarrator : Narrator
 
     private double ComputePosition(double seconds, double room)
     {
-        var (first, span) = (Start, Events.Max(runEvent => runEvent.Seconds) - Start);
+        var first = Start;
+        var span = Events.Max(runEvent => runEvent.Seconds) - Start;
         var share = span > 0 ? TimeShare : 0;
         return (span > 0 ? share * (seconds - first) / span : 0) + ((1 - share) * room / EventWidths.Sum());
     }

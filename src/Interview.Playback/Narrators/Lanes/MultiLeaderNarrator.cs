@@ -93,7 +93,8 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var (second, delay) = (GetEvents(TraceEventKind.Receive, "east")[0], $"{GetInt("delay")} ms");
+        var second = GetEvents(TraceEventKind.Receive, "east")[0];
+        var delay = $"{GetInt("delay")} ms";
         yield return NarrateAt(
             GetEvents(TraceEventKind.Receive, "C1")[0],
             "Client A writes \"eggs\" in the west, and sees \"saved\".",

@@ -131,7 +131,12 @@ internal sealed class RaftElectionNarrator : LanesNarrator
         var votes = Events.Count(runEvent => runEvent["vote"] == timeout.Lane);
         var needed = GetFact("majority");
         var bar = new Bar(GetLane(timeout), TallyStart, End, $"wins with {votes} votes|wins", Look: SceneStyle.Right);
-        return timeout.Lane == Winner ? bar : bar with
+        if (timeout.Lane == Winner)
+        {
+            return bar;
+        }
+
+        return bar with
         {
             Text = $"{Prose.FormatCount(votes, "vote")}, needs {needed}|{votes}, needs {needed}|{votes} of {needed}",
             Look = InvariantHolds ? SceneStyle.Faint : SceneStyle.Wrong,

@@ -162,17 +162,45 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         _ => " before it decides",
     };
 
-    private static string GetLabel(RunEvent sent) => sent switch
+    private static string GetLabel(RunEvent sent)
     {
-        _ when sent.Mentions("ballot") => "",
-        _ when sent.Mentions("whether") || sent.Mentions("for its vote") => "ready?",
-        _ when sent.Mentions(" yes") => "yes",
-        _ when sent.Mentions("what was decided") || sent.Mentions(" asks ") => "decided?",
-        _ when sent.Mentions("in doubt") => "no idea",
-        _ when sent.Mentions("\"commit\"") || sent.Mentions(": committed") => "commit",
-        _ when sent.Mentions("\"abort\"") || sent.Mentions(": aborted") => "abort",
-        _ => "",
-    };
+        if (sent.Mentions("ballot"))
+        {
+            return "";
+        }
+
+        if (sent.Mentions("whether") || sent.Mentions("for its vote"))
+        {
+            return "ready?";
+        }
+
+        if (sent.Mentions(" yes"))
+        {
+            return "yes";
+        }
+
+        if (sent.Mentions("what was decided") || sent.Mentions(" asks "))
+        {
+            return "decided?";
+        }
+
+        if (sent.Mentions("in doubt"))
+        {
+            return "no idea";
+        }
+
+        if (sent.Mentions("\"commit\"") || sent.Mentions(": committed"))
+        {
+            return "commit";
+        }
+
+        if (sent.Mentions("\"abort\"") || sent.Mentions(": aborted"))
+        {
+            return "abort";
+        }
+
+        return "";
+    }
 
     private static Bar StylePhase(Bar bar) => bar.Text switch
     {

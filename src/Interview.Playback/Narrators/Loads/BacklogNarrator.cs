@@ -65,7 +65,8 @@ internal sealed class BacklogNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var (drain, oldest) = (GetFact("drain"), GetFact("oldest-age"));
+        var drain = GetFact("drain");
+        var oldest = GetFact("oldest-age");
         yield return NarrateAt(
             0,
             $"The workers can handle {GetInt("capacity")} orders a second. For {Prose.FormatTime(GetInt("burst"))}, "

@@ -83,19 +83,22 @@ internal sealed class FailoverLossNarrator : LogsNarrator
         var missing = BuildCells(Writes[^1])
             .Except(BuildCells(GetLastWrite(leader.Lane)), StringComparer.Ordinal)
             .Select(cell => $"_{cell}!");
-        return InvariantHolds
-            ? CreateStep(
+        if (InvariantHolds)
+        {
+            return CreateStep(
                 null,
                 "Every saved write is there.",
                 $"{leader.Lane} {(IsSafe ? "had every confirmed write" : "happened to be caught up")}.",
-                $"Client -> {leader.Lane}: {Writes[^1]}?", $"Client: {Item} {Writes[^1]} is there")
-            : CreateStep(
-                null,
-                $"{Prose.FormatCount(GetFact("lost"), "saved write is", "saved writes are")} gone.",
-                $"{leader.Lane} was {Prose.FormatTime(GetFact("behind"))} behind, "
-                    + $"at {Prose.FormatNumber(GetInt("rate"))} a second.",
-                FormatCells(leader.Lane, [.. BuildCells(GetLastWrite(leader.Lane)), .. missing], "not copied!"),
-                $"Client: saved {Item} {Writes[^1]} is gone!");
+                $"Client -> {leader.Lane}: {Writes[^1]}?", $"Client: {Item} {Writes[^1]} is there");
+        }
+
+        return CreateStep(
+            null,
+            $"{Prose.FormatCount(GetFact("lost"), "saved write is", "saved writes are")} gone.",
+            $"{leader.Lane} was {Prose.FormatTime(GetFact("behind"))} behind, "
+                + $"at {Prose.FormatNumber(GetInt("rate"))} a second.",
+            FormatCells(leader.Lane, [.. BuildCells(GetLastWrite(leader.Lane)), .. missing], "not copied!"),
+            $"Client: saved {Item} {Writes[^1]} is gone!");
     }
 
     private double GetLastWrite(string replica)

@@ -71,27 +71,40 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
         var feeds = JoinNames(group == Groups[^1] ? Feeds : Feeds[..SmallAccountFeeds]);
         var rate = FormatCompact((double)group.Sum(Model.OperationsOf));
         var last = Events[(EventsPerSize * (Model.Sizes.IndexOf(group[^1]) + 1)) - 1];
-        return group[0].IsPulled
-            ? CreateStep(
+        if (group[0].IsPulled)
+        {
+            return CreateStep(
                 last,
                 $"Accounts with {name} are looked up on each visit.",
                 $"That's {rate} lookups a second.",
                 $"{feeds} -> {name}: lookups",
-                $"{name}: read on every visit, {rate}\u00a0lookups/s")
-            : CreateStep(
-                last,
-                $"Posts from accounts with {name} are copied into feeds.",
-                $"That's {rate} inserts a second.",
-                $"{name} -> {feeds}: inserts",
-                $"{name}: each post is copied, {rate}\u00a0inserts/s");
+                $"{name}: read on every visit, {rate}\u00a0lookups/s");
+        }
+
+        return CreateStep(
+            last,
+            $"Posts from accounts with {name} are copied into feeds.",
+            $"That's {rate} inserts a second.",
+            $"{name} -> {feeds}: inserts",
+            $"{name}: each post is copied, {rate}\u00a0inserts/s");
     }
 
     private static string GetName(AccountSize[] group) => group.Length == 1
         ? $"{FormatCompact(group[0].Followers)} followers"
         : $"{FormatCompact(group[0].Followers)} to {FormatCompact(group[^1].Followers)} followers";
 
-    private static string FormatCompact(double number) =>
-        number >= 1e6 ? $"{Prose.FormatNumber(number / 1e6)}M"
-            : number >= 1e3 ? $"{Prose.FormatNumber(number / 1e3)}K"
-            : Prose.FormatNumber(number);
+    private static string FormatCompact(double number)
+    {
+        if (number >= 1e6)
+        {
+            return $"{Prose.FormatNumber(number / 1e6)}M";
+        }
+
+        if (number >= 1e3)
+        {
+            return $"{Prose.FormatNumber(number / 1e3)}K";
+        }
+
+        return Prose.FormatNumber(number);
+    }
 }

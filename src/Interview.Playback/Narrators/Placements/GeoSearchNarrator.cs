@@ -34,7 +34,8 @@ internal sealed class GeoSearchNarrator : Narrator
     {
         // The run says how far away the drivers are. The nearer one is behind the border, so the other one is to the
         // west.
-        var (far, near) = (Model.Drivers[0], Model.Drivers[1]);
+        var far = Model.Drivers[0];
+        var near = Model.Drivers[1];
         var isFound = near.Ring < Answers.Length;
         return new MapScene(
             new(Actor.Label, RiderX, 0),

@@ -30,7 +30,8 @@ internal sealed class HotKeyNarrator : Narrator
     public override StageScene Draw(Situation situation)
     {
         // If there are too many shards to draw, the busiest in each group represents it.
-        var (loads, each) = (Model.Loads, (Model.Shards + MaxColumns - 1) / MaxColumns);
+        var loads = Model.Loads;
+        var each = (Model.Shards + MaxColumns - 1) / MaxColumns;
         var shards = Enumerable.Range(0, Model.Shards).Chunk(each)
             .Select(group => group.MaxBy(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard)));
         var columns = shards.Select(shard =>

@@ -58,13 +58,22 @@ internal sealed class RingNarrator : Narrator
 
     private Slot Node => GetSlot("node", "server");
 
-    public override double GetTime(int number) => number == 0 ? 1 : number < Events.Count - 1 ? 3 : End;
+    public override double GetTime(int number)
+    {
+        if (number == 0)
+        {
+            return 1;
+        }
+
+        return number < Events.Count - 1 ? 3 : End;
+    }
 
     public override StageScene Draw(Situation situation)
     {
         int[] before = [.. Dots.Select(key => Placement.Numbers[Placement.Before[key]])];
         int[] after = [.. Dots.Select(key => Placement.Numbers[Placement.After[key]])];
-        var (had, has) = (CountKeys(Placement.Before), CountKeys(Placement.After));
+        var had = CountKeys(Placement.Before);
+        var has = CountKeys(Placement.After);
         var moving = Enumerable.Range(0, Dots.Length).Where(dot => before[dot] != after[dot]).ToList();
 
         // The first dots follow the moves of the keys that the trace mentions.

@@ -174,10 +174,16 @@ internal sealed class QuorumNarrator : Narrator
         _ => "Reads and writes are rejected, because too few replicas are up.",
     };
 
-    private string FormatSum() => Placement.StandIns == 0
-        ? $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {(InvariantHolds ? "" : "not ")}greater than [n|N = {N}]"
-        : $"[w|W − stand-ins] + [r|R] = [w|{W} − {Placement.StandIns}] + [r|{R}] = {Placement.QuorumSum} "
+    private string FormatSum()
+    {
+        if (Placement.StandIns == 0)
+        {
+            return $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {(InvariantHolds ? "" : "not ")}greater than [n|N = {N}]";
+        }
+
+        return $"[w|W − stand-ins] + [r|R] = [w|{W} − {Placement.StandIns}] + [r|{R}] = {Placement.QuorumSum} "
             + $"{(InvariantHolds ? ">" : "≤")} [n|N = {N}]";
+    }
 
     private string FormatShortage()
     {

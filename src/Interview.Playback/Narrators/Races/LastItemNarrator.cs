@@ -64,11 +64,16 @@ internal sealed class LastItemNarrator : RaceNarrator
         };
     }
 
-    protected override ScenarioResult Conclude(ScenarioResult result) =>
-        HasSetting("style", "check-then-decrement") && View.Race.Outcome == RaceOutcome.Works
-            ? new(
+    protected override ScenarioResult Conclude(ScenarioResult result)
+    {
+        if (HasSetting("style", "check-then-decrement") && View.Race.Outcome == RaceOutcome.Works)
+        {
+            return new(
                 Outcome.Lucky,
                 $"This only works because there's {Item.WithArticle} for every {Actor}.",
-                $"With fewer {Item.Plural} than {Actor.Plural}, every check can still pass.")
-            : result;
+                $"With fewer {Item.Plural} than {Actor.Plural}, every check can still pass.");
+        }
+
+        return result;
+    }
 }

@@ -57,12 +57,18 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         return client == 0 && HasSetting("crash") ? [claim, "publish; restart", claim, Finish] : [claim, Finish];
     }
 
-    protected override ScenarioResult Conclude(ScenarioResult result) => InvariantHolds && HasSetting("crash")
-        ? new(
-            Outcome.Holds,
-            $"Despite the crash, every {Item} arrives at least once.",
-            "Consumers have to drop the duplicates.")
-        : result;
+    protected override ScenarioResult Conclude(ScenarioResult result)
+    {
+        if (InvariantHolds && HasSetting("crash"))
+        {
+            return new(
+                Outcome.Holds,
+                $"Despite the crash, every {Item} arrives at least once.",
+                "Consumers have to drop the duplicates.");
+        }
+
+        return result;
+    }
 
     /// <summary>The relay polls once at any time, and again after every commit.</summary>
     private string[] ListPolls()

@@ -85,11 +85,16 @@ internal abstract class RaceNarrator : Narrator
     }
 
     /// <summary>Turns a slot's text into the name of a table or column.</summary>
-    protected static string ToIdentifier(string text, string fallback) =>
-        text.ToLowerInvariant().Replace(' ', '_') is { Length: > 2 } name and not ("name" or "processed")
-        && ProgramRules.IsName(name)
-            ? name
-            : fallback;
+    protected static string ToIdentifier(string text, string fallback)
+    {
+        if (text.ToLowerInvariant().Replace(' ', '_') is { Length: > 2 } name and not ("name" or "processed")
+            && ProgramRules.IsName(name))
+        {
+            return name;
+        }
+
+        return fallback;
+    }
 
     /// <summary>Gets a slot whose text is safe inside a program's label.</summary>
     protected Slot GetLabelSlot(string name, string defaultValue)
@@ -122,8 +127,14 @@ internal abstract class RaceNarrator : Narrator
         };
     }
 
-    private string ExplainCount(Race race) => Interleavings is not { } count || count == (double)race.Total
-        ? ""
-        : $"Questions count {Prose.FormatNumber(count)} interleavings of a fixed number of steps. Here, each card is a "
+    private string ExplainCount(Race race)
+    {
+        if (Interleavings is not { } count || count == (double)race.Total)
+        {
+            return "";
+        }
+
+        return $"Questions count {Prose.FormatNumber(count)} interleavings of a fixed number of steps. Here, each card is a "
             + "step, and a connection that waits or stops sends nothing.";
+    }
 }

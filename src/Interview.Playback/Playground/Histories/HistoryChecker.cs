@@ -51,10 +51,13 @@ internal sealed class HistoryChecker<TState>(
         // Each state holds all objects.
         var objects = _history.DistinctBy(operation => operation.Input.Key, StringComparer.Ordinal).Count();
         var states = TryLimits.MaxStates / (isShort ? 1 : Math.Max(10, objects));
-        return whole.Outcome == Outcome.Legal
-            ? whole
-            : RunUntilCanceled(
-                () => Consistency.Sequential(new ObjectsModel<TState>(model), _history, states, cancel), isShort);
+        if (whole.Outcome == Outcome.Legal)
+        {
+            return whole;
+        }
+
+        return RunUntilCanceled(
+            () => Consistency.Sequential(new ObjectsModel<TState>(model), _history, states, cancel), isShort);
     }
 
     private static ConsistencyResult RunUntilCanceled(Func<ConsistencyResult> check, bool isExplained)

@@ -16,7 +16,8 @@ internal sealed class HistoryNarrator
 
     private HistoryNarrator(HistoryReport report, HistoryExcerpt part)
     {
-        (_report, _excerpt) = (report, part);
+        _report = report;
+        _excerpt = part;
         var operations = part.Operations.Index();
         _steps =
         [
@@ -106,7 +107,8 @@ internal sealed class HistoryNarrator
 
     private Moment NarrateResponse(int index)
     {
-        var (operation, mark) = (_excerpt.Operations[index], _excerpt.Marks.Find(index));
+        var operation = _excerpt.Operations[index];
+        var mark = _excerpt.Marks.Find(index);
         var answer = TryPageText.Truncate(HistoryVerdictText.FormatResponse(operation), 30);
         var meaning = mark?.Kind switch
         {

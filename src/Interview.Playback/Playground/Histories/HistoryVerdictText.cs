@@ -56,12 +56,15 @@ internal static class HistoryVerdictText
     public static string? GetLegend(HistoryReport report)
     {
         var cores = report.Cores.ToArray();
-        return cores.Length == 0
-            ? null
-            : "! marks the operations that contradict each other"
-                + (Array.Exists(cores, core => !core.Context.IsEmpty)
-                    ? ", + marks where a value that they saw comes from."
-                    : ".");
+        if (cores.Length == 0)
+        {
+            return null;
+        }
+
+        return "! marks the operations that contradict each other"
+            + (Array.Exists(cores, core => !core.Context.IsEmpty)
+                ? ", + marks where a value that they saw comes from."
+                : ".");
     }
 
     /// <summary>Explains how to read the operations of a core.</summary>

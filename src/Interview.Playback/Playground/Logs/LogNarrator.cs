@@ -15,7 +15,8 @@ internal static class LogNarrator
 
     public static StagedRun Narrate(LogReport report)
     {
-        var (trace, part) = (report.Whole, report.Part);
+        var trace = report.Whole;
+        var part = report.Part;
         var events = trace.Events.Slice(part.First, part.Count);
         var opening = new Moment(
             part.IsWhole

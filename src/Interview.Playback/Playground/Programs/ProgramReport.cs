@@ -43,11 +43,14 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
             promise += ", and every thread ends";
         }
 
-        return space is null
-            ? new ProgramReport(promise, Counts: null, states, Widget: null)
-            : new(promise, new(space.Total, space.Wrong), states, ProgramWidget.Create(text, selection, counting))
-            {
-                CountsDiffer = RaceCache.GetOrExplore(text) is { } race && race.Total != space.Total,
-            };
+        if (space is null)
+        {
+            return new ProgramReport(promise, Counts: null, states, Widget: null);
+        }
+
+        return new(promise, new(space.Total, space.Wrong), states, ProgramWidget.Create(text, selection, counting))
+        {
+            CountsDiffer = RaceCache.GetOrExplore(text) is { } race && race.Total != space.Total,
+        };
     }
 }

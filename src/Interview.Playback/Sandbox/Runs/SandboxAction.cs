@@ -23,13 +23,16 @@ internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, i
     public static SandboxAction? Parse(string text)
     {
         var match = Pattern.Match(text);
-        return match.Success
-            ? new(
-                ParseGroup("at"),
-                (SandboxActionKind)match.Groups["kind"].ValueSpan[0],
-                ParseGroup("one"),
-                ParseGroup("other"))
-            : null;
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        return new(
+            ParseGroup("at"),
+            (SandboxActionKind)match.Groups["kind"].ValueSpan[0],
+            ParseGroup("one"),
+            ParseGroup("other"));
 
         int ParseGroup(string name) =>
             match.Groups[name].Success ? int.Parse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture) : 0;

@@ -46,9 +46,15 @@ internal sealed record SandboxPlan(
     }
 
     /// <summary>A non-negative integer, the fallback if the text is missing, or null if it's invalid.</summary>
-    public static int? ParseNumber(string? text, int fallback) => text is null
-        ? fallback
-        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public static int? ParseNumber(string? text, int fallback)
+    {
+        if (text is null)
+        {
+            return fallback;
+        }
+
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
 
     public bool HasRule(string rule) => AreEqual(Rule, rule);
 
@@ -62,7 +68,8 @@ internal sealed record SandboxPlan(
             return (null, "A run has at most 300 faults and repairs.");
         }
 
-        var (acts, members) = (new List<SandboxAction>(), plan.Servers + plan.System.MoreMembers);
+        var acts = new List<SandboxAction>();
+        var members = plan.Servers + plan.System.MoreMembers;
         foreach (var word in words)
         {
             var act = SandboxAction.Parse(word);

@@ -54,7 +54,8 @@ internal sealed partial class SandboxRun
         }
 
         _cut[first, other] = _cut[other, first] = isCut;
-        var (pair, sides) = ($"{_system.Names[first]} and {_system.Names[other]}", ListPartitions());
+        var pair = $"{_system.Names[first]} and {_system.Names[other]}";
+        var sides = ListPartitions();
         var (happens, why) = (isCut, sides.Count) switch
         {
             (true, 1) => ($"The link between {pair} is cut.", "Neither can tell a cut link from a crashed server."),
@@ -67,7 +68,8 @@ internal sealed partial class SandboxRun
 
     private List<string> ListPartitions()
     {
-        var (sides, left) = (new List<string>(), Enumerable.Range(0, _system.Members).ToList());
+        var sides = new List<string>();
+        var left = Enumerable.Range(0, _system.Members).ToList();
         while (left.Count > 0)
         {
             var side = new List<int> { left[0] };
@@ -97,7 +99,8 @@ internal sealed partial class SandboxRun
             return;
         }
 
-        var (from, to) = (_system.Names[flight.From], _system.Names[flight.To]);
+        var from = _system.Names[flight.From];
+        var to = _system.Names[flight.To];
         var what = $"The {_system.GetBadge(flight).Name} from {from} to {to}";
         if (act.Kind == SandboxActionKind.Drop)
         {

@@ -27,7 +27,8 @@ internal sealed partial class SandboxRun
         _system = plan.System.Create(plan, this);
         var count = _system.Names.Count;
         (_timers, _random) = (new List<PendingEvent>[count], new SandboxRandom[count]);
-        (_down, _cut) = (new bool[count], new bool[count, count]);
+        _down = new bool[count];
+        _cut = new bool[count, count];
         for (var node = 0; node < count; node++)
         {
             // Each process has its own generator, so removing a fault elsewhere doesn't change its random numbers.

@@ -9,7 +9,9 @@ internal static class ViolationSearch
 
     public static ViolationSearchResult Find(SandboxPlan settings, CancellationToken cancel)
     {
-        var (random, steps, tried) = (new SandboxRandom(1), 0, 0);
+        var random = new SandboxRandom(1);
+        var steps = 0;
+        var tried = 0;
         while (steps < MaxSteps && !cancel.IsCancellationRequested)
         {
             var plan = CreateRandomPlan(settings with { Seed = ++tried }, random);
@@ -28,11 +30,14 @@ internal static class ViolationSearch
     /// <summary>One to four faults at about the same time: most bugs need faults that are close together.</summary>
     internal static SandboxPlan CreateRandomPlan(SandboxPlan plan, SandboxRandom random)
     {
-        var (acts, members) = (new List<SandboxAction>(), plan.Servers + plan.System.MoreMembers);
-        var (around, spread) = (random.NextInclusive(800, 4000), random.NextInclusive(0, 1) == 0 ? 150 : 2500);
+        var acts = new List<SandboxAction>();
+        var members = plan.Servers + plan.System.MoreMembers;
+        var around = random.NextInclusive(800, 4000);
+        var spread = random.NextInclusive(0, 1) == 0 ? 150 : 2500;
         for (var left = random.NextInclusive(1, 4); left > 0; left--)
         {
-            var (at, node) = (around + random.NextInclusive(0, spread), random.NextInclusive(0, members - 1));
+            var at = around + random.NextInclusive(0, spread);
+            var node = random.NextInclusive(0, members - 1);
             var end = at
                 + (random.NextInclusive(0, 1) == 0 ? random.NextInclusive(1, 20) : random.NextInclusive(300, 5000));
             var others = Enumerable.Range(0, members).Where(other => other != node).ToArray();

@@ -48,13 +48,17 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override void Deliver(PendingEvent flight)
     {
-        var (self, number) = (flight.To, flight.Tag);
+        var self = flight.To;
+        var number = flight.Tag;
         if (_transactions[number][self] is null)
         {
             var isBusy = IsInDoubt(self);
             _transactions[number][self] =
                 isBusy ? new Participant(ParticipantPhase.Aborted) : _node.Start(self, Effects);
-            _locked[self] = isBusy ? _locked[self] : number;
+            if (!isBusy)
+            {
+                _locked[self] = number;
+            }
         }
 
         Step(self, number, CreateDelivery(flight));

@@ -45,7 +45,8 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     /// <summary>Starts a proposer's next round. P1 uses the odd round numbers.</summary>
     public override void FireTimer(int self, int timer)
     {
-        var (slot, last) = (_slots[self].Count - 1, _slots[self][^1]);
+        var slot = _slots[self].Count - 1;
+        var last = _slots[self][^1];
         var round = last.Round == 0 ? self - Servers + 1 : last.Round + 2;
         var proposer = InitialState with { Round = round, Value = self == Servers ? SynodNode.X : SynodNode.Y };
         _slots[self][slot] = _node.On(self, proposer, CreateTimerInput(self, 0), Effects);
@@ -59,7 +60,9 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
     public override void Deliver(PendingEvent flight)
     {
-        var (self, slot, message) = (flight.To, flight.Tag, (SynodMessage)flight.Message!);
+        var self = flight.To;
+        var slot = flight.Tag;
+        var message = (SynodMessage)flight.Message!;
         var slots = _slots[self];
         if (self >= Servers)
         {
@@ -91,7 +94,8 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     public override NodeAppearance GetAppearance(int self)
     {
         var slots = _slots[self];
-        var (isProposer, round) = (self >= Servers, slots.Count == 0 ? 0 : slots[^1].Round);
+        var isProposer = self >= Servers;
+        var round = slots.Count == 0 ? 0 : slots[^1].Round;
         var look = new NodeAppearance(
             isProposer ? "proposer" : "acceptor", round == 0 ? "idle" : $"round {Format(round)}")
         {
@@ -137,7 +141,9 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     /// <summary>Has a proposer that learned the result notify the other, and pause before the next slot.</summary>
     private void Learn(PendingEvent flight, SynodMessage message)
     {
-        var (self, slot, slots) = (flight.To, flight.Tag, _slots[flight.To]);
+        var self = flight.To;
+        var slot = flight.Tag;
+        var slots = _slots[flight.To];
         if (slot != slots.Count - 1)
         {
             return;

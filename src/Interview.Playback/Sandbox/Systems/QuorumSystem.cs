@@ -59,7 +59,9 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         }
 
         var client = _clients[self - Servers];
-        (client.Serial, client.IsWaiting, client.Floor) = (client.Serial + 1, true, _latest);
+        client.Serial = client.Serial + 1;
+        client.IsWaiting = true;
+        client.Floor = _latest;
         client.Target = (client.Target + 1) % Servers;
         var kind = self == Servers ? RegisterMessageKind.Put : RegisterMessageKind.Get;
         var request = (client.Serial * 2) + self - Servers;
@@ -69,7 +71,8 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override void Deliver(PendingEvent flight)
     {
-        var (self, message) = (flight.To, (Message)flight.Message!);
+        var self = flight.To;
+        var message = (Message)flight.Message!;
         if (self >= Servers)
         {
             HandleReply(self, flight.From, message);
@@ -101,7 +104,8 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             });
         }
 
-        var (value, phase) = (_servers[self].Value - Zero, _servers[self].Phase);
+        var value = _servers[self].Value - Zero;
+        var phase = _servers[self].Phase;
         return new(phase is null ? "replica" : "coordinator", $"has {Format(value)}", value)
         {
             Votes = phase switch
@@ -117,7 +121,8 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     public override MessageBadge GetBadge(PendingEvent flight)
     {
         var message = (Message)flight.Message!;
-        var (value, copy) = (message.Value - Zero, message.Internal.Version.Value - Zero);
+        var value = message.Value - Zero;
+        var copy = message.Internal.Version.Value - Zero;
         return (message.Kind, message.Internal.Kind) switch
         {
             (RegisterMessageKind.Put, _) => new("write", Format(value), value),
@@ -178,9 +183,14 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         }
 
         var value = self == Servers ? client.Serial : answer.Value - Zero;
-        (client.IsWaiting, client.Result) = (false, value);
+        client.IsWaiting = false;
+        client.Result = value;
         Run.SetTimer(self, 0, self == Servers ? 500 : 50, self == Servers ? 1500 : 500);
-        _latest = _versions[value] > _versions[_latest] ? value : _latest;
+        if (_versions[value] > _versions[_latest])
+        {
+            _latest = value;
+        }
+
         if (self == Servers)
         {
             _saved++;

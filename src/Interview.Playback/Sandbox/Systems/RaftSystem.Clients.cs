@@ -26,7 +26,9 @@ internal sealed partial class RaftSystem
         var client = _clients[self - Servers];
         if (timer == ThinkTimer)
         {
-            (client.Serial, client.IsWaiting, client.Floor) = (client.Serial + 1, true, _saved);
+            client.Serial = client.Serial + 1;
+            client.IsWaiting = true;
+            client.Floor = _saved;
         }
         else
         {
@@ -56,7 +58,8 @@ internal sealed partial class RaftSystem
         }
         else if (client.IsWaiting && message is ClientReply reply && reply.Serial == client.Serial)
         {
-            (client.IsWaiting, client.Result) = (false, reply.Value);
+            client.IsWaiting = false;
+            client.Result = reply.Value;
             Run.CancelTimer(self, TimeoutTimer);
             Run.SetTimer(self, ThinkTimer, 500, 1100);
             if (self == Servers)

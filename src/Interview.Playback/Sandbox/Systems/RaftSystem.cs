@@ -53,7 +53,8 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
 
     public override void Deliver(PendingEvent flight)
     {
-        var (self, message) = (flight.To, (RaftMessage)flight.Message!);
+        var self = flight.To;
+        var message = (RaftMessage)flight.Message!;
         if (self >= Servers)
         {
             HandleReply(self, message);
@@ -129,8 +130,15 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         _ => new("redirect"),
     };
 
-    public override string GetTimerName(int self, int timer) =>
-        self >= Servers ? "request" : timer == RaftNode.ElectionTimer ? "election" : "heartbeat";
+    public override string GetTimerName(int self, int timer)
+    {
+        if (self >= Servers)
+        {
+            return "request";
+        }
+
+        return timer == RaftNode.ElectionTimer ? "election" : "heartbeat";
+    }
 
     public override string DescribeCrash(int self) =>
         _servers[self].Role == RaftRole.Leader && Enumerable.Range(0, Servers).Count(Run.IsUp) >= Majority
@@ -168,7 +176,8 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
 
         if (after.Commit > _commitIndex)
         {
-            (_commitIndex, _committed) = (after.Commit, after.Register.Value);
+            _commitIndex = after.Commit;
+            _committed = after.Register.Value;
             CheckSaved();
         }
     }
@@ -206,7 +215,8 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
             log = log.UpTo(log.LastIndex - 1);
         }
 
-        var (last, saved) = (log.LastIndex == 0 ? 0 : log[log.LastIndex].Command.Value, Math.Max(_saved, _committed));
+        var last = log.LastIndex == 0 ? 0 : log[log.LastIndex].Command.Value;
+        var saved = Math.Max(_saved, _committed);
         if (last < saved || isShort)
         {
             Run.ReportViolation(

@@ -97,7 +97,8 @@ internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSyst
 
     private void ReportStatus(int self, int other, SwimStatus status)
     {
-        var (judge, judged) = (Names[self], Names[other]);
+        var judge = Names[self];
+        var judged = Names[other];
         if (status == SwimStatus.Suspected)
         {
             Run.Narrate($"{judge} suspects {judged}.", "It got no answer for a whole period.");

@@ -18,13 +18,17 @@ internal sealed class ClaimKind : IQuestionKind
 
     public Question? Read(QuestionFile file)
     {
-        var (head, drill) = (file.Head(file), BreakReader.Read(file, Claims));
-        return drill is null
-            ? null
-            : new ClaimQuestion(head, file.Fields.LineOf(Claims), new ClaimDrill(drill))
-            {
-                SettingWords = file.Registers.GetWords(drill.Scenario),
-                Phrases = file.Registers.GetPhrases(drill.Scenario),
-            };
+        var head = file.Head(file);
+        var drill = BreakReader.Read(file, Claims);
+        if (drill is null)
+        {
+            return null;
+        }
+
+        return new ClaimQuestion(head, file.Fields.LineOf(Claims), new ClaimDrill(drill))
+        {
+            SettingWords = file.Registers.GetWords(drill.Scenario),
+            Phrases = file.Registers.GetPhrases(drill.Scenario),
+        };
     }
 }

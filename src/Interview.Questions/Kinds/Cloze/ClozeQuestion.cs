@@ -29,7 +29,9 @@ public sealed record ClozeQuestion : Question
         QuestionHead head, RichText gapped, ImmutableArray<Gap> gaps, ImmutableArray<string> words)
         : base(head)
     {
-        (_gapped, Gaps, Words) = (gapped, gaps, words.Sort(StringComparer.OrdinalIgnoreCase));
+        _gapped = gapped;
+        Gaps = gaps;
+        Words = words.Sort(StringComparer.OrdinalIgnoreCase);
     }
 
     /// <inheritdoc/>
@@ -86,9 +88,17 @@ public sealed record ClozeQuestion : Question
     private string? Clean(string text)
     {
         var clean = string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        return clean.Length > Gap.MaxLength || clean.Any(char.IsControl) ? null
-            : clean.Length == 0 || Words.IsEmpty ? clean
-            : Words.FirstOrDefault(word => Gap.IsSame(word, clean));
+        if (clean.Length > Gap.MaxLength || clean.Any(char.IsControl))
+        {
+            return null;
+        }
+
+        if (clean.Length == 0 || Words.IsEmpty)
+        {
+            return clean;
+        }
+
+        return Words.FirstOrDefault(word => Gap.IsSame(word, clean));
     }
 
     private RichText FillGaps(IEnumerable<string> texts)

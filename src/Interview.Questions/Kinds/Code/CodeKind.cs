@@ -28,7 +28,8 @@ internal sealed class CodeKind : IQuestionKind
 
     public Question? Read(QuestionFile file)
     {
-        var (fields, sections) = (file.Fields, new CodeSections(file));
+        var fields = file.Fields;
+        var sections = new CodeSections(file);
         if (!fields.Has("minutes"))
         {
             _ = fields.TextForBank("minutes");
@@ -39,8 +40,10 @@ internal sealed class CodeKind : IQuestionKind
             file.Faults.Add(fields.LineOf(FamilyReader.Vary), "A coding exercise can't vary.", "Remove the vary: key.");
         }
 
-        var (start, check) = (sections.ReadOnlyCode(CodeSections.Start), sections.ReadOnlyCode(CodeSections.Check));
-        var (head, solutions) = (file.Head(file), sections.ReadSolutions());
+        var start = sections.ReadOnlyCode(CodeSections.Start);
+        var check = sections.ReadOnlyCode(CodeSections.Check);
+        var head = file.Head(file);
+        var solutions = sections.ReadSolutions();
         var (say, followUp) = sections.ReadTalkingPoints();
         var exercise = new Exercise(check.Code) { Without = [.. fields.Texts("without").Select(name => name.Value)] };
         var why = head.Explanation.Plain.Length == 0 && solutions is [var model, ..] ? model.Text : head.Explanation;

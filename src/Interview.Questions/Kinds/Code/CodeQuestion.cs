@@ -20,7 +20,8 @@ public sealed record CodeQuestion : Question
     internal CodeQuestion(QuestionHead head, string start, Exercise exercise)
         : base(head)
     {
-        (Start, Exercise) = (start, exercise);
+        Start = start;
+        Exercise = exercise;
     }
 
     /// <inheritdoc/>
@@ -76,10 +77,18 @@ public sealed record CodeQuestion : Question
     /// <remarks>Mistakes are judged the first time that they're needed, so this can take as long as judging.</remarks>
     /// <param name="judgment">What <see cref="Judge"/> said about some code.</param>
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
-    public CodeMistake? MistakeOf(Judgment judgment, CancellationToken cancel = default) => Mistakes
-        .Where(mistake => mistake.Verdict == judgment.Verdict
-            && _mistakes.GetOrAdd(mistake, named => Judge(named.Code, cancel)).FailsLike(judgment))
-        .ToList() is [var only] ? only : null;
+    public CodeMistake? MistakeOf(Judgment judgment, CancellationToken cancel = default)
+    {
+        if (Mistakes
+            .Where(mistake => mistake.Verdict == judgment.Verdict
+                && _mistakes.GetOrAdd(mistake, named => Judge(named.Code, cancel)).FailsLike(judgment))
+            .ToList() is [var only])
+        {
+            return only;
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Judges the solutions, mistakes, and starter code, and returns an error per unexpected verdict.

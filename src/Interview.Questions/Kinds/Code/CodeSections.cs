@@ -113,11 +113,16 @@ internal sealed class CodeSections(QuestionFile file)
         return (say, new CodeFollowUp(char.ToUpperInvariant(question[0]) + question[1..], reply));
     }
 
-    private static EmphasisInline? FindFollowUp(Block block) =>
-        block is ParagraphBlock { Inline.FirstChild: EmphasisInline bold }
-        && PlainText.Extract(bold).StartsWith(FollowUpKey, StringComparison.OrdinalIgnoreCase)
-            ? bold
-            : null;
+    private static EmphasisInline? FindFollowUp(Block block)
+    {
+        if (block is ParagraphBlock { Inline.FirstChild: EmphasisInline bold }
+            && PlainText.Extract(bold).StartsWith(FollowUpKey, StringComparison.OrdinalIgnoreCase))
+        {
+            return bold;
+        }
+
+        return null;
+    }
 
     private static string GetText(FencedCodeBlock code) => code.Lines.ToString().TrimEnd() + "\n";
 

@@ -27,8 +27,14 @@ internal static partial class ExerciseProof
         ];
     }
 
-    private static IEnumerable<Fault> CheckSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment) =>
-        judgment.Verdict == Verdict.Holds ? [] :
+    private static IEnumerable<Fault> CheckSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment)
+    {
+        if (judgment.Verdict == Verdict.Holds)
+        {
+            return [];
+        }
+
+        return
         [
             CreateFault(
                 exercise,
@@ -38,9 +44,16 @@ internal static partial class ExerciseProof
                     ? "Give the check fewer threads or rounds."
                     : "Correct the solution or the check."),
         ];
+    }
 
-    private static IEnumerable<Fault> CheckMistake(CodeQuestion exercise, CodeMistake mistake, Judgment judgment) =>
-        judgment.Verdict == mistake.Verdict ? [] :
+    private static IEnumerable<Fault> CheckMistake(CodeQuestion exercise, CodeMistake mistake, Judgment judgment)
+    {
+        if (judgment.Verdict == mistake.Verdict)
+        {
+            return [];
+        }
+
+        return
         [
             CreateFault(
                 exercise,
@@ -51,6 +64,7 @@ internal static partial class ExerciseProof
                     ? "Make the check catch it, or remove it."
                     : "Correct its verdict or its code."),
         ];
+    }
 
     private static IEnumerable<Fault> CheckStarter(CodeQuestion exercise, Judgment judgment) => judgment.Verdict switch
     {

@@ -19,7 +19,8 @@ internal static class BreakReader
     /// <param name="key">The key that names the invariant.</param>
     public static BreakDrill? Read(QuestionFile file, string key)
     {
-        var (name, limits) = (file.Fields.Text(key), ReadLimits(file));
+        var name = file.Fields.Text(key);
+        var limits = ReadLimits(file);
         var maySet = file.Fields.ReadNames(MaySet);
         if (ScenarioReader.Read(file) is not var (scenario, settings) || name.Length == 0)
         {

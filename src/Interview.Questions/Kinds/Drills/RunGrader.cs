@@ -23,9 +23,12 @@ internal static class RunGrader
 
         var judged = drill.Judge(run);
         var explanation = phrases.Reword(judged.Reason);
-        return judged.IsAccepted
-            ? Grade.Of(1, explanation, CompareWithMinimum(drill, judged), DescribeShare(drill))
-            : Grade.Of(0, explanation, judged.Breaks ? DescribeOverBudget(drill.Limits, judged) : string.Empty);
+        if (judged.IsAccepted)
+        {
+            return Grade.Of(1, explanation, CompareWithMinimum(drill, judged), DescribeShare(drill));
+        }
+
+        return Grade.Of(0, explanation, judged.Breaks ? DescribeOverBudget(drill.Limits, judged) : string.Empty);
     }
 
     /// <summary>Precomputes the data needed for grading.</summary>
@@ -59,11 +62,14 @@ internal static class RunGrader
             return string.Empty;
         }
 
-        return total < MaxExactCount
-            ? string.Create(CultureInfo.InvariantCulture, $"Of all {total:N0} runs, {broken:N0} break it.")
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"Of all runs, {Fraction.Of(broken, total).ToDouble():0.##%} break it.");
+        if (total < MaxExactCount)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"Of all {total:N0} runs, {broken:N0} break it.");
+        }
+
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Of all runs, {Fraction.Of(broken, total).ToDouble():0.##%} break it.");
     }
 
     private static string DescribeOverBudget(DrillLimits limits, BreakJudgement judged)

@@ -11,7 +11,8 @@ internal static class ScenarioReader
     /// <summary>Returns the scenario and its settings, or reports an error and returns null.</summary>
     public static (IScenario Scenario, Settings Settings)? Read(QuestionFile file)
     {
-        var (link, line) = (file.Fields.Text("scenario"), file.Fields.LineOf("scenario"));
+        var link = file.Fields.Text("scenario");
+        var line = file.Fields.LineOf("scenario");
         if (link.Length == 0)
         {
             return null;

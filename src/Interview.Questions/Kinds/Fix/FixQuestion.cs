@@ -21,7 +21,8 @@ public sealed record FixQuestion : DrillQuestion
     internal FixQuestion(QuestionHead head, int line, FixDrill drill, ImmutableArray<RichText> labels)
         : base(head, line)
     {
-        (Drill, Labels) = (drill, labels);
+        Drill = drill;
+        Labels = labels;
     }
 
     /// <inheritdoc/>
@@ -122,11 +123,17 @@ public sealed record FixQuestion : DrillQuestion
     private string SetOff(ImmutableArray<int> set) =>
         string.Join(" + ", set.Select(place => Drill.Offered[place].Change));
 
-    private RichText JoinAlternatives(ImmutableArray<ImmutableArray<int>> sets) => sets.IsEmpty
-        ? RichText.Of("None of these")
-        : new RichText(
+    private RichText JoinAlternatives(ImmutableArray<ImmutableArray<int>> sets)
+    {
+        if (sets.IsEmpty)
+        {
+            return RichText.Of("None of these");
+        }
+
+        return new RichText(
             string.Join(" <em>or</em> ", sets.Select(set => JoinFixes(set, label => label.Html))),
             string.Join(" or ", sets.Select(set => JoinFixes(set, label => label.Plain))));
+    }
 
     private string JoinFixes(ImmutableArray<int> set, Func<RichText, string> text) =>
         string.Join(" + ", set.Select(place => text(Labels[place])));

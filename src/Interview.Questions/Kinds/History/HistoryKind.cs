@@ -22,7 +22,9 @@ internal sealed class HistoryKind : IQuestionKind
 
     public Question? Read(QuestionFile file)
     {
-        var (asks, line, head) = (file.Fields.Text(Asks), file.Fields.LineOf(Asks), file.Head(file));
+        var asks = file.Fields.Text(Asks);
+        var line = file.Fields.LineOf(Asks);
+        var head = file.Head(file);
         if (asks is not (Linearizable or Consistency or Anomaly or ""))
         {
             file.Faults.Add(line, $"\"{asks}\" cannot be asked.", $"Write {Linearizable}, {Consistency} or {Anomaly}.");

@@ -23,7 +23,9 @@ public sealed record MatchQuestion : Question
         ImmutableArray<RichText> partners)
         : base(head)
     {
-        (Asked, Rows, Partners) = (asked, rows, partners);
+        Asked = asked;
+        Rows = rows;
+        Partners = partners;
     }
 
     /// <inheritdoc/>
@@ -49,11 +51,14 @@ public sealed record MatchQuestion : Question
     {
         var parts = submitted.Length > MaxSubmitted ? [] : submitted.Split(',', StringSplitOptions.TrimEntries);
         var partners = parts.Select(Partner).ToList();
-        return parts.Length != Rows.Length
+        if (parts.Length != Rows.Length
             || partners.All(partner => partner is null)
-            || parts.Zip(partners).Any(part => part.First.Length > 0 && !(part.Second < Partners.Length))
-            ? new ResponseReading(Response: null, "Choose a match for each row.")
-            : new ResponseReading(string.Join(',', partners), Problem: null);
+            || parts.Zip(partners).Any(part => part.First.Length > 0 && !(part.Second < Partners.Length)))
+        {
+            return new ResponseReading(Response: null, "Choose a match for each row.");
+        }
+
+        return new ResponseReading(string.Join(',', partners), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -85,7 +90,8 @@ public sealed record MatchQuestion : Question
     private RichText FormatPairs(IEnumerable<int?> partners)
     {
         var pairs = Rows.Zip(partners, (row, partner) => (row.Text, To: partner is { } known ? Partners[known] : null));
-        var (html, plain) = (new List<string>(), new List<string>());
+        var html = new List<string>();
+        var plain = new List<string>();
         foreach (var (text, to) in pairs)
         {
             html.Add($"<tr><th scope=\"row\">{text.Html}</th><td>{to?.Html ?? "–"}</td></tr>");

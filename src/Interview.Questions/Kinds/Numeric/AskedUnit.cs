@@ -67,11 +67,25 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     }
 
     /// <summary>Applies a multiplier. A percentage can't be seconds, and <c>2M</c> may mean <c>2 MB</c>.</summary>
-    private decimal[] Multiply(decimal value, string word, decimal factor) =>
-        Scale is { } scale ? [value * factor / scale]
-        : factor == Units.Percent && Name.Length > 0 ? []
-        : Name.StartsWith(word, StringComparison.OrdinalIgnoreCase) ? [value * factor, value]
-        : [value * factor];
+    private decimal[] Multiply(decimal value, string word, decimal factor)
+    {
+        if (Scale is { } scale)
+        {
+            return [value * factor / scale];
+        }
+
+        if (factor == Units.Percent && Name.Length > 0)
+        {
+            return [];
+        }
+
+        if (Name.StartsWith(word, StringComparison.OrdinalIgnoreCase))
+        {
+            return [value * factor, value];
+        }
+
+        return [value * factor];
+    }
 
     /// <summary>Interprets a bare number, which may be a fraction for a percentage, or millions written out.</summary>
     private decimal[] Bare(decimal value, bool isFraction) => Scale switch

@@ -22,13 +22,16 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
         }
 
         var match = PartsRegex().Match(text.Replace('\u2212', '-').Trim());
-        return match.Success
-            ? new NumberText(
-                match.Groups["sign"].Value == "-" ? "-" : "",
-                match.Groups["digits"].Value,
-                match.Groups["exponent"].Value,
-                match.Groups["unit"].Value)
-            : null;
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        return new NumberText(
+            match.Groups["sign"].Value == "-" ? "-" : "",
+            match.Groups["digits"].Value,
+            match.Groups["exponent"].Value,
+            match.Groups["unit"].Value);
     }
 
     /// <summary>
@@ -41,11 +44,16 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     public decimal? StrictValue() =>
         !Digits.Contains(',', StringComparison.Ordinal) && Plain() is [var plain] ? Value(plain) : null;
 
-    private decimal? Value(string? plain) =>
-        plain is not null
-        && decimal.TryParse(Sign + plain + Exponent, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-            ? value
-            : null;
+    private decimal? Value(string? plain)
+    {
+        if (plain is not null
+            && decimal.TryParse(Sign + plain + Exponent, NumberStyles.Float, CultureInfo.InvariantCulture, out var value))
+        {
+            return value;
+        }
+
+        return null;
+    }
 
     private string?[] Plain()
     {
@@ -56,7 +64,8 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
         }
 
         var (mark, other) = Digits[last] == '.' ? ('.', ',') : (',', '.');
-        var (whole, decimals) = (Digits[..last], Digits[(last + 1)..]);
+        var whole = Digits[..last];
+        var decimals = Digits[(last + 1)..];
         if (whole.Contains(mark, StringComparison.Ordinal))
         {
             return [StripGrouping(Digits, mark)];

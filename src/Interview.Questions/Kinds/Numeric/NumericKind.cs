@@ -14,7 +14,8 @@ internal sealed class NumericKind : IQuestionKind
 
     public Question Read(QuestionFile file)
     {
-        var (fields, faults) = (file.Fields, file.Faults);
+        var fields = file.Fields;
+        var faults = file.Faults;
         var answer = ReadQuantity(fields.Text("answer"), fields.LineOf("answer"), unit: null, faults);
         var tolerance = fields.OptionalText("tolerance") is { } text
             ? ReadQuantity(text, fields.LineOf("tolerance"), answer.Unit, faults)

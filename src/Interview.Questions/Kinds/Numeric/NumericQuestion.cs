@@ -23,7 +23,9 @@ public sealed record NumericQuestion : Question
         QuestionHead head, Quantity answer, Quantity tolerance, ImmutableArray<NumericMistake> mistakes)
         : base(head)
     {
-        (Answer, Tolerance, Mistakes) = (answer, tolerance, mistakes);
+        Answer = answer;
+        Tolerance = tolerance;
+        Mistakes = mistakes;
     }
 
     /// <inheritdoc/>
@@ -121,10 +123,16 @@ public sealed record NumericQuestion : Question
     private static ResponseReading Problem(string sentence) => new(Response: null, sentence);
 
     /// <summary>Rounds a nonterminating quotient to ten significant digits.</summary>
-    private static decimal Shorten(decimal value) => value.Scale < EndlessScale
-        ? value
-        : decimal.Parse(
+    private static decimal Shorten(decimal value)
+    {
+        if (value.Scale < EndlessScale)
+        {
+            return value;
+        }
+
+        return decimal.Parse(
             value.ToString("G10", CultureInfo.InvariantCulture), NumberStyles.Float, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Returns the orders of magnitude between a value and the answer, if a comma is ambiguous.</summary>
     private double Distance(decimal value, WrittenNumber number) => number.Values.Length > 1 && Answer.Value != 0
@@ -134,10 +142,15 @@ public sealed record NumericQuestion : Question
     private string Canonical(decimal value) => new Quantity(value, Unit).ToString();
 
     /// <summary>Parses a stored response without <see cref="Read"/>, so parser changes can't alter it.</summary>
-    internal decimal Value(string response) =>
-        NumberText.Cut(response)?.StrictValue() is { } value && Canonical(value) == response
-            ? value
-            : throw new ArgumentException($"The response is not in the canonical form of {Kind}.", nameof(response));
+    internal decimal Value(string response)
+    {
+        if (NumberText.Cut(response)?.StrictValue() is { } value && Canonical(value) == response)
+        {
+            return value;
+        }
+
+        throw new ArgumentException($"The response is not in the canonical form of {Kind}.", nameof(response));
+    }
 
     private bool IsRight(decimal value) => IsNear(value, Answer.Value);
 

@@ -47,16 +47,27 @@ internal static class Units
     /// <summary>Whether two texts name one unit. Case counts only where it tells bits from bytes.</summary>
     public static bool AreSame(string typed, string unit)
     {
-        var (typedSymbol, unitSymbol) = (Symbol(typed), Symbol(unit));
+        var typedSymbol = Symbol(typed);
+        var unitSymbol = Symbol(unit);
         return typedSymbol.Equals(unitSymbol, StringComparison.OrdinalIgnoreCase)
             && (!typedSymbol.Any(char.IsUpper) || typedSymbol.Count('b') == unitSymbol.Count('b'));
     }
 
     /// <summary>Removes a plural suffix, except from words as short as <c>ms</c>.</summary>
-    public static string Singular(string word) =>
-        word.EndsWith("ies", StringComparison.OrdinalIgnoreCase) ? $"{word[..^3]}y"
-        : word is [_, .., not '/', 's'] ? word[..^1]
-        : word;
+    public static string Singular(string word)
+    {
+        if (word.EndsWith("ies", StringComparison.OrdinalIgnoreCase))
+        {
+            return $"{word[..^3]}y";
+        }
+
+        if (word is [_, .., not '/', 's'])
+        {
+            return word[..^1];
+        }
+
+        return word;
+    }
 
     private static string Symbol(string unit) =>
         Symbols.GetValueOrDefault(unit) ?? Symbols.GetValueOrDefault(Singular(unit)) ?? Singular(unit);

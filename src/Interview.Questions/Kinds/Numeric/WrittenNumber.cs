@@ -63,8 +63,15 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
 
     private static ImmutableArray<decimal> Quotient(GroupCollection parts)
     {
-        var (whole, above, below) = (Part("whole"), Part("above"), Part("below"));
-        return below == 0 ? [] : [(parts["minus"].Success ? -1 : 1) * (whole + (above / below))];
+        var whole = Part("whole");
+        var above = Part("above");
+        var below = Part("below");
+        if (below == 0)
+        {
+            return [];
+        }
+
+        return [(parts["minus"].Success ? -1 : 1) * (whole + (above / below))];
 
         decimal Part(string name) => parts[name] is { Success: true } part
             ? decimal.Parse(part.Value, NumberStyles.Number, CultureInfo.InvariantCulture)

@@ -25,7 +25,8 @@ public sealed record OpenQuestion : Question
     internal OpenQuestion(QuestionHead head, RichText modelAnswer, ImmutableArray<RubricPoint> rubric)
         : base(head)
     {
-        (ModelAnswer, Rubric) = (modelAnswer, rubric);
+        ModelAnswer = modelAnswer;
+        Rubric = rubric;
     }
 
     /// <inheritdoc/>

@@ -22,7 +22,8 @@ public sealed record OrderQuestion : Question
     internal OrderQuestion(QuestionHead head, ImmutableArray<OrderStep> steps, StepPairs pairs)
         : base(head)
     {
-        (Steps, Pairs) = (steps, pairs);
+        Steps = steps;
+        Pairs = pairs;
     }
 
     /// <inheritdoc/>
@@ -70,7 +71,8 @@ public sealed record OrderQuestion : Question
             from step in Misplaced(response).Select(step => Steps[step])
             where step.Reason is not null
             select new Remark(step.Text, step.Misconception, step.Reason!);
-        var (all, wrong) = (Pairs.All.Length, Pairs.FindViolations(ParsePlaces(response)).Length);
+        var all = Pairs.All.Length;
+        var wrong = Pairs.FindViolations(ParsePlaces(response)).Length;
         return new Grade(Math.Max(0, (double)(all - (2 * wrong)) / all), [.. remarks]);
     }
 

@@ -18,7 +18,8 @@ internal sealed class PredictKind : IQuestionKind
 
     public Question? Read(QuestionFile file)
     {
-        var (fact, head) = (file.Fields.Text(Ask), file.Head(file));
+        var fact = file.Fields.Text(Ask);
+        var head = file.Head(file);
         if (ScenarioReader.Read(file) is not var (scenario, settings) || fact.Length == 0)
         {
             return null;

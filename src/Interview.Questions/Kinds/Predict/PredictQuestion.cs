@@ -49,11 +49,17 @@ public sealed record PredictQuestion : DrillQuestion
         var prediction = submitted.Length <= 2 * MaxLength
             ? string.Join(' ', submitted.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToLowerInvariant()
             : "";
-        return prediction.Length is 0 or > MaxLength || prediction.Any(char.IsControl)
-            ? Problem($"Enter your prediction, in at most {MaxLength} characters.")
-            : Drill.Choices.IsEmpty || Drill.Choices.Contains(prediction, StringComparer.OrdinalIgnoreCase)
-            ? new ResponseReading(prediction, Problem: null)
-            : Problem($"Choose one of {string.Join(", ", Drill.Choices)}.");
+        if (prediction.Length is 0 or > MaxLength || prediction.Any(char.IsControl))
+        {
+            return Problem($"Enter your prediction, in at most {MaxLength} characters.");
+        }
+
+        if (Drill.Choices.IsEmpty || Drill.Choices.Contains(prediction, StringComparer.OrdinalIgnoreCase))
+        {
+            return new ResponseReading(prediction, Problem: null);
+        }
+
+        return Problem($"Choose one of {string.Join(", ", Drill.Choices)}.");
     }
 
     /// <inheritdoc/>
@@ -85,10 +91,16 @@ public sealed record PredictQuestion : DrillQuestion
 
     /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
     private IEnumerable<string> Meanings(
-        string prediction) => Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number
-        ? AskedUnit.Of(Drill.Asked.Unit, Prompt).Interpret(number).Select(value => value.ToString(
-            number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture))
-        : [];
+        string prediction)
+    {
+        if (Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number)
+        {
+            return AskedUnit.Of(Drill.Asked.Unit, Prompt).Interpret(number).Select(value => value.ToString(
+                number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture));
+        }
+
+        return [];
+    }
 
     private string WithUnit(string value) => Drill.Asked.Unit switch
     {

@@ -17,13 +17,17 @@ internal sealed class ScheduleKind : IQuestionKind
 
     public Question? Read(QuestionFile file)
     {
-        var (head, drill) = (file.Head(file), BreakReader.Read(file, Breaks));
-        return drill is null
-            ? null
-            : new ScheduleQuestion(head, file.Fields.LineOf(Breaks), drill)
-            {
-                SettingWords = file.Registers.GetWords(drill.Scenario),
-                Phrases = file.Registers.GetPhrases(drill.Scenario),
-            };
+        var head = file.Head(file);
+        var drill = BreakReader.Read(file, Breaks);
+        if (drill is null)
+        {
+            return null;
+        }
+
+        return new ScheduleQuestion(head, file.Fields.LineOf(Breaks), drill)
+        {
+            SettingWords = file.Registers.GetWords(drill.Scenario),
+            Phrases = file.Registers.GetPhrases(drill.Scenario),
+        };
     }
 }

@@ -14,7 +14,9 @@ public sealed record TrueFalseQuestion : Question
     internal TrueFalseQuestion(QuestionHead head, bool answer, string misconception, RichText feedback)
         : base(head)
     {
-        (Answer, Misconception, Feedback) = (answer, misconception, feedback);
+        Answer = answer;
+        Misconception = misconception;
+        Feedback = feedback;
     }
 
     /// <inheritdoc/>
@@ -39,9 +41,17 @@ public sealed record TrueFalseQuestion : Question
     public override ResponseReading Read(string submitted)
     {
         var word = submitted.Length <= 16 ? submitted.Trim() : "";
-        return word.Equals(True, StringComparison.OrdinalIgnoreCase) ? new ResponseReading(True, Problem: null)
-            : word.Equals(False, StringComparison.OrdinalIgnoreCase) ? new ResponseReading(False, Problem: null)
-            : new ResponseReading(Response: null, "Say whether the claim is true or false.");
+        if (word.Equals(True, StringComparison.OrdinalIgnoreCase))
+        {
+            return new ResponseReading(True, Problem: null);
+        }
+
+        if (word.Equals(False, StringComparison.OrdinalIgnoreCase))
+        {
+            return new ResponseReading(False, Problem: null);
+        }
+
+        return new ResponseReading(Response: null, "Say whether the claim is true or false.");
     }
 
     /// <inheritdoc/>

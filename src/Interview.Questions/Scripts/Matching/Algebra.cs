@@ -9,7 +9,8 @@ internal static class Algebra
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
     {
-        var (sums, at) = (Vector<float>.Zero, 0);
+        var sums = Vector<float>.Zero;
+        var at = 0;
         for (; at <= left.Length - Vector<float>.Count; at += Vector<float>.Count)
         {
             sums += new Vector<float>(left[at..]) * new Vector<float>(right[at..]);
@@ -28,7 +29,8 @@ internal static class Algebra
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<sbyte> right)
     {
-        var (sums, count) = (Vector<float>.Zero, Vector<float>.Count);
+        var sums = Vector<float>.Zero;
+        var count = Vector<float>.Count;
         for (var at = 0; at < left.Length; at += Vector<sbyte>.Count)
         {
             Vector.Widen(new Vector<sbyte>(right[at..]), out var low, out var high);
@@ -65,7 +67,8 @@ internal static class Algebra
 
         for (var row = b.Length - 1; row >= 0; row--)
         {
-            var (x, line) = (b[row] /= factor[row][row], factor[row]);
+            var x = b[row] /= factor[row][row];
+            var line = factor[row];
             for (var column = 0; column < row; column++)
             {
                 b[column] -= x * line[column];

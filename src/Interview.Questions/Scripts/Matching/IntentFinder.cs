@@ -32,7 +32,8 @@ internal sealed class IntentFinder
         IEnumerable<LabeledQuestion> labeled,
         WordVectors vectors)
     {
-        (_intents, _vectors) = (intents, vectors);
+        _intents = intents;
+        _vectors = vectors;
         List<string> labels = [.. intents.Select(intent => intent.Id), LabeledQuestion.None];
         var examples = intents
             .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)))
@@ -57,7 +58,8 @@ internal sealed class IntentFinder
     public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
     {
         var features = ExtractFeatures(_vocabulary.CorrectTypos(question));
-        var (learned, listed) = (_classifier.Score(features), _phraseScorer.Score(features.Stems));
+        var learned = _classifier.Score(features);
+        var listed = _phraseScorer.Score(features.Stems);
         var odds = _intents
             .Select((intent, i) => (
                 Intent: (Intent?)intent,

@@ -26,12 +26,27 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
         var answers = understood.Answers.Select(intent => intent.Id).ToHashSet(StringComparer.Ordinal);
         var ways = Ways.Select(way => way.Except([None], StringComparer.Ordinal).ToList()).ToList();
         var fitting = ways.SelectMany(way => way).ToHashSet(StringComparer.Ordinal);
-        return !answers.IsSubsetOf(fitting) ? Outcome.Wrong
-            : ways.Exists(way => answers.IsSupersetOf(way) && (way.Count > 0 || understood.Offers.IsEmpty))
-                ? Outcome.Right
-            : understood.Offers.IsEmpty ? Outcome.None
-            : understood.Offers.Any(offer => fitting.Contains(offer.Id)) ? Outcome.Offered
-            : Outcome.Asked;
+        if (!answers.IsSubsetOf(fitting))
+        {
+            return Outcome.Wrong;
+        }
+
+        if (ways.Exists(way => answers.IsSupersetOf(way) && (way.Count > 0 || understood.Offers.IsEmpty)))
+        {
+            return Outcome.Right;
+        }
+
+        if (understood.Offers.IsEmpty)
+        {
+            return Outcome.None;
+        }
+
+        if (understood.Offers.Any(offer => fitting.Contains(offer.Id)))
+        {
+            return Outcome.Offered;
+        }
+
+        return Outcome.Asked;
     }
 }
 

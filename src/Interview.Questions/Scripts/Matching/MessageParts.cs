@@ -10,7 +10,8 @@ internal static partial class MessageParts
     /// <summary>The questions. Statements belong to the question after them, or to the last one.</summary>
     public static IEnumerable<string> SplitQuestions(Utterance message)
     {
-        var (questions, before) = (new List<string>(), "");
+        var questions = new List<string>();
+        var before = "";
         foreach (var sentence in message.Sentences)
         {
             // "Is it A, and is it B?" is two questions. "If it's A, is it B?" and "Is it A, or is it B?" are one.
@@ -27,12 +28,17 @@ internal static partial class MessageParts
     }
 
     /// <summary>The items of a short list, such as "Latency and availability?"; none for any other question.</summary>
-    public static string[] SplitItems(string question) =>
-        new Utterance(question).Sentences.Length == 1
-        && !NoList.IsMatch(question)
-        && And.Split(question) is { Length: 2 or 3 } items
-            ? items
-            : [];
+    public static string[] SplitItems(string question)
+    {
+        if (new Utterance(question).Sentences.Length == 1
+            && !NoList.IsMatch(question)
+            && And.Split(question) is { Length: 2 or 3 } items)
+        {
+            return items;
+        }
+
+        return [];
+    }
 
     /// <summary>Determines whether a question, such as "And how long?", may refer to the previous one.</summary>
     public static bool MayFollowUp(string question) => Follows.IsMatch(question);

@@ -38,7 +38,10 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         {
             var single = MatchInContext(question, FindFollowUp(question, before));
             found.AddRange(SplitList(question, single));
-            before = single.Answer is null ? before : question;
+            if (single.Answer is not null)
+            {
+                before = question;
+            }
         }
 
         ImmutableArray<Intent> answers = [.. found.Select(found => found.Answer).OfType<Intent>().Distinct()];
@@ -66,13 +69,18 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     }
 
     /// <summary>Marks a question as ambiguous if it matches another fact without its preceding statements.</summary>
-    private Found MatchInContext(string question, Found whole) =>
-        whole.Answer is { } meant
-        && new Utterance(question).Sentences is [_, .., { IsQuestion: true } last]
-        && Find(last.Text).Answer is { IsFact: true } alone
-        && alone != meant
-            ? new Found([alone, meant], IsUnclear: true)
-            : whole;
+    private Found MatchInContext(string question, Found whole)
+    {
+        if (whole.Answer is { } meant
+            && new Utterance(question).Sentences is [_, .., { IsQuestion: true } last]
+            && Find(last.Text).Answer is { IsFact: true } alone
+            && alone != meant)
+        {
+            return new Found([alone, meant], IsUnclear: true);
+        }
+
+        return whole;
+    }
 
     /// <summary>
     /// "Latency and availability?" is two questions, if each is clear, and they are the likeliest two.

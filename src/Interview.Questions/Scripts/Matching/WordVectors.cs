@@ -70,7 +70,8 @@ internal sealed partial class WordVectors
     {
         for (var at = 0; at < word.Length;)
         {
-            var (length, start) = (Math.Min(MaxPieceLength, word.Length - at), 0);
+            var length = Math.Min(MaxPieceLength, word.Length - at);
+            var start = 0;
             while (length > 0 && !_starts.TryGetValue($"{(at > 0 ? "##" : "")}{word.AsSpan(at, length)}", out start))
             {
                 length--;

@@ -22,8 +22,11 @@ internal sealed class EventQueue<TMessage>
 
     private EventQueue(EventQueue<TMessage> other)
     {
-        (_heap, _entries, _free) = ([.. other._heap], [.. other._entries], [.. other._free]);
-        (_count, _order) = (other._count, other._order);
+        _heap = [.. other._heap];
+        _entries = [.. other._entries];
+        _free = [.. other._free];
+        _count = other._count;
+        _order = other._order;
     }
 
     public bool IsEmpty => _count == 0;
@@ -94,7 +97,10 @@ internal sealed class EventQueue<TMessage>
             var smallest = (4 * place) + 1;
             for (var child = smallest + 1; child < Math.Min((4 * place) + 5, _count); child++)
             {
-                smallest = _heap[child].IsBefore(_heap[smallest]) ? child : smallest;
+                if (_heap[child].IsBefore(_heap[smallest]))
+                {
+                    smallest = child;
+                }
             }
 
             if (!_heap[smallest].IsBefore(key))

@@ -66,7 +66,8 @@ public static class FaultScript
     private static List<(long From, long To)> Spans(Xoshiro256 random, long until, long meanBetween, long meanLength)
     {
         var spans = new List<(long From, long To)>();
-        var (between, length) = (new ExponentialLatency(meanBetween), new ExponentialLatency(meanLength));
+        var between = new ExponentialLatency(meanBetween);
+        var length = new ExponentialLatency(meanLength);
         for (var from = between.Draw(random); from < until; from = spans[^1].To + between.Draw(random) + 1)
         {
             spans.Add((from, Math.Min(from + length.Draw(random), until)));
@@ -79,7 +80,8 @@ public static class FaultScript
     {
         var order = Enumerable.Range(0, servers).ToArray();
         random.Shuffle<int>(order);
-        var (first, second) = (order[0], order[1]);
+        var first = order[0];
+        var second = order[1];
         return random.Below(4) switch
         {
             0 => Partitions.Isolate(servers, first),

@@ -24,9 +24,15 @@ public abstract record Latency
     private protected static double RequireNonNegative(double number, string name) =>
         Cluster.InRange(number, 0, MaxMicroseconds, name);
 
-    internal static double RequirePositive(double number, string name) => number is > 0 and < double.PositiveInfinity
-        ? number
-        : throw new ArgumentOutOfRangeException(name, number, $"{name} must be greater than 0 and finite.");
+    internal static double RequirePositive(double number, string name)
+    {
+        if (number is > 0 and < double.PositiveInfinity)
+        {
+            return number;
+        }
+
+        throw new ArgumentOutOfRangeException(name, number, $"{name} must be greater than 0 and finite.");
+    }
 
     /// <summary>Longer than any run, yet small enough that adding two can't overflow.</summary>
     private const long MaxMicroseconds = 1_000_000_000_000_000;

@@ -11,7 +11,9 @@ public sealed record ScheduledFault
     {
         ArgumentOutOfRangeException.ThrowIfNegative(atMicroseconds);
         ArgumentOutOfRangeException.ThrowIfNegative(process);
-        (AtMicroseconds, Kind, Process) = (atMicroseconds, kind, process);
+        AtMicroseconds = atMicroseconds;
+        Kind = kind;
+        Process = process;
     }
 
     /// <summary>The time of the fault, in microseconds of true time since the run started.</summary>

@@ -18,8 +18,12 @@ internal sealed class TimedAgenda<TMessage>
 
     public TimedAgenda(TimedOptions options, TimedSurroundings surroundings, ulong seed)
     {
-        (_options, _surroundings) = (options, surroundings);
-        (_links, _queue, _timers, _random) = (new(options), new(), new(options.Processes), new(seed));
+        _options = options;
+        _surroundings = surroundings;
+        _links = new(options);
+        _queue = new();
+        _timers = new(options.Processes);
+        _random = new(seed);
         _deferred = new List<Pending<TMessage>>[options.Processes];
         for (var i = 0; i < _deferred.Length; i++)
         {
@@ -29,8 +33,11 @@ internal sealed class TimedAgenda<TMessage>
 
     private TimedAgenda(TimedAgenda<TMessage> other, TimedSurroundings surroundings, ulong? seed)
     {
-        (_options, _surroundings) = (other._options, surroundings);
-        (_links, _queue, _timers) = (other._links.Copy(), other._queue.Copy(), other._timers.Copy());
+        _options = other._options;
+        _surroundings = surroundings;
+        _links = other._links.Copy();
+        _queue = other._queue.Copy();
+        _timers = other._timers.Copy();
         _deferred = Array.ConvertAll(other._deferred, deferred => new List<Pending<TMessage>>(deferred));
         _random = seed is { } given ? new(given) : other._random.Copy();
     }

@@ -20,7 +20,9 @@ public sealed class TimedCheckpoints<TState, TMessage>
     public TimedCheckpoints(TimedRun<TState, TMessage> run, int every)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(every, 1);
-        (_checkpoints, _start, _interval) = ([run.Copy()], run.Events, every);
+        _checkpoints = [run.Copy()];
+        _start = run.Events;
+        _interval = every;
     }
 
     /// <summary>

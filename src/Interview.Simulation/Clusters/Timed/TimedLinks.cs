@@ -12,7 +12,8 @@ internal sealed class TimedLinks
 
     public TimedLinks(TimedOptions options)
     {
-        (_processes, _latency) = (options.Processes, options.Latency);
+        _processes = options.Processes;
+        _latency = options.Latency;
         _lastArrivals = options.Network == Network.Ordered ? new long[_processes * _processes] : null;
         if (!options.Links.IsEmpty)
         {
@@ -27,7 +28,9 @@ internal sealed class TimedLinks
 
     private TimedLinks(TimedLinks other)
     {
-        (_processes, _latencies, _latency) = (other._processes, other._latencies, other._latency);
+        _processes = other._processes;
+        _latencies = other._latencies;
+        _latency = other._latency;
         _lastArrivals = other._lastArrivals is { } times ? [.. times] : null;
     }
 

@@ -39,8 +39,12 @@ internal sealed class TimedProcesses<TState, TMessage>
         TimedClients clients,
         TimedRecorder<TState, TMessage>? recorder)
     {
-        (_node, _states, _surroundings) = (node, states, surroundings);
-        (_agenda, _clients, _recorder) = (agenda, clients, recorder);
+        _node = node;
+        _states = states;
+        _surroundings = surroundings;
+        _agenda = agenda;
+        _clients = clients;
+        _recorder = recorder;
         _effects = new() { KeepsNotes = recorder?.KeepsTrace == true };
     }
 

@@ -33,7 +33,10 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     private TimedRecorder(TimedRecorder<TState, TMessage> other)
     {
-        (_node, _describer, _isOrdered, _history) = (other._node, other._describer, other._isOrdered, other._history);
+        _node = other._node;
+        _describer = other._describer;
+        _isOrdered = other._isOrdered;
+        _history = other._history;
         _writer = other._writer?.Copy();
         _partitions.AddRange(other._partitions);
         if (other._choices is { } choices)

@@ -42,7 +42,8 @@ public sealed class TimedRun<TState, TMessage>
 
     private TimedRun(TimedRun<TState, TMessage> other, ulong? seed, ImmutableArray<ScheduledFault>? faults)
     {
-        (Now, Events) = (other.Now, other.Events);
+        Now = other.Now;
+        Events = other.Events;
         _options = faults is { } given ? other._options with { Faults = given } : other._options;
         _options.Check();
         _nextFault = faults is { } later ? later.Count(fault => fault.AtMicroseconds < Now) : other._nextFault;

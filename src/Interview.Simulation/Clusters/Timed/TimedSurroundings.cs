@@ -22,8 +22,12 @@ internal sealed class TimedSurroundings
 
     private TimedSurroundings(TimedSurroundings other)
     {
-        (_clocks, _jumps, _jumpCounts) = (other._clocks, [.. other._jumps], [.. other._jumpCounts]);
-        (_down, _paused, Cuts) = (other._down, other._paused, other.Cuts);
+        _clocks = other._clocks;
+        _jumps = [.. other._jumps];
+        _jumpCounts = [.. other._jumpCounts];
+        _down = other._down;
+        _paused = other._paused;
+        Cuts = other.Cuts;
     }
 
     public Cuts Cuts { get; private set; }
@@ -38,9 +42,15 @@ internal sealed class TimedSurroundings
         _jumps[process] + (_clocks.IsEmpty ? now : _clocks[process].Reading(now));
 
     /// <summary>Returns the true time at which a timer set now will fire.</summary>
-    public long GetDeadline(int process, long now, long localMicroseconds) => _clocks.IsEmpty
-        ? now + localMicroseconds
-        : _clocks[process].TrueTime(localMicroseconds) is { } time ? now + time : Never;
+    public long GetDeadline(int process, long now, long localMicroseconds)
+    {
+        if (_clocks.IsEmpty)
+        {
+            return now + localMicroseconds;
+        }
+
+        return _clocks[process].TrueTime(localMicroseconds) is { } time ? now + time : Never;
+    }
 
     /// <summary>Applies a fault.</summary>
     /// <returns>False if the fault has no effect.</returns>
@@ -51,7 +61,8 @@ internal sealed class TimedSurroundings
             return false;
         }
 
-        var (process, bit) = (fault.Process, 1UL << fault.Process);
+        var process = fault.Process;
+        var bit = 1UL << fault.Process;
         switch (fault.Kind)
         {
             case ClusterActionKind.Crash:

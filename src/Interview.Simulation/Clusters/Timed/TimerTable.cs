@@ -36,7 +36,8 @@ internal sealed class TimerTable
     public int Set(int process, int number, long deadline)
     {
         ref var timer = ref CollectionsMarshal.GetValueRefOrAddDefault(_timers[process], number, out _);
-        (timer.IsSet, timer.Deadline) = (true, deadline);
+        timer.IsSet = true;
+        timer.Deadline = deadline;
         return timer.Ticket == 0 || timer.QueuedFor > deadline ? Queue(ref timer) : 0;
     }
 

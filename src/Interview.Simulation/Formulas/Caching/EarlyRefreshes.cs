@@ -51,7 +51,8 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
     {
         get
         {
-            var (step, window) = (Step, Window);
+            var step = Step;
+            var window = Window;
             var (left, none, weightedChance) = SkipBlocks(Negligible);
             var chance = Math.Exp(-left / Scale);
 
@@ -67,7 +68,8 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
 
             for (; left > 0 && none > Negligible; left--)
             {
-                var (early, late) = ((1 - (chance * step)) / (step - 1), window - (left - 1));
+                var early = (1 - (chance * step)) / (step - 1);
+                var late = window - (left - 1);
                 mean += none * chance * (1 + early + late);
                 none *= 1 - chance;
                 chance *= step;

@@ -52,16 +52,19 @@ public sealed record ExpirySpread
         get
         {
             var seconds = Seconds;
-            return seconds.Value == 0
-                ? new(
-                    null,
-                    [.. seconds.Steps, new("Without jitter, all keys expire at the same time.", $"{Keys} at once")])
-                : new(Keys / seconds.Value,
-                [
-                    .. seconds.Steps,
-                    new("The keys expire evenly over that time.",
-                        $"{Keys} / {Figure.Format(seconds.Value)} s = {Figure.Format(Keys / seconds.Value)} a second"),
-                ]);
+            if (seconds.Value == 0)
+            {
+                return new(
+                null,
+                [.. seconds.Steps, new("Without jitter, all keys expire at the same time.", $"{Keys} at once")]);
+            }
+
+            return new(Keys / seconds.Value,
+            [
+                .. seconds.Steps,
+                new("The keys expire evenly over that time.",
+                    $"{Keys} / {Figure.Format(seconds.Value)} s = {Figure.Format(Keys / seconds.Value)} a second"),
+            ]);
         }
     }
 

@@ -16,14 +16,17 @@ public static class DeadServer
     public static Explained<Fraction> Share(int servers, ServerChoice choice)
     {
         Required.Within(servers, 2, 1_000_000);
-        return choice == ServerChoice.TwoChoices
-            ? new(Fraction.Of(2, servers),
+        if (choice == ServerChoice.TwoChoices)
+        {
+            return new(Fraction.Of(2, servers),
             [
                 new("It never looks busy, so it wins whenever it's one of the two choices.",
                     $"2 / n = 2 / {servers} = {Fraction.Of(2, servers)}"),
-            ])
-            : new(Fraction.Of(1, servers),
-                [new("Every server gets the same share.", $"1 / n = 1 / {servers} = {Fraction.Of(1, servers)}")]);
+            ]);
+        }
+
+        return new(Fraction.Of(1, servers),
+        [new("Every server gets the same share.", $"1 / n = 1 / {servers} = {Fraction.Of(1, servers)}")]);
     }
 
     /// <summary>Estimates by simulation the fraction of requests that go to the dead server.</summary>
@@ -46,7 +49,11 @@ public static class DeadServer
     {
         var first = random.Below(servers);
         var second = random.Below(servers - 1);
-        second += second >= first ? 1 : 0;
+        if (second >= first)
+        {
+            second++;
+        }
+
         return first == 0 || second == 0;
     }
 }

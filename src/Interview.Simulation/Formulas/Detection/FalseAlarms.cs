@@ -26,7 +26,8 @@ public static class FalseAlarms
         }
 
         // (p^-k - 1) / (1 - p) with p = a / b is b (b^k - a^k) / (a^k (b - a)).
-        var (a, b) = (BigInteger.Pow(loss.Numerator, missed), BigInteger.Pow(loss.Denominator, missed));
+        var a = BigInteger.Pow(loss.Numerator, missed);
+        var b = BigInteger.Pow(loss.Denominator, missed);
         var mean = Fraction.Of(loss.Denominator * (b - a), a * (loss.Denominator - loss.Numerator));
         var p = Figure.Format(loss);
         return new(mean,
@@ -46,7 +47,8 @@ public static class FalseAlarms
         Required.Within(missed, 1, MostMissed);
         return MeanEstimate.Of(trials, () =>
         {
-            var (heartbeats, inARow) = (0L, 0);
+            var heartbeats = 0L;
+            var inARow = 0;
             while (inARow < missed)
             {
                 heartbeats++;

@@ -25,7 +25,8 @@ public sealed class GossipRounds
             var mean = new double[_group.Nodes + 1];
             for (var knowing = _group.Nodes - 1; knowing >= 1; knowing--)
             {
-                var (row, later) = (_rows[knowing], 0.0);
+                var row = _rows[knowing];
+                var later = 0.0;
                 for (var news = 1; news < row.Length; news++)
                 {
                     later += row[news] * mean[knowing + news];
@@ -67,7 +68,8 @@ public sealed class GossipRounds
     public int RoundsFor(double chance)
     {
         Required.Within(chance, 0, 0.999999);
-        var (chances, rounds) = (Start(), 0);
+        var chances = Start();
+        var rounds = 0;
         for (; chances[^1] < chance; rounds++)
         {
             chances = Next(chances);

@@ -50,7 +50,8 @@ public sealed record HealthChecks
     public MeanEstimate Sample(int trials, Xoshiro256 random) => MeanEstimate.Of(trials, () =>
     {
         var crash = random.Between(0, IntervalSeconds);
-        var (check, failures) = (0.0, 0);
+        var check = 0.0;
+        var failures = 0;
         while (failures < Threshold)
         {
             check += IntervalSeconds;

@@ -28,10 +28,12 @@ public sealed record PhiAccrualDetector
         LeastDeviationMs = Required.Positive(leastDeviationMs);
         AcceptablePauseMs = Required.Within(acceptablePauseMs, 0, long.MaxValue / 4);
         Required.Within(firstEstimateMs, 1, 86_400_000);
-        var (low, high) = (firstEstimateMs - (firstEstimateMs / 4), firstEstimateMs + (firstEstimateMs / 4));
+        var low = firstEstimateMs - (firstEstimateMs / 4);
+        var high = firstEstimateMs + (firstEstimateMs / 4);
         _intervals = [low, high];
         _count = 2;
-        (_sum, _squares) = (low + high, ((double)low * low) + ((double)high * high));
+        _sum = low + high;
+        _squares = ((double)low * low) + ((double)high * high);
     }
 
     private PhiAccrualDetector(

@@ -163,7 +163,8 @@ public sealed record ElectionTimeouts
     /// <summary>Samples all timeouts and returns the two earliest. With one server, the second is infinite.</summary>
     private (double First, double Second) Earliest(Xoshiro256 random)
     {
-        var (first, second) = (double.PositiveInfinity, double.PositiveInfinity);
+        var first = double.PositiveInfinity;
+        var second = double.PositiveInfinity;
         for (var i = 0; i < Servers; i++)
         {
             var timeout = ShortestMs + random.Between(0, WindowMs);

@@ -130,7 +130,8 @@ public sealed class HashRing
 
     private int FirstAtOrAfter(UInt128 position)
     {
-        var (low, high) = (0, _positions.Length);
+        var low = 0;
+        var high = _positions.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -44,7 +44,8 @@ public static class HashingExpectation
     {
         Required.Within(from, 1, MostNodes);
         Required.Within(to, 1, MostNodes);
-        var (few, many) = (Math.Min(from, to), Math.Max(from, to));
+        var few = Math.Min(from, to);
+        var many = Math.Max(from, to);
         var moved = Fraction.Of(many - few, many);
         return new(moved,
         [

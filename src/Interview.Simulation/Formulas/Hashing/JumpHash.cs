@@ -14,7 +14,8 @@ public static class JumpHash
     public static int BucketOf(ulong key, int buckets)
     {
         Required.Within(buckets, 1, int.MaxValue);
-        var (bucket, next) = (-1L, 0L);
+        var bucket = -1L;
+        var next = 0L;
         while (next < buckets)
         {
             bucket = next;

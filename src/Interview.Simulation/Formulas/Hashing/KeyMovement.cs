@@ -29,14 +29,19 @@ public sealed record KeyMovement(
     {
         Required.Within(before.Length, 1, int.MaxValue);
         Required.Within(after.Length, before.Length, before.Length);
-        var (given, received, needless) = (new int[changed + 1], new int[changed + 1], 0);
+        var given = new int[changed + 1];
+        var received = new int[changed + 1];
+        var needless = 0;
         for (var key = 0; key < before.Length; key++)
         {
             if (before[key] != after[key])
             {
                 given[before[key]]++;
                 received[after[key]]++;
-                needless += before[key] != changed && after[key] != changed ? 1 : 0;
+                if (before[key] != changed && after[key] != changed)
+                {
+                    needless++;
+                }
             }
         }
 

@@ -19,9 +19,12 @@ public static class MaglevTable
         Required.Within(size, 2, 65_537);
         Required.Within(offset, 0, size - 1);
         Required.Within(skip, 1, size - 1);
-        return IsPrime(size)
-            ? [.. Enumerable.Range(0, size).Select(j => (int)((offset + ((long)j * skip)) % size))]
-            : throw new ArgumentOutOfRangeException(nameof(size), size, "Must be a prime from 2 to 65537.");
+        if (!IsPrime(size))
+        {
+            throw new ArgumentOutOfRangeException(nameof(size), size, "Must be a prime from 2 to 65537.");
+        }
+
+        return [.. Enumerable.Range(0, size).Select(j => (int)((offset + ((long)j * skip)) % size))];
     }
 
     /// <summary>Returns a backend's slot preference order, given two hashes of its name.</summary>

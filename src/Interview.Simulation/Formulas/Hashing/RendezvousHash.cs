@@ -16,7 +16,8 @@ public sealed record RendezvousHash(ImmutableArray<string> Nodes, Func<string, s
     public int OwnerOf(string key)
     {
         Required.Within(Nodes.Length, 1, int.MaxValue, nameof(Nodes));
-        var (owner, highest) = (0, UInt128.Zero);
+        var owner = 0;
+        var highest = UInt128.Zero;
         for (var node = 0; node < Nodes.Length; node++)
         {
             var score = Score(Nodes[node], key);

@@ -76,14 +76,17 @@ public sealed record FluidBacklog
         get
         {
             var excess = Excess;
-            return Bound is not { } bound
-                ? excess
-                : new(Math.Min(excess.Value, bound),
-                [
-                    .. excess.Steps,
-                    new("The queue holds no more than its bound.",
-                        $"min({excess.Value}, {bound}) = {Math.Min(excess.Value, bound)}"),
-                ]);
+            if (Bound is not { } bound)
+            {
+                return excess;
+            }
+
+            return new(Math.Min(excess.Value, bound),
+            [
+                .. excess.Steps,
+                new("The queue holds no more than its bound.",
+                    $"min({excess.Value}, {bound}) = {Math.Min(excess.Value, bound)}"),
+            ]);
         }
     }
 
@@ -95,7 +98,8 @@ public sealed record FluidBacklog
     {
         get
         {
-            var (excess, queued) = (Excess, AfterBurst);
+            var excess = Excess;
+            var queued = AfterBurst;
             var over = excess.Value - queued.Value;
             return new(over,
                 [.. queued.Steps, new(

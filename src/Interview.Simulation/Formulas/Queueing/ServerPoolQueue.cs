@@ -130,7 +130,8 @@ public sealed record ServerPoolQueue
     private double OneRun(int customers, Xoshiro256 random)
     {
         var free = new PriorityQueue<int, double>(Enumerable.Range(0, Servers).Select(server => (server, 0.0)));
-        var (now, sum) = (0.0, 0.0);
+        var now = 0.0;
+        var sum = 0.0;
         for (var i = -customers; i < customers; i++)
         {
             now += random.Exponential(1 / ArrivalRate);

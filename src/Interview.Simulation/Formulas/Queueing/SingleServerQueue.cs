@@ -120,7 +120,8 @@ public sealed record SingleServerQueue
         Required.Within(customers, 1, MaxCustomers);
         return MeanEstimate.Of(batches, () =>
         {
-            var (wait, sum) = (0.0, 0.0);
+            var wait = 0.0;
+            var sum = 0.0;
             for (var i = -customers; i < customers; i++)
             {
                 var time = wait + random.Exponential(1 / ServiceRate);

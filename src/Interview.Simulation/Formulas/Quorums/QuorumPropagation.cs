@@ -96,9 +96,12 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     private double Term(int others, int j, double reached)
     {
         var missing = Combinations.Count(others - j, System.ReadQuorum);
-        return missing.IsZero
-            ? 0
-            : Binomial.Exactly(others, j, reached)
-                * Fraction.Of(missing, Combinations.Count(System.Replicas, System.ReadQuorum)).ToDouble();
+        if (missing.IsZero)
+        {
+            return 0;
+        }
+
+        return Binomial.Exactly(others, j, reached)
+            * Fraction.Of(missing, Combinations.Count(System.Replicas, System.ReadQuorum)).ToDouble();
     }
 }

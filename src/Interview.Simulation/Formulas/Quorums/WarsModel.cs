@@ -19,10 +19,15 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
     public WarsSample Sample(int trials, Xoshiro256 random)
     {
         Required.Within(trials, 1, 10_000_000);
-        var (waits, writes, reads) = (new double[trials], new double[trials], new double[trials]);
+        var waits = new double[trials];
+        var writes = new double[trials];
+        var reads = new double[trials];
         var replicas = System.Replicas;
-        var (arrival, acknowledged) = (new double[replicas], new double[replicas]);
-        var (asked, answered, missing) = (new double[replicas], new double[replicas], new double[replicas]);
+        var arrival = new double[replicas];
+        var acknowledged = new double[replicas];
+        var asked = new double[replicas];
+        var answered = new double[replicas];
+        var missing = new double[replicas];
         for (var trial = 0; trial < trials; trial++)
         {
             DrawInto(Delays.Write, Delays.Acknowledgement, arrival, acknowledged, random);
@@ -79,7 +84,9 @@ public sealed class WarsSample
 
     internal WarsSample(double[] waits, double[] writes, double[] reads)
     {
-        (_waits, _writes, _reads) = (waits, writes, reads);
+        _waits = waits;
+        _writes = writes;
+        _reads = reads;
     }
 
     /// <summary>Estimates the fraction of reads that see a write if they start a given time after it returns.</summary>

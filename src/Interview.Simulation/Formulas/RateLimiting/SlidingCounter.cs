@@ -34,7 +34,8 @@ public sealed record SlidingCounter : IRateLimiter
     {
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
-        var (window, since) = (atMs / WindowMs, atMs % WindowMs);
+        var window = atMs / WindowMs;
+        var since = atMs % WindowMs;
         var before = window == _window ? _before : window == _window + 1 ? _count : 0;
         var count = window == _window ? _count : 0;
 

@@ -45,7 +45,8 @@ public sealed record SlidingLog : IRateLimiter
     {
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
-        var (log, count) = (_log, _count);
+        var log = _log;
+        var count = _count;
         while (!log.IsEmpty && atMs - log.Peek().AtMs >= WindowMs)
         {
             log = log.Dequeue(out var old);
@@ -56,7 +57,8 @@ public sealed record SlidingLog : IRateLimiter
         long? retry = passes ? 0 : requests > Limit ? null : RoomAfter(log, count + requests - Limit, atMs);
         if (passes && requests > 0)
         {
-            (log, count) = (log.Enqueue(new Passed(atMs, requests)), count + requests);
+            log = log.Enqueue(new Passed(atMs, requests));
+            count = count + requests;
         }
 
         return new(this with { _log = log, _count = count }, passes, Limit - count, retry);

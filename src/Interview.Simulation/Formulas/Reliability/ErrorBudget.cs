@@ -110,7 +110,10 @@ public sealed record ErrorBudget
         var failed = 0L;
         for (var request = 1L; request <= (long)minutes * requestsAMinute; request++)
         {
-            failed += request % failsEvery == 0 ? 1 : 0;
+            if (request % failsEvery == 0)
+            {
+                failed++;
+            }
         }
 
         return (double)failed / requestsAMinute;

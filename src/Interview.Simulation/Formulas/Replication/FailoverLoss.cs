@@ -38,7 +38,8 @@ public static class FailoverLoss
         Required.Within(lagSeconds, 0, 1e6);
         return MeanEstimate.Of(trials, () =>
         {
-            var (lost, before) = (0, random.Exponential(1 / writesPerSecond));
+            var lost = 0;
+            var before = random.Exponential(1 / writesPerSecond);
             while (before < lagSeconds)
             {
                 lost++;

@@ -72,7 +72,8 @@ public static class WriteConflict
         Required.Within(writesPerSecond, 0, MaxRate);
         Required.Within(delayMs, 0, MaxDelayMs);
         var delay = delayMs / 1000;
-        var (from, to) = ((1 + fromDelays) * delay, 3 * delay);
+        var from = (1 + fromDelays) * delay;
+        var to = 3 * delay;
         return Draw.Share(trials, () =>
         {
             var at = 0.0;

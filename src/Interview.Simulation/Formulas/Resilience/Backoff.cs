@@ -65,16 +65,19 @@ public sealed record Backoff
     {
         var ceiling = Ceiling(retry);
         var share = Jitter switch { Jitter.None => 1, Jitter.Full => 0.5, Jitter.Equal => 0.75, _ => 0 };
-        return share > 0
-            ? new(share * ceiling,
+        if (share > 0)
+        {
+            return new(share * ceiling,
             [
                 new("The exponential delay, up to the cap.",
                     $"min(cap, base x 2^i) = min({Figure.Format(Cap)}, {Figure.Format(Start)} x 2^{retry}) = "
                     + $"{Figure.Format(ceiling)}"),
                 new("The mean delay with jitter.", $"{Figure.Format(share)} x {Figure.Format(ceiling)} = "
                     + $"{Figure.Format(share * ceiling)}"),
-            ])
-            : Decorrelated(retry);
+            ]);
+        }
+
+        return Decorrelated(retry);
     }
 
     /// <summary>Estimates the mean delay before a retry by simulation.</summary>

@@ -59,13 +59,16 @@ public sealed record FailureRatio : IBreakerHealth
 
     private FailureRatio Record(long at, int successes, int failures)
     {
-        var (old, current) = (_old, _current ?? new Slice(at, 0, 0));
+        var old = _old;
+        var current = _current ?? new Slice(at, 0, 0);
         if (at - current.Began >= Window / SlicesInWindow)
         {
-            (old, current) = (old.Enqueue(current), new Slice(at, 0, 0));
+            old = old.Enqueue(current);
+            current = new Slice(at, 0, 0);
         }
 
-        var (allSuccesses, allFailures) = (Successes + successes, Failures + failures);
+        var allSuccesses = Successes + successes;
+        var allFailures = Failures + failures;
         while (!old.IsEmpty && at - old.Peek().Began >= Window)
         {
             old = old.Dequeue(out var forgotten);

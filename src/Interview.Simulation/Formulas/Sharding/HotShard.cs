@@ -34,9 +34,8 @@ public sealed record HotShard(double TopShare, int Shards)
         Required.Within(absorbed, 0, 1);
         var hot = TopShare * (1 - absorbed) * PartsOnOne(parts) / parts;
         var rest = (1 - TopShare) / Shards;
-        var (through, split) = (
-            absorbed == 0 ? string.Empty : $" * (1 - {Figure.Format(absorbed, 6)})",
-            parts == 1 ? string.Empty : $" * {PartsOnOne(parts)} / {parts}");
+        var through = absorbed == 0 ? string.Empty : $" * (1 - {Figure.Format(absorbed, 6)})";
+        var split = parts == 1 ? string.Empty : $" * {PartsOnOne(parts)} / {parts}";
         return new(hot + rest,
         [
             new(

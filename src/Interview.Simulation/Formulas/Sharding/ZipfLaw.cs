@@ -68,7 +68,8 @@ public sealed class ZipfLaw
     /// </remarks>
     public int Draw(Xoshiro256 random)
     {
-        var (low, high) = (Integral(1.5) - 1, Integral(Keys + 0.5));
+        var low = Integral(1.5) - 1;
+        var high = Integral(Keys + 0.5);
         while (true)
         {
             var area = low + (random.NextDouble() * (high - low));

@@ -87,7 +87,10 @@ public sealed record FanOut
         var slow = 0;
         for (var call = 0; call < Calls && slow <= Spare; call++)
         {
-            slow += random.Happens(Slow) ? 1 : 0;
+            if (random.Happens(Slow))
+            {
+                slow++;
+            }
         }
 
         return slow > Spare;
@@ -101,10 +104,15 @@ public sealed record FanOut
             return 1 - Slow;
         }
 
-        var (sum, logWays) = (0.0, 0.0);
+        var sum = 0.0;
+        var logWays = 0.0;
         for (var slow = 0; slow <= Spare; slow++)
         {
-            logWays += slow == 0 ? 0 : Math.Log((double)(Calls - slow + 1) / slow);
+            if (slow != 0)
+            {
+                logWays += Math.Log((double)(Calls - slow + 1) / slow);
+            }
+
             sum += Math.Exp(logWays + (slow * Math.Log(Slow)) + ((Calls - slow) * Math.Log(1 - Slow)));
         }
 

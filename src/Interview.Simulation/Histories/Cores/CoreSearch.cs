@@ -41,7 +41,10 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         foreach (var value in context.ToArray())
         {
             var others = context.Where(other => other != value).ToArray();
-            context = isMinimal && IsMinimal(core, others) ? others : context;
+            if (isMinimal && IsMinimal(core, others))
+            {
+                context = others;
+            }
         }
 
         return new IllegalCore([.. core], [.. context], isMinimal);

@@ -27,7 +27,10 @@ internal sealed class RegisterCore
 
     private RegisterCore(string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
-        (_register, _operations, _blocking, _budget) = (new(initial), operations, blocking, budget);
+        _register = new(initial);
+        _operations = operations;
+        _blocking = blocking;
+        _budget = budget;
         _before = All(operation => operation.Call <= operations[blocking].Return
             && (operation.Return is not null || operation.Input.Verb != Verb.Read));
         var horizon = _before.Max(EndOf);
@@ -59,7 +62,8 @@ internal sealed class RegisterCore
         var isMinimal = Array.TrueForAll(core, value => OutcomeOf([.. core.Except([value])], []) == Outcome.Legal);
 
         // The write of a value that's seen belongs to the contradiction if its time matters, as for a stale read.
-        var (timed, anyTime) = (new List<int>(core), new List<int>());
+        var timed = new List<int>(core);
+        var anyTime = new List<int>();
         foreach (var write in core.Select(value => SourceOf(value, core)).OfType<int>().Distinct())
         {
             (OutcomeOf(core, [.. anyTime, write]) == Outcome.Illegal ? anyTime : timed).Add(write);
@@ -135,11 +139,16 @@ internal sealed class RegisterCore
     }
 
     /// <summary>The nearest write of the value that an operation saw, unless a kept one writes it.</summary>
-    private int? SourceOf(int index, int[] kept) =>
-        Needs(_operations[index]) is not { } value || kept.Any(item => Stores(_operations[item]) == value)
-            ? null
-            : FindSupportingWrite(index, kept)
-                ?? All(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
+    private int? SourceOf(int index, int[] kept)
+    {
+        if (Needs(_operations[index]) is not { } value || kept.Any(item => Stores(_operations[item]) == value))
+        {
+            return null;
+        }
+
+        return FindSupportingWrite(index, kept)
+            ?? All(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
+    }
 
     private IEnumerable<string> ValuesOf(int index) => _operations[index] switch
     {

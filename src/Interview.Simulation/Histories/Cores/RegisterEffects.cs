@@ -12,10 +12,15 @@ internal static class RegisterEffects
     };
 
     /// <summary>Returns the register's value after a completed operation, or null if unknown.</summary>
-    public static string? Leaves(Operation<Request, string> operation) =>
-        operation.End != OperationEnd.Returned
-            ? null
-            : operation.Input.Verb == Verb.Read ? operation.Result : Stores(operation);
+    public static string? Leaves(Operation<Request, string> operation)
+    {
+        if (operation.End != OperationEnd.Returned)
+        {
+            return null;
+        }
+
+        return operation.Input.Verb == Verb.Read ? operation.Result : Stores(operation);
+    }
 
     /// <summary>Returns the value that an operation may have written, or null.</summary>
     public static string? Stores(Operation<Request, string> operation) =>

@@ -15,7 +15,8 @@ internal sealed class SharedRegister(string initial)
 
     public bool Apply(in Known state, in Access operation, out Known next)
     {
-        var (call, isHelped) = (operation.Operation, operation.HelpedUntil >= state.Since);
+        var call = operation.Operation;
+        var isHelped = operation.HelpedUntil >= state.Since;
         if (IsRefusal(call))
         {
             next = state;

@@ -12,7 +12,10 @@ internal static class Shrinking
             for (var start = (kept.Length - 1) / size * size; start >= 0; start -= size)
             {
                 int[] fewer = [.. kept[..start], .. kept[Math.Min(start + size, kept.Length)..]];
-                kept = check(fewer) == Outcome.Illegal ? fewer : kept;
+                if (check(fewer) == Outcome.Illegal)
+                {
+                    kept = fewer;
+                }
             }
         }
 

@@ -77,7 +77,9 @@ internal sealed class EventText(string text)
     {
         var process = line[..place].TrimEnd().Split(' ', '\t')[^1];
         var reader = new EdnReader(line, place, number);
-        var (type, function, value) = (reader.ReadNext(), reader.ReadNext(), reader.ReadNext());
+        var type = reader.ReadNext();
+        var function = reader.ReadNext();
+        var value = reader.ReadNext();
         return new HistoryEvent(
             process, type!.Text, function?.Text ?? string.Empty, Key: null, value ?? Nil, at + place);
     }
@@ -104,7 +106,13 @@ internal sealed class EventText(string text)
         (map.Kind == EdnKind.Map ? map.Find(key) : throw Fault(map.At, $"expected an event such as {Example}."))
             ?.ToString() ?? throw Fault(map.At, $"the event has no {key}, as in {Example}.");
 
-    private string ValidateType(string type, int at) => HistoryEvent.Types.Contains(type, StringComparer.Ordinal)
-        ? type
-        : throw Fault(at, $"expected {string.Join(", ", HistoryEvent.Types)} as the type, found {type}.");
+    private string ValidateType(string type, int at)
+    {
+        if (!HistoryEvent.Types.Contains(type, StringComparer.Ordinal))
+        {
+            throw Fault(at, $"expected {string.Join(", ", HistoryEvent.Types)} as the type, found {type}.");
+        }
+
+        return type;
+    }
 }

@@ -63,7 +63,8 @@ public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, 
     /// <summary>Returns a name's index, or the bitwise complement of its insertion point.</summary>
     internal int PlaceOf(string name)
     {
-        var (low, high) = (0, Objects.Length - 1);
+        var low = 0;
+        var high = Objects.Length - 1;
         while (low <= high)
         {
             var middle = (low + high) / 2;

@@ -21,7 +21,10 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
         foreach (var demand in demands)
         {
             var way = demand.After == First ? [demand] : ShortestCycleFrom(demand, leaving);
-            shortest = shortest.IsEmpty || (way.Length > 0 && way.Length < shortest.Length) ? way : shortest;
+            if (shortest.IsEmpty || (way.Length > 0 && way.Length < shortest.Length))
+            {
+                shortest = way;
+            }
         }
 
         return [.. shortest.Select(Explain)];
@@ -70,11 +73,15 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
 
     private string Explain(Demand demand)
     {
-        var (earlier, later) = (operations[demand.Earlier], operations[demand.Later]);
-        return demand.After == First
-            ? $"{Describe(earlier)} and later read {later.Input.Key} as it was before any write."
-            : $"{Describe(earlier)} and later {DescribeAction(later)}, so {Quote(demand.Before)} comes before "
-                + $"{Quote(demand.After)}.";
+        var earlier = operations[demand.Earlier];
+        var later = operations[demand.Later];
+        if (demand.After == First)
+        {
+            return $"{Describe(earlier)} and later read {later.Input.Key} as it was before any write.";
+        }
+
+        return $"{Describe(earlier)} and later {DescribeAction(later)}, so {Quote(demand.Before)} comes before "
+            + $"{Quote(demand.After)}.";
     }
 
     private static string Describe(Operation<Request, string> operation) =>

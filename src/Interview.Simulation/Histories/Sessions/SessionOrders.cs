@@ -61,10 +61,13 @@ public static class SessionOrders
             return $"\"{first}\" writes the initial value again, so there's no way to tell which one a read saw.";
         }
 
-        return Array.Find(done, operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned }
-                && operation.Result != initial && !known.Contains(WriteSeen(operation))) is { } unexplained
-            ? $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, which no client wrote."
-            : null;
+        if (Array.Find(done, operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned }
+            && operation.Result != initial && !known.Contains(WriteSeen(operation))) is { } unexplained)
+        {
+            return $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, which no client wrote.";
+        }
+
+        return null;
     }
 }
 

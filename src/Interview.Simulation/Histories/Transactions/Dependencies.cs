@@ -31,7 +31,8 @@ internal static class Dependencies
 
     private static Dependency AppendAfter(ListHistory history, string key, int earlier, int later)
     {
-        var (from, to) = (history.AppenderOf(key, earlier)!.Value, history.AppenderOf(key, later)!.Value);
+        var from = history.AppenderOf(key, earlier)!.Value;
+        var to = history.AppenderOf(key, later)!.Value;
         return new Dependency(
             from,
             to,

@@ -62,8 +62,11 @@ public static class TransactionText
         }
 
         var step = values is [var value] ? new AppendStep(key, value) : throw cursor.FaultAt(digits, "one digit");
-        return appended.Add(step)
-            ? step
-            : throw cursor.FaultAt(place, $"a value that is not yet in list {key}, since each is appended once");
+        if (!appended.Add(step))
+        {
+            throw cursor.FaultAt(place, $"a value that is not yet in list {key}, since each is appended once");
+        }
+
+        return step;
     }
 }

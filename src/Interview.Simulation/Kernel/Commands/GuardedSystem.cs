@@ -103,13 +103,16 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
         string what, TState state, TState? next, (int From, int To, string Message) way)
     {
         var name = $"{what} is lost";
-        return next is null
-            ? Cannot(name, state, "This run has lost one message already, and that's its limit.")
-            : Needless(Can(name, next, writer =>
-            {
-                writer.Drop(way.To, way.Message, Sentence(name));
-                writer.Send(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
-            }));
+        if (next is null)
+        {
+            return Cannot(name, state, "This run has lost one message already, and that's its limit.");
+        }
+
+        return Needless(Can(name, next, writer =>
+        {
+            writer.Drop(way.To, way.Message, Sentence(name));
+            writer.Send(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
+        }));
     }
 
     /// <summary>Marks a command as skippable by searches.</summary>

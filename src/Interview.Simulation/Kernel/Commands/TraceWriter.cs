@@ -92,8 +92,11 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public Trace Build() => _trace.Build();
 
     /// <summary>Sets the time and resulting state for subsequent events.</summary>
-    internal void SetState(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown) =>
-        (_trace.AtMicroseconds, _shown) = (atMicroseconds, shown);
+    internal void SetState(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown)
+    {
+        _trace.AtMicroseconds = atMicroseconds;
+        _shown = shown;
+    }
 
     /// <summary>Adds a violation on the last event's lane.</summary>
     internal void AddViolation(string breach) => _trace.Add(_lane, TraceEventKind.Violation, breach);

@@ -48,7 +48,8 @@ public sealed class Model<TState, TAction>(
     public Finding SearchFrom(
         IReadOnlyList<ushort> choices, string property, ExploreOptions options, CancellationToken cancel)
     {
-        var (begin, judged) = (After(choices).State, Named(property));
+        var begin = After(choices).State;
+        var judged = Named(property);
         var searched = Needless is { } needless && judged.Kind != PropertyKind.Eventually
             ? new PrunedSystem<TState, TAction>(system, needless)
             : system;

@@ -70,12 +70,17 @@ public sealed class PriorityChooser : IChooser
         }
     }
 
-    private int PriorityOf(Candidate candidate) =>
-        candidate.Process >= 0 && candidate.Process < _priorities.Length
-            ? _priorities[candidate.Process]
-            : throw new ArgumentException(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"Process {candidate.Process} can act; processes must be from 0 to {_priorities.Length - 1}."),
-                nameof(candidate));
+    private int PriorityOf(Candidate candidate)
+    {
+        if (candidate.Process >= 0 && candidate.Process < _priorities.Length)
+        {
+            return _priorities[candidate.Process];
+        }
+
+        throw new ArgumentException(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Process {candidate.Process} can act; processes must be from 0 to {_priorities.Length - 1}."),
+            nameof(candidate));
+    }
 }

@@ -59,7 +59,11 @@ public sealed class RecordedPlayback(Trace trace, params ImmutableArray<Property
     public bool Back()
     {
         var moves = Step > 0;
-        Step -= moves ? 1 : 0;
+        if (moves)
+        {
+            Step--;
+        }
+
         return moves;
     }
 
@@ -67,7 +71,11 @@ public sealed class RecordedPlayback(Trace trace, params ImmutableArray<Property
     public bool Forward()
     {
         var moves = Step < Length;
-        Step += moves ? 1 : 0;
+        if (moves)
+        {
+            Step++;
+        }
+
         return moves;
     }
 

@@ -54,11 +54,13 @@ public static class Reduction
                 .ToArray();
             if (Best(ranges.Select(range => actions[range.From..range.To])) is { } subset)
             {
-                (failing, parts) = (subset, 2);
+                failing = subset;
+                parts = 2;
             }
             else if (Best(ranges.Select(range => actions.RemoveRange(range.From, range.To - range.From))) is { } rest)
             {
-                (failing, parts) = (rest, Math.Max(parts - 1, 2));
+                failing = rest;
+                parts = Math.Max(parts - 1, 2);
             }
             else if (parts == actions.Length)
             {

@@ -41,7 +41,9 @@ internal sealed class RunCounter<TState, TAction>(
         // Every state is reachable from the initial state, so only that one can have no incoming edges.
         var ready = new Stack<int>(open[0] == 0 ? [0] : []);
         ways[0] = BigInteger.One;
-        var (total, wrong, passed) = (BigInteger.Zero, BigInteger.Zero, 0);
+        var total = BigInteger.Zero;
+        var wrong = BigInteger.Zero;
+        var passed = 0;
         while (ready.TryPop(out var state))
         {
             passed++;

@@ -49,9 +49,12 @@ internal sealed class RunLinkReader(string text)
         where T : IBinaryInteger<T>
     {
         var start = _at;
-        return T.TryParse(ReadPart(what), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : throw Fault(start, $"expected {what}, a number from {ReadBounds<T>()}");
+        if (!T.TryParse(ReadPart(what), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        {
+            throw Fault(start, $"expected {what}, a number from {ReadBounds<T>()}");
+        }
+
+        return number;
     }
 
     private static string ReadBounds<T>() =>

@@ -16,7 +16,8 @@ internal sealed class ViolationNarrator<TState, TAction>
     /// <param name="breaches">The violation messages, by step.</param>
     public ViolationNarrator(INarrator<TState, TAction> narrator, ILookup<int, string> breaches)
     {
-        (_narrator, _violations) = (narrator, breaches);
+        _narrator = narrator;
+        _violations = breaches;
         Mark(priorEvents: 0);
     }
 

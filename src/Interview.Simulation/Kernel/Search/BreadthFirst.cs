@@ -90,7 +90,8 @@ internal abstract class BreadthFirst<TState, TAction>(
     private void ExpandLevel()
     {
         (_level, _next) = (_next, _level);
-        (_levelBytes, _nextBytes) = (_nextBytes, 0);
+        _levelBytes = _nextBytes;
+        _nextBytes = 0;
         _next.Clear();
         var start = _nextStart;
         _nextStart = Seen.Count;
@@ -116,8 +117,13 @@ internal abstract class BreadthFirst<TState, TAction>(
         var before = Generated;
         foreach (ref readonly var found in part.Found)
         {
-            (Generated, Expanding) = (before + found.Generated, found.Parent);
-            Deadlock = Deadlock == SeenStates.None && part.Deadlock < found.Parent ? part.Deadlock : Deadlock;
+            Generated = before + found.Generated;
+            Expanding = found.Parent;
+            if (Deadlock == SeenStates.None && part.Deadlock < found.Parent)
+            {
+                Deadlock = part.Deadlock;
+            }
+
             Discover(found.State, found.Fingerprint, found.Parent, found.Bytes);
             if (_end is not null)
             {
@@ -126,14 +132,22 @@ internal abstract class BreadthFirst<TState, TAction>(
         }
 
         Generated = before + part.Generated;
-        Deadlock = Deadlock == SeenStates.None ? part.Deadlock : Deadlock;
+        if (Deadlock == SeenStates.None)
+        {
+            Deadlock = part.Deadlock;
+        }
+
         if (part.Fault is var (thrown, index))
         {
             Expanding = index;
             thrown.Throw();
         }
 
-        _end = cancel.IsCancellationRequested ? SearchEnd.Cancelled : _end;
+        if (cancel.IsCancellationRequested)
+        {
+            _end = SearchEnd.Cancelled;
+        }
+
         return _end is null;
     }
 
@@ -161,7 +175,11 @@ internal abstract class BreadthFirst<TState, TAction>(
 
         if (_end is null)
         {
-            Deadlock = Deadlock == SeenStates.None && steps == 0 && IsDeadlock(state) ? index : Deadlock;
+            if (Deadlock == SeenStates.None && steps == 0 && IsDeadlock(state))
+            {
+                Deadlock = index;
+            }
+
             Expanded(index, steps);
             EndIfDecided();
         }
@@ -221,5 +239,11 @@ internal abstract class BreadthFirst<TState, TAction>(
         }
     }
 
-    private void EndIfDecided() => _end = IsDecided ? SearchEnd.Decided : _end;
+    private void EndIfDecided()
+    {
+        if (IsDecided)
+        {
+            _end = SearchEnd.Decided;
+        }
+    }
 }

@@ -81,7 +81,11 @@ public static class Explorer
         where TState : IEquatable<TState>
     {
         // Fairness distinguishes processes, so it can't be combined with symmetry reduction.
-        space = property.Fairness == Fairness.None ? space : space.Unpruned;
+        if (property.Fairness != Fairness.None)
+        {
+            space = space.Unpruned;
+        }
+
         var search = new LassoSearch<TState, TAction>(space, property, options, cancel);
         var ended = SearchResult<TState, TAction>.Run(space, search);
         return search.Counterexample() is { } path

@@ -19,7 +19,9 @@ internal sealed class FairLoops
     /// <param name="fairness">Which loops count.</param>
     public FairLoops(StateGraph graph, bool[] within, Fairness fairness)
     {
-        (_graph, _within, _fairness) = (graph, within, fairness);
+        _graph = graph;
+        _within = within;
+        _fairness = fairness;
         while (DropUnfairStates() && fairness == Fairness.Strong)
         {
             // Removing states can split a component, so repeat.

@@ -43,10 +43,14 @@ internal sealed class LevelExpander<TState, TAction>(
         }
 
         var spaces = _spaces ??= CreateWorkers();
-        var (all, taken, given, goesOn) = (((level.Count - 1) / StatesPerPart) + 1, 0, 0, true);
+        var all = ((level.Count - 1) / StatesPerPart) + 1;
+        var taken = 0;
+        var given = 0;
+        var goesOn = true;
         while (goesOn && taken < all)
         {
-            var (ready, before) = (given, known());
+            var ready = given;
+            var before = known();
             given = Math.Min(given + (_parts.Length / 2), all);
             var batch = new Batch(level, index, ready, given, room() / _parts.Length);
             Processors.RunWithWorkers(

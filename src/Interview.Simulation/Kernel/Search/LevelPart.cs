@@ -50,8 +50,14 @@ internal sealed class LevelPart<TState, TAction>
     {
         _found.Clear();
         _foundHere.Clear();
-        (_space, _known, _room) = (space, known, room);
-        (Generated, Deadlock, Fault, _waitingCount, _batchSize) = (0, SeenStates.None, null, 0, 1);
+        _space = space;
+        _known = known;
+        _room = room;
+        Generated = 0;
+        Deadlock = SeenStates.None;
+        Fault = null;
+        _waitingCount = 0;
+        _batchSize = 1;
     }
 
     /// <summary>Expands some states of a level.</summary>
@@ -84,7 +90,8 @@ internal sealed class LevelPart<TState, TAction>
 
     private void Expand(in TState state, int index)
     {
-        var (system, before) = (_space.System, Generated);
+        var system = _space.System;
+        var before = Generated;
         _enabled.Clear();
         system.Enabled(state, _enabled);
         foreach (var action in CollectionsMarshal.AsSpan(_enabled))
@@ -119,7 +126,11 @@ internal sealed class LevelPart<TState, TAction>
             {
                 var bytes = _space.System.BytesOf(next.State);
                 _room -= bytes;
-                _batchSize = (long)bytes * MaxBatchSize > _room ? 1 : _batchSize;
+                if ((long)bytes * MaxBatchSize > _room)
+                {
+                    _batchSize = 1;
+                }
+
                 _found.Add(next with { Bytes = bytes });
             }
         }

@@ -9,7 +9,8 @@ internal sealed class SearchResult<TState, TAction>
 
     private SearchResult(StateSpace<TState, TAction> space, BreadthFirst<TState, TAction> search)
     {
-        (_space, _search) = (space, search);
+        _space = space;
+        _search = search;
         try
         {
             Extent = search.Extent(search.Run());
@@ -47,7 +48,10 @@ internal sealed class SearchResult<TState, TAction>
     /// <summary>Returns a lazy deadlock verdict that doesn't keep the search's tables alive.</summary>
     public Lazy<Verdict<TState, TAction>> Deadlocks()
     {
-        var (space, way, extent, failure) = (_space, PathTo(_search.Deadlock), Extent, Failure);
+        var space = _space;
+        var way = PathTo(_search.Deadlock);
+        var extent = Extent;
+        var failure = Failure;
         var property = new Property<TState>("no deadlock", PropertyKind.Never, space.IsDeadlock);
         return new(() => Verdict(space, property, way, extent, failure));
     }

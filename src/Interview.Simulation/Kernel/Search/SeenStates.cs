@@ -72,7 +72,8 @@ internal sealed class SeenStates
     /// <summary>The slot that holds a fingerprint, or the empty one where it belongs.</summary>
     private int SlotOf(ulong fingerprint)
     {
-        var (slots, fingerprints) = (_slots, _fingerprints);
+        var slots = _slots;
+        var fingerprints = _fingerprints;
         var slot = HomeOf(fingerprint, _slotBits);
         while (slots[slot] != 0 && fingerprints[slots[slot] - 1] != fingerprint)
         {

@@ -21,7 +21,8 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
         CancellationToken cancel)
         : base(space, options, cancel)
     {
-        (_properties, _options) = ([.. properties], options);
+        _properties = [.. properties];
+        _options = options;
         _deciding = new int[_properties.Length];
         _goals = [.. _properties.Select(each => each.Kind == PropertyKind.AlwaysReachable ? new HashSet<int>() : null)];
         _open = _properties.Length;

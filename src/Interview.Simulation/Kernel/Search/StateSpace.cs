@@ -9,7 +9,9 @@ internal sealed class StateSpace<TState, TAction>
 
     public StateSpace(ISystem<TState, TAction> system, TState begin, Pruning pruning)
     {
-        (System, Begin, _pruning) = (system, begin, pruning);
+        System = system;
+        Begin = begin;
+        _pruning = pruning;
         _symmetry = pruning == Pruning.Symmetry
             ? system as ICanonical<TState>
                 ?? throw new ArgumentException(
@@ -48,7 +50,8 @@ internal sealed class StateSpace<TState, TAction>
     /// <summary>Finds the step at the end of a path that throws an exception like this one, or null.</summary>
     public Failure<TState, TAction>? FindFailure(Path<TState, TAction> path, Exception thrown)
     {
-        var (enabled, choice) = (new List<TAction>(), -1);
+        var enabled = new List<TAction>();
+        var choice = -1;
         try
         {
             System.Enabled(path.Last, enabled);
@@ -59,9 +62,17 @@ internal sealed class StateSpace<TState, TAction>
         }
         catch (Exception again)
         {
-            return again.GetType() != thrown.GetType() ? null
-                : choice < 0 ? new(again, path, Choice: null, Action: default)
-                : new(again, path, choice, enabled[choice]);
+            if (again.GetType() != thrown.GetType())
+            {
+                return null;
+            }
+
+            if (choice < 0)
+            {
+                return new(again, path, Choice: null, Action: default);
+            }
+
+            return new(again, path, choice, enabled[choice]);
         }
 
         return null;

@@ -19,7 +19,8 @@ internal sealed class StrongComponents
 
     public StrongComponents(StateGraph graph, bool[] within)
     {
-        (_graph, _within) = (graph, within);
+        _graph = graph;
+        _within = within;
         _order = new int[within.Length];
         _low = new int[within.Length];
         _component = new int[within.Length];

@@ -71,10 +71,13 @@ internal sealed class Difference
             return $" ({ones.Count} and {others.Count} items)";
         }
 
-        return IsUnordered(type)
-            ? ones.Where(item => !others.Exists(right => Find(item, right) is null))
-                .Select(item => $" (only one has {item})").FirstOrDefault()
-            : ones.Select((item, i) => Find(item, others[i]) is { } rest ? $"[{i}]{rest}" : null)
-                .FirstOrDefault(found => found is not null);
+        if (IsUnordered(type))
+        {
+            return ones.Where(item => !others.Exists(right => Find(item, right) is null))
+                .Select(item => $" (only one has {item})").FirstOrDefault();
+        }
+
+        return ones.Select((item, i) => Find(item, others[i]) is { } rest ? $"[{i}]{rest}" : null)
+            .FirstOrDefault(found => found is not null);
     }
 }

@@ -26,7 +26,8 @@ internal static class ObjectSize
             return 0;
         }
 
-        var (whole, bytes) = ((object)value, 0L);
+        var whole = (object)value;
+        var bytes = 0L;
         if (!TryAddLight(whole, ref bytes, depth: 0))
         {
             bytes = Walk(whole, new(ReferenceEqualityComparer.Instance), ConstantsOf(owner, constant));
@@ -76,7 +77,8 @@ internal static class ObjectSize
 
     private static long Walk(object? root, HashSet<object> met, HashSet<object> skipped)
     {
-        var (open, bytes) = (new Stack<object?>([root]), 0L);
+        var open = new Stack<object?>([root]);
+        var bytes = 0L;
         while (open.TryPop(out var value))
         {
             if (value is null || (value is not ValueType && (skipped.Contains(value) || !met.Add(value))))
@@ -101,12 +103,20 @@ internal static class ObjectSize
     }
 
     /// <summary>Returns an object's shallow size, or 0 for a struct, which is counted with its container.</summary>
-    private static long ShallowSize(object value, Shape shape) => shape.IsValue ? 0 : Rounded(value switch
+    private static long ShallowSize(object value, Shape shape)
     {
-        string text => Header + 6 + (2L * text.Length),
-        Array array => Header + 8 + (array.LongLength * shape.ItemBytes),
-        _ => Header + Math.Max(shape.Bytes, 8),
-    });
+        if (shape.IsValue)
+        {
+            return 0;
+        }
+
+        return Rounded(value switch
+        {
+            string text => Header + 6 + (2L * text.Length),
+            Array array => Header + 8 + (array.LongLength * shape.ItemBytes),
+            _ => Header + Math.Max(shape.Bytes, 8),
+        });
+    }
 
     private static long Rounded(long bytes) => (bytes + 7) & ~7;
 }

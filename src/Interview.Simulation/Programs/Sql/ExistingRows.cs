@@ -33,10 +33,13 @@ internal sealed class ExistingRows : ITableModel
             return TranslateSelect(select, rows, filter, locals);
         }
 
-        return rows is [var only]
-            ? [TranslateUpdate((SqlUpdate)command, only, filter, locals)]
-            : throw new UnsupportedSqlException(
+        if (rows is not [var only])
+        {
+            throw new UnsupportedSqlException(
                 "an UPDATE of several rows isn't modeled. Update each row by its key, such as WHERE id = 1.");
+        }
+
+        return [TranslateUpdate((SqlUpdate)command, only, filter, locals)];
     }
 
     private List<string> ListValueColumns(List<string> keyColumns)

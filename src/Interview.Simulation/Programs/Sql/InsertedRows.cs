@@ -71,8 +71,13 @@ internal sealed class InsertedRows : ITableModel
         var same = _markers.Find(marker => _uniqueCount > 0 && marker.Key.UniqueValues == key.UniqueValues);
         if (same.Marker is not null)
         {
-            return same.Key == key ? same.Marker : throw _fail(_table.Commands[0],
-                $"rows of \"{_table.Name}\" with the same unique key can be found only by that key.");
+            if (same.Key != key)
+            {
+                throw _fail(_table.Commands[0],
+                    $"rows of \"{_table.Name}\" with the same unique key can be found only by that key.");
+            }
+
+            return same.Marker;
         }
 
         var name = isOnlyRow ? _table.Name : FormattableString.Invariant($"{_table.Name}_{_markers.Count + 1}");

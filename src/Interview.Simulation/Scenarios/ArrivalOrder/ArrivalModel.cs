@@ -30,12 +30,14 @@ internal sealed class ArrivalModel(Settings settings)
     /// <summary>Delivers the events in the given order and returns the store's outcome.</summary>
     public ArrivalResult Play(ImmutableArray<int> order)
     {
-        var (kept, applied) = (0, 0);
+        var kept = 0;
+        var applied = 0;
         foreach (var arriving in order)
         {
             if (Replaces(arriving, kept))
             {
-                (kept, applied) = (arriving, applied + 1);
+                kept = arriving;
+                applied = applied + 1;
             }
         }
 
@@ -62,7 +64,10 @@ internal sealed class ArrivalModel(Settings settings)
         for (var trial = 0; trial < Trials; trial++)
         {
             random.Shuffle(order.AsSpan());
-            hits += Play(IsOffline ? [.. order, Device] : [.. order]).Final == Events ? 1 : 0;
+            if (Play(IsOffline ? [.. order, Device] : [.. order]).Final == Events)
+            {
+                hits++;
+            }
         }
 
         return new Estimate(hits, Trials);

@@ -99,7 +99,8 @@ public sealed class ArrivalOrderScenario : IPlayableScenario
     {
         var model = new ArrivalModel(settings);
         var results = model.Orders().Select(model.Play).ToArray();
-        var (all, right) = (results.Length, results.Count(result => result.Final == model.Events));
+        var all = results.Length;
+        var right = results.Count(result => result.Final == model.Events);
         var share = Fraction.Of(right, all);
         return new RunBuilder(this, settings, seed)
             .Fact("orders", new WholeValue(all), ArrivalReasons.Orders(model, all))

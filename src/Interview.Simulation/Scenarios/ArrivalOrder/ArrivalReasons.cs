@@ -28,10 +28,13 @@ internal static class ArrivalReasons
     {
         var wrong = results.FirstOrDefault(result => result.Final != model.Events);
         var all = results.Length == 1 ? "The only arrival order ends" : $"All {results.Length} arrival orders end";
-        return wrong is null
-            ? $"{all} with event {model.Events}, the newest."
-            : $"Of {ProseNumber.Count(results.Length, "arrival order")}, {right} {(right == 1 ? "ends" : "end")} with "
-                + $"event {model.Events}, the newest; "
-                + $"{string.Join(", ", wrong.Order)} ends with event {wrong.Final}.";
+        if (wrong is null)
+        {
+            return $"{all} with event {model.Events}, the newest.";
+        }
+
+        return $"Of {ProseNumber.Count(results.Length, "arrival order")}, {right} {(right == 1 ? "ends" : "end")} with "
+            + $"event {model.Events}, the newest; "
+            + $"{string.Join(", ", wrong.Order)} ends with event {wrong.Final}.";
     }
 }

@@ -30,8 +30,15 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
         }
     }
 
-    public override IEnumerable<StateChange> Shown(ArrivalState state, int lane) =>
-        lane == Store ? [new("quantity", state.Kept == 0 ? "none" : $"{state.Kept}")] : [];
+    public override IEnumerable<StateChange> Shown(ArrivalState state, int lane)
+    {
+        if (lane != Store)
+        {
+            return [];
+        }
+
+        return [new("quantity", state.Kept == 0 ? "none" : $"{state.Kept}")];
+    }
 
     public override IEnumerable<GuardedCommand<ArrivalState>> Commands(ArrivalState state)
     {
@@ -47,7 +54,8 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
 
     private GuardedCommand<ArrivalState> Arrive(ArrivalState state, int number)
     {
-        var (name, rest) = ($"quantity {number} arrives", state.Flying & ~(1 << number));
+        var name = $"quantity {number} arrives";
+        var rest = state.Flying & ~(1 << number);
         if (model.IsOffline && number == model.Device && rest != 0)
         {
             return Cannot(name, state, "The tablet is offline until all other changes have arrived.");

@@ -84,14 +84,20 @@ internal sealed class BacklogModel
             [.. time.Steps, new("In milliseconds.", $"1000 / ({Fluid.Capacity} - {Fluid.BurstRate})")]);
     }
 
-    private FormulaStep[] LaterSteps() => Fluid.GrowsForEver
-        ?
+    private FormulaStep[] LaterSteps()
+    {
+        if (!Fluid.GrowsForEver)
+        {
+            return [];
+        }
+
+        return
         [
             new FormulaStep(
                 "After the burst, messages still arrive faster than they're processed, so the backlog keeps growing.",
                 $"{Fluid.LaterRate} - {Fluid.Capacity} = {Fluid.LaterRate - Fluid.Capacity} a second"),
-        ]
-        : [];
+        ];
+    }
 
     private string Reason()
     {

@@ -47,7 +47,8 @@ internal sealed class BacklogTrace
 
     private void Advance(double seconds, int rate)
     {
-        var (from, until) = (_now, _now + seconds);
+        var from = _now;
+        var until = _now + seconds;
         var boundaries = Enumerable.Range(1, Intervals).Select(i => from + (seconds * i / Intervals)).ToList();
         var capacity = _model.Fluid.Capacity;
         var breaks = from + (((double)_model.TargetSeconds * capacity) - _backlog) / (rate - capacity);
@@ -75,7 +76,8 @@ internal sealed class BacklogTrace
 
     private void AddInterval(double until, int rate)
     {
-        var (seconds, capacity) = (until - _now, _model.Fluid.Capacity);
+        var seconds = until - _now;
+        var capacity = _model.Fluid.Capacity;
         var arrived = seconds * rate;
         var unbounded = Math.Max(0, _backlog + arrived - (seconds * capacity));
         var kept = Math.Min(unbounded, _model.Fluid.Bound ?? double.PositiveInfinity);

@@ -99,7 +99,8 @@ public sealed class CacheRaceScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (count, times) = (CacheSchedules.Count(settings), new StaleTimes(settings));
+        var count = CacheSchedules.Count(settings);
+        var times = new StaleTimes(settings);
         var readers = settings.Whole(Readers);
         var orders = times.Policy is Lease or Versioned
             ? $"In {count.Rejected} of {count.Schedules} orders, the cache rejects a reader's price."

@@ -95,7 +95,8 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
 
     private IEnumerable<GuardedCommand<CacheRaceState>> Read(CacheRaceState state, int reader)
     {
-        var (lane, who) = (FirstReader + reader, reader == 0 ? "the reader" : "reader 2");
+        var lane = FirstReader + reader;
+        var who = reader == 0 ? "the reader" : "reader 2";
         var done = state with { Steps = state.Steps.With(reader, Done) };
         switch (state.Steps[reader])
         {

@@ -51,21 +51,36 @@ internal sealed class CacheSchedules
         if (isOver)
         {
             _schedules++;
-            _stale += now.Cached == OldPrice ? 1 : 0;
-            _rejected += now.IsRejected ? 1 : 0;
+            if (now.Cached == OldPrice)
+            {
+                _stale++;
+            }
+
+            if (now.IsRejected)
+            {
+                _rejected++;
+            }
         }
     }
 
     private Moment Write(Moment now)
     {
         var next = now with { WriterStep = now.WriterStep + 1 };
-        return now.WriterStep == 0 ? next
-            : _policy == CacheRaceScenario.Versioned ? next with { Cached = NewPrice }
-            : next with
-            {
-                Cached = 0,
-                Readers = [.. now.Readers.Select(reader => reader with { IsCanceled = reader.Step > 0 })],
-            };
+        if (now.WriterStep == 0)
+        {
+            return next;
+        }
+
+        if (_policy == CacheRaceScenario.Versioned)
+        {
+            return next with { Cached = NewPrice };
+        }
+
+        return next with
+        {
+            Cached = 0,
+            Readers = [.. now.Readers.Select(reader => reader with { IsCanceled = reader.Step > 0 })],
+        };
     }
 
     private Moment Read(Moment now, int index)

@@ -19,7 +19,11 @@ internal sealed class CartMergeModel
         var start = new OrSet<string>().Add(PhoneReplica, "milk").Add(PhoneReplica, "eggs");
         var phone = start.Remove("eggs");
         var laptop = start.Add(LaptopReplica, "tea");
-        laptop = AddsAgain ? laptop.Add(LaptopReplica, "eggs") : laptop;
+        if (AddsAgain)
+        {
+            laptop = laptop.Add(LaptopReplica, "eggs");
+        }
+
         (Start, Phone, Laptop) = (Sorted(start.Elements), Sorted(phone.Elements), Sorted(laptop.Elements));
         Merged = Kind switch
         {

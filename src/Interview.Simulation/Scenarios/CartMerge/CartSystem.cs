@@ -42,21 +42,27 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         return [new("cart", CartMergeModel.Format(merged ? model.Merged : own))];
     }
 
-    public override IEnumerable<GuardedCommand<CartState>> Commands(CartState state) => state.IsApart
-        ?
-        [
-            .. state.HasRemoved ? [] : (GuardedCommand<CartState>[])
+    public override IEnumerable<GuardedCommand<CartState>> Commands(CartState state)
+    {
+        if (state.IsApart)
+        {
+            return
             [
-                Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local),
-            ],
-            .. model.Added.Index().Where(item => !Has(state, item.Index)).Select(item => Can(
-                $"the laptop adds {item.Item}",
-                state with { Added = state.Added | (1 << item.Index) },
-                Laptop,
-                TraceEventKind.Local)),
-            Reconnect(state),
-        ]
-        : [.. Exchange(state, Laptop, state.AtLaptop), .. Exchange(state, Phone, state.AtPhone)];
+                .. state.HasRemoved ? [] : (GuardedCommand<CartState>[])
+                [
+                    Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local),
+                ],
+                .. model.Added.Index().Where(item => !Has(state, item.Index)).Select(item => Can(
+                    $"the laptop adds {item.Item}",
+                    state with { Added = state.Added | (1 << item.Index) },
+                    Laptop,
+                    TraceEventKind.Local)),
+                Reconnect(state),
+            ];
+        }
+
+        return [.. Exchange(state, Laptop, state.AtLaptop), .. Exchange(state, Phone, state.AtPhone)];
+    }
 
     private static bool HasMerged(CartState state) => state.AtLaptop || state.AtPhone;
 
@@ -85,7 +91,9 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             yield break;
         }
 
-        var (who, other, message) = (Lanes[to].Id, Lanes[1 - to].Id, $"to {Lanes[to].Id}");
+        var who = Lanes[to].Id;
+        var other = Lanes[1 - to].Id;
+        var message = $"to {Lanes[to].Id}";
         yield return Can(
             $"the {who} merges the cart of the {other}",
             to == Laptop ? state with { AtLaptop = true } : state with { AtPhone = true },

@@ -33,20 +33,23 @@ public sealed record BreakerTimeline(
     /// </summary>
     private static IEnumerable<BreakerStay> StaysOf(CircuitBreakerModel model)
     {
-        var (phase, since) = (BreakerPhase.Closed, 0.0);
+        var phase = BreakerPhase.Closed;
+        var since = 0.0;
         foreach (var call in model.Calls)
         {
             var at = call.At / Microseconds;
             if (call.IsProbe && phase == BreakerPhase.Open)
             {
                 yield return new(phase, since, at);
-                (phase, since) = (BreakerPhase.HalfOpen, at);
+                phase = BreakerPhase.HalfOpen;
+                since = at;
             }
 
             if (call.Opens || (phase == BreakerPhase.HalfOpen && call.At == model.ClosesAt))
             {
                 yield return new(phase, since, at);
-                (phase, since) = (call.Opens ? BreakerPhase.Open : BreakerPhase.Closed, at);
+                phase = call.Opens ? BreakerPhase.Open : BreakerPhase.Closed;
+                since = at;
             }
         }
 

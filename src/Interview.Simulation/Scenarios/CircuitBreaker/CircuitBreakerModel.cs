@@ -80,11 +80,20 @@ internal sealed class CircuitBreakerModel
 
     public bool IsNoticed => SucceedsAt <= LatestNotice;
 
-    public string BoundReason => HasBreaker
-        ? $"Of {ProseNumber.Count(InOutage, "request")} in the outage, {ProseNumber.Of(Failed)} failed at the "
-            + $"dependency, {ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may."
-        : $"Without a breaker, {ProseNumber.Count(InOutage, "request")} reached the dependency in the outage and "
-            + $"failed; with one, it would be at most {Bound}.";
+    public string BoundReason
+    {
+        get
+        {
+            if (HasBreaker)
+            {
+                return $"Of {ProseNumber.Count(InOutage, "request")} in the outage, {ProseNumber.Of(Failed)} failed at the "
+                    + $"dependency, {ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may.";
+            }
+
+            return $"Without a breaker, {ProseNumber.Count(InOutage, "request")} reached the dependency in the outage and "
+                + $"failed; with one, it would be at most {Bound}.";
+        }
+    }
 
     public string NoticeReason => $"The outage ends after {OutageSeconds} s, and the first call after it succeeds at "
         + $"{Seconds(SucceedsAt)} s.";
@@ -142,7 +151,8 @@ internal sealed class CircuitBreakerModel
                 continue;
             }
 
-            var (isProbe, succeeds) = (breaker is { Phase: not BreakerPhase.Closed }, at > OutageSeconds * Second);
+            var isProbe = breaker is { Phase: not BreakerPhase.Closed };
+            var succeeds = at > OutageSeconds * Second;
             breaker = breaker?.Begin(at).End(at, succeeds);
             RecordCall(at, succeeds, isProbe, breaker);
             if (succeeds && breaker is null or { Phase: BreakerPhase.Closed })
@@ -155,9 +165,21 @@ internal sealed class CircuitBreakerModel
 
     private void RecordCall(long at, bool succeeds, bool isProbe, Breaker? breaker)
     {
-        Failed += succeeds ? 0 : 1;
-        FailedProbes += !succeeds && isProbe ? 1 : 0;
-        SucceedsAt = succeeds && SucceedsAt == 0 ? at : SucceedsAt;
+        if (!succeeds)
+        {
+            Failed++;
+        }
+
+        if (!succeeds && isProbe)
+        {
+            FailedProbes++;
+        }
+
+        if (succeeds && SucceedsAt == 0)
+        {
+            SucceedsAt = at;
+        }
+
         var opens = breaker is { Phase: BreakerPhase.Open };
         OpensAt ??= opens ? at : null;
         if (HasBreaker || Failed <= 1 || succeeds)

@@ -31,9 +31,15 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
                 + $"and has {Voters(state).Count()}."),
     ];
 
-    public override IEnumerable<StateChange> Shown(MajorityState state, int lane) => lane == Client
-        ? [new("write", state.Acknowledged >= _majority ? "saved" : $"{state.Acknowledged} of {_majority}")]
-        : [];
+    public override IEnumerable<StateChange> Shown(MajorityState state, int lane)
+    {
+        if (lane != Client)
+        {
+            return [];
+        }
+
+        return [new("write", state.Acknowledged >= _majority ? "saved" : $"{state.Acknowledged} of {_majority}")];
+    }
 
     public override IEnumerable<GuardedCommand<MajorityState>> Commands(MajorityState state) =>
         [Write(state), .. Enumerable.Range(1, model.Nodes).Select(node => Fault(state, node))];
@@ -47,20 +53,23 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
     {
         const string Name = "the client writes";
         var next = state with { Writes = state.Writes + 1, Acknowledged = Voters(state).Count() };
-        return state.Writes == MaxWrites
-            ? Cannot(Name, state, "The client has made all three of its writes.")
-            : Needless(Can(Name, next, writer =>
-            {
-                foreach (var node in Voters(state))
-                {
-                    writer.Call(Client, node, (
-                        $"The client sends its write to N{node}.", $"N{node} stores it.", $"N{node} confirms.",
-                        $"The client hears from N{node}."));
-                }
+        if (state.Writes == MaxWrites)
+        {
+            return Cannot(Name, state, "The client has made all three of its writes.");
+        }
 
-                var fate = next.Acknowledged >= _majority ? "is saved" : "isn't confirmed";
-                writer.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
-            }));
+        return Needless(Can(Name, next, writer =>
+        {
+            foreach (var node in Voters(state))
+            {
+                writer.Call(Client, node, (
+                    $"The client sends its write to N{node}.", $"N{node} stores it.", $"N{node} confirms.",
+                    $"The client hears from N{node}."));
+            }
+
+            var fate = next.Acknowledged >= _majority ? "is saved" : "isn't confirmed";
+            writer.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
+        }));
     }
 
     private GuardedCommand<MajorityState> Fault(MajorityState state, int node)
@@ -74,11 +83,14 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
                 : Needless(Can(name, next with { Restarts = state.Restarts - 1 }, node, TraceEventKind.Restart));
         }
 
-        return BitOperations.PopCount((uint)state.Down) < model.Down
-            ? Can($"N{node} crashes", next, node, TraceEventKind.Crash)
-            : Cannot($"N{node} crashes", state, model.Down == 0
-                ? "With these settings, no node goes down."
-                : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.");
+        if (BitOperations.PopCount((uint)state.Down) < model.Down)
+        {
+            return Can($"N{node} crashes", next, node, TraceEventKind.Crash);
+        }
+
+        return Cannot($"N{node} crashes", state, model.Down == 0
+            ? "With these settings, no node goes down."
+            : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.");
     }
 }
 

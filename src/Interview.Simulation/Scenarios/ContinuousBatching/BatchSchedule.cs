@@ -15,7 +15,8 @@ internal sealed class BatchSchedule
     {
         Slots = settings.Whole(ContinuousBatchingScenario.Slots);
         var isStatic = settings.Text(ContinuousBatchingScenario.Batching) == ContinuousBatchingScenario.Static;
-        var (free, requests) = (new int[Slots], ImmutableArray.CreateBuilder<BatchedRequest>());
+        var free = new int[Slots];
+        var requests = ImmutableArray.CreateBuilder<BatchedRequest>();
         for (var number = 0; number < Slots * settings.Whole(ContinuousBatchingScenario.Batches); number++)
         {
             var isLong = number % Slots == 0;

@@ -94,7 +94,8 @@ public sealed class CounterMergeScenario : IPlayableScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = new CounterMergeModel(settings);
-        var (lost, tooMuch) = (Math.Max(0, model.Expected - model.A), Math.Max(0, model.A - model.Expected));
+        var lost = Math.Max(0, model.Expected - model.A);
+        var tooMuch = Math.Max(0, model.A - model.Expected);
         return new RunBuilder(this, settings, seed)
             .Fact("expected", Whole(model.Expected), new FormulaStep(
                 "The initial value plus both increments",

@@ -14,7 +14,8 @@ internal static class CounterMergeTrace
         var trace = new TraceBuilder([new Lane("A", "replica"), new Lane("B", "replica")]);
         trace.Add(A, TraceEventKind.Local, $"A adds {model.AddedByA}.", Shows(model.ValuesOfA[0]));
         trace.Add(B, TraceEventKind.Local, $"B adds {model.AddedByB}.", Shows(model.ValuesOfB[0]));
-        var (sentByA, sentByB) = (ProseNumber.Of(model.ValuesOfA[0]), ProseNumber.Of(model.ValuesOfB[0]));
+        var sentByA = ProseNumber.Of(model.ValuesOfA[0]);
+        var sentByB = ProseNumber.Of(model.ValuesOfB[0]);
         var fromA = trace.Add(A, TraceEventKind.Send, $"A sends its state, which shows {sentByA}.");
         var fromB = trace.Add(B, TraceEventKind.Send, $"B sends its state, which shows {sentByB}.");
         for (var time = 1; time <= model.Repeats; time++)

@@ -39,13 +39,21 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
 
     private static string Likes(long count) => $"{ProseNumber.Of(count)} {(count == 1 ? "like" : "likes")}";
 
-    private long ValueOf(CounterState state, int lane) => state.Merges[lane] == Uncounted
-        ? model.Start
-        : (lane == 0 ? model.ValuesOfA : model.ValuesOfB)[state.Merges[lane]];
+    private long ValueOf(CounterState state, int lane)
+    {
+        if (state.Merges[lane] == Uncounted)
+        {
+            return model.Start;
+        }
+
+        return (lane == 0 ? model.ValuesOfA : model.ValuesOfB)[state.Merges[lane]];
+    }
 
     private IEnumerable<GuardedCommand<CounterState>> Steps(CounterState state, int lane)
     {
-        var (own, other, merges) = (Lanes[lane].Id, Lanes[1 - lane].Id, state.Merges[lane]);
+        var own = Lanes[lane].Id;
+        var other = Lanes[1 - lane].Id;
+        var merges = state.Merges[lane];
         var next = state with { Merges = state.Merges.With(lane, merges + 1) };
         if (merges == Uncounted)
         {

@@ -90,9 +90,12 @@ public sealed class CrossShardScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (shards, width) = (settings.Whole(Shards), settings.Whole(Width));
-        var (share, slow) = ((double)settings.Number(Share), (double)settings.Number(Slow));
-        var (capacity, query) = (Operations.Capacity(shards, share), new Tail(slow, width));
+        var shards = settings.Whole(Shards);
+        var width = settings.Whole(Width);
+        var share = (double)settings.Number(Share);
+        var slow = (double)settings.Number(Slow);
+        var capacity = Operations.Capacity(shards, share);
+        var query = new Tail(slow, width);
         var efficiency = capacity.Value / shards;
         var crosses = shards > 1 && share > 0;
         var twoPhase = settings.IsOn(TwoPhase);

@@ -54,21 +54,35 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     {
         var phase = state.Phases[lane];
         StateChange a = new("A", phase == Commit ? "$90" : "$100"), b = new("B", phase == Commit ? "$110" : "$100");
-        return lane == Coordinator ? [new("transfer", !IsTwoPhase && phase == Abort ? "forgotten" : Done[phase])]
-            : shards == 1 ? [a, b]
-            : [lane == 1 ? a : b, new("transfer", Done[phase])];
+        if (lane == Coordinator)
+        {
+            return [new("transfer", !IsTwoPhase && phase == Abort ? "forgotten" : Done[phase])];
+        }
+
+        if (shards == 1)
+        {
+            return [a, b];
+        }
+
+        return [lane == 1 ? a : b, new("transfer", Done[phase])];
     }
 
-    public override IEnumerable<GuardedCommand<TransferState>> Commands(TransferState state) =>
-        state.Phases.Skip(1).All(phase => phase == Commit) || state.Phases.All(phase => phase == Abort)
-            ? []
-            : [
-                .. Enumerable.Range(1, shards).SelectMany(shard => Requests(state, shard)),
-                .. IsTwoPhase && state.Phases[Coordinator] == None && !IsDown(state, Coordinator)
-                    ? [Decide(state)]
-                    : (GuardedCommand<TransferState>[])[],
-                .. Enumerable.Range(0, shards + 1).Select(lane => Fault(state, lane)),
-            ];
+    public override IEnumerable<GuardedCommand<TransferState>> Commands(TransferState state)
+    {
+        if (state.Phases.Skip(1).All(phase => phase == Commit) || state.Phases.All(phase => phase == Abort))
+        {
+            return [];
+        }
+
+        return
+        [
+            .. Enumerable.Range(1, shards).SelectMany(shard => Requests(state, shard)),
+            .. IsTwoPhase && state.Phases[Coordinator] == None && !IsDown(state, Coordinator)
+                ? [Decide(state)]
+                : (GuardedCommand<TransferState>[])[],
+            .. Enumerable.Range(0, shards + 1).Select(lane => Fault(state, lane)),
+        ];
+    }
 
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
@@ -85,7 +99,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
     private IEnumerable<GuardedCommand<TransferState>> Requests(TransferState state, int shard)
     {
-        var (flying, message) = (state.Flying[shard], $"S{shard}");
+        var flying = state.Flying[shard];
+        var message = $"S{shard}";
         if (flying == None)
         {
             if (GetNextRequest(state, shard) is var owed and not None)
@@ -99,7 +114,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         }
 
         var gone = state with { Flying = state.Flying.With(shard, None) };
-        var (name, lost) = ($"S{shard} {Verbs[flying]}s", $"the request to S{shard} is lost");
+        var name = $"S{shard} {Verbs[flying]}s";
+        var lost = $"the request to S{shard} is lost";
         yield return IsDown(state, shard)
             ? Cannot(name, state, $"S{shard} is down.")
             : Can(name, gone with { Phases = state.Phases.With(shard, flying) }, writer =>
@@ -143,9 +159,17 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         var next = state with { Down = state.Down ^ (1 << lane) };
         var phases = lane == Coordinator && state.Phases[lane] == None ? state.Phases.With(lane, Abort) : state.Phases;
         var name = $"{who} crashes";
-        return IsDown(state, lane) ? Can($"{who} restarts", next, lane, TraceEventKind.Restart)
-            : state.Crashes == 0 ? Cannot(name, state, "This run has had two crashes, and that's its limit.")
-            : Can(name, next with { Phases = phases, Crashes = state.Crashes - 1 }, lane, TraceEventKind.Crash);
+        if (IsDown(state, lane))
+        {
+            return Can($"{who} restarts", next, lane, TraceEventKind.Restart);
+        }
+
+        if (state.Crashes == 0)
+        {
+            return Cannot(name, state, "This run has had two crashes, and that's its limit.");
+        }
+
+        return Can(name, next with { Phases = phases, Crashes = state.Crashes - 1 }, lane, TraceEventKind.Crash);
     }
 }
 

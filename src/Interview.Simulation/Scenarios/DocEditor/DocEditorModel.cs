@@ -96,7 +96,8 @@ internal sealed class DocEditorModel
     private (string A, string B) Merged()
     {
         var start = RgaText.Of(0, Base);
-        var (ofA, ofB) = (start.Insert(SiteA, InsertAt, Inserted), start.Delete(DeleteAt));
+        var ofA = start.Insert(SiteA, InsertAt, Inserted);
+        var ofB = start.Delete(DeleteAt);
         return (ofA.Merge(ofB).Text, ofB.Merge(ofA).Text);
     }
 

@@ -82,7 +82,8 @@ internal sealed class DocEditorTrace
                 $"B sends delete({_model.DeleteAt}).",
                 "makes it at the index as sent"),
         };
-        var (sentByA, sentByB) = (_trace.Add(A, TraceEventKind.Send, fromA), _trace.Add(B, TraceEventKind.Send, fromB));
+        var sentByA = _trace.Add(A, TraceEventKind.Send, fromA);
+        var sentByB = _trace.Add(B, TraceEventKind.Send, fromB);
         _trace.Receive(A, sentByB, $"A receives the edit of B and {done}.", Text(_model.TextOfA));
         _trace.Receive(
             B, sentByA,

@@ -84,7 +84,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 
     private IEnumerable<GuardedCommand<EditState>> Steps(EditState state, int author)
     {
-        var (who, to) = (Lanes[author].Id, Model.IsSaved ? Server : 1 - author);
+        var who = Lanes[author].Id;
+        var to = Model.IsSaved ? Server : 1 - author;
         var next = state with { Edits = state.Edits.With(author, state.Edits[author] + 1) };
         var what = $"the {(Model.IsSaved ? "text" : "edit")} of {who}";
         if (state.Edits[author] == 0)
@@ -106,7 +107,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 
     private void Arrive(TraceWriter writer, EditState after, int author)
     {
-        var (who, other) = (Lanes[author].Id, 1 - author);
+        var who = Lanes[author].Id;
+        var other = 1 - author;
         if (!Model.IsSaved)
         {
             var applies = $"{Lanes[other].Id} applies the edit of {who}, and has {TextOf(after, other)}.";

@@ -37,13 +37,16 @@ public sealed class AnomalyDrill : HistoryDrill
     private protected override HistoryFinding Check()
     {
         var found = Histories.Consistency.ListAppend(Transactions).Anomalies;
-        return found.IsEmpty
-            ? new([None], ["The reads are consistent with a serial order of the transactions."])
-            : new(
-                [
-                    .. found.SelectMany(anomaly => Kinds.Where(kind => kind.Kind == anomaly.Kind))
-                        .Select(kind => kind.Word.Name),
-                ],
-                [.. found.Select(anomaly => anomaly.Sentence)]);
+        if (found.IsEmpty)
+        {
+            return new([None], ["The reads are consistent with a serial order of the transactions."]);
+        }
+
+        return new(
+        [
+            .. found.SelectMany(anomaly => Kinds.Where(kind => kind.Kind == anomaly.Kind))
+                .Select(kind => kind.Word.Name),
+        ],
+        [.. found.Select(anomaly => anomaly.Sentence)]);
     }
 }

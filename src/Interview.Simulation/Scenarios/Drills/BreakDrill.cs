@@ -13,7 +13,10 @@ public abstract class BreakDrill
 
     private protected BreakDrill(IScenario scenario, Settings settings, Promise promise, DrillLimits limits)
     {
-        (Scenario, Settings, Promise, Limits) = (scenario, settings, promise, limits);
+        Scenario = scenario;
+        Settings = settings;
+        Promise = promise;
+        Limits = limits;
         _search = new Lazy<BreakSearch>(Find);
     }
 
@@ -57,9 +60,15 @@ public abstract class BreakDrill
     /// <summary>Grades a run on whether it violates the guarantee within the drill's limits.</summary>
     /// <param name="run">A run for which <see cref="Refuse(RunId)"/> returns null.</param>
     /// <exception cref="ArgumentException">The run isn't a valid submission.</exception>
-    public BreakJudgement Judge(RunId run) => Refuse(run) is { } reason
-        ? throw new ArgumentException(reason, nameof(run))
-        : Judge(run, Settings.Read(Scenario, run.Parameters).Settings);
+    public BreakJudgement Judge(RunId run)
+    {
+        if (Refuse(run) is { } reason)
+        {
+            throw new ArgumentException(reason, nameof(run));
+        }
+
+        return Judge(run, Settings.Read(Scenario, run.Parameters).Settings);
+    }
 
     private protected abstract string? Refuse(RunId run, Settings settings);
 

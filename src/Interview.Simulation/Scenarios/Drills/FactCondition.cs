@@ -15,7 +15,9 @@ public sealed record FactCondition
 
     private FactCondition(FactDefinition fact, string comparison, string value)
     {
-        (Fact, _comparison, _value) = (fact, comparison, value);
+        Fact = fact;
+        _comparison = comparison;
+        _value = value;
     }
 
     /// <summary>The fact that the condition tests.</summary>
@@ -51,10 +53,13 @@ public sealed record FactCondition
         var comparison = Comparisons.FirstOrDefault(
             known => trimmed.StartsWith(known, StringComparison.Ordinal)) ?? string.Empty;
         var value = trimmed[comparison.Length..].Trim();
-        return value.Length > 0 && (comparison.Length == 0 || NumberText.Read(value) is not null)
-            ? new FactCondition(fact, comparison, value)
-            : throw new FormatException(string.Create(
-                CultureInfo.InvariantCulture, $"\"{text}\" isn't a valid value or comparison."));
+        if (value.Length > 0 && (comparison.Length == 0 || NumberText.Read(value) is not null))
+        {
+            return new FactCondition(fact, comparison, value);
+        }
+
+        throw new FormatException(string.Create(
+            CultureInfo.InvariantCulture, $"\"{text}\" isn't a valid value or comparison."));
     }
 
     /// <summary>Determines whether a run meets the condition. Non-numeric facts fail ordering comparisons.</summary>

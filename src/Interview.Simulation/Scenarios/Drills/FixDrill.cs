@@ -32,7 +32,10 @@ public sealed class FixDrill
         ImmutableArray<string> keeps,
         ImmutableArray<FactCondition> still)
     {
-        (Scenario, Settings, Offered, Still) = (scenario, settings, offered, still);
+        Scenario = scenario;
+        Settings = settings;
+        Offered = offered;
+        Still = still;
         _keeps = keeps.IsEmpty ? [.. scenario.Invariants.Select(invariant => invariant.Name)] : keeps;
         if (offered.Length is 0 or > MostOffered)
         {
@@ -85,9 +88,12 @@ public sealed class FixDrill
         var changes = Changes(set);
         var twice =
             changes.GroupBy(pair => pair.Key, StringComparer.Ordinal).FirstOrDefault(group => group.Skip(1).Any());
-        return twice is null
-            ? Settings.With(changes).Notices is [var notice, ..] ? notice : null
-            : $"Two of these conflict: both set {LabelOf(twice.Key)}.";
+        if (twice is not null)
+        {
+            return $"Two of these conflict: both set {LabelOf(twice.Key)}.";
+        }
+
+        return Settings.With(changes).Notices is [var notice, ..] ? notice : null;
     }
 
     /// <summary>Grades a set of mitigations on whether it solves the drill and is as small as possible.</summary>

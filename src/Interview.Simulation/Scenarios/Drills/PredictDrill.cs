@@ -17,7 +17,8 @@ public sealed class PredictDrill
     {
         Asked = scenario.Facts.FirstOrDefault(known => string.Equals(known.Name, fact, StringComparison.Ordinal))
             ?? throw new ArgumentException($"{scenario.Id} does not compute \"{fact}\".", nameof(fact));
-        (Scenario, Settings) = (scenario, settings);
+        Scenario = scenario;
+        Settings = settings;
         var prediction = scenario.Predictions.FirstOrDefault(
             known => string.Equals(known.Fact, fact, StringComparison.Ordinal));
         Choices = prediction?.Choices ?? [];

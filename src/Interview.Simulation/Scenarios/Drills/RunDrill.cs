@@ -94,9 +94,17 @@ public sealed class RunDrill : BreakDrill
         if (shortest is not null && Judge(shortest) is var judged && judged.Breaks)
         {
             // This is the shortest run: if it's too long, all are. But a longer run may need fewer faults.
-            return judged.IsAccepted ? new BreakSearch(true, shortest, judged.Length, found.States)
-                : Limits.Steps < judged.Length ? new BreakSearch(false, null, null, found.States)
-                : TryDefaultRun(found.States);
+            if (judged.IsAccepted)
+            {
+                return new BreakSearch(true, shortest, judged.Length, found.States);
+            }
+
+            if (Limits.Steps < judged.Length)
+            {
+                return new BreakSearch(false, null, null, found.States);
+            }
+
+            return TryDefaultRun(found.States);
         }
 
         return found.Outcome == Outcome.Holds

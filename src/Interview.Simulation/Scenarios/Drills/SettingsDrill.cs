@@ -42,9 +42,17 @@ public sealed class SettingsDrill : BreakDrill
         var fixedOne = Scenario.Parameters.FirstOrDefault(parameter =>
             !MaySet.Contains(parameter.Name, StringComparer.Ordinal)
             && !string.Equals(settings.Text(parameter.Name), Settings.Text(parameter.Name), StringComparison.Ordinal));
-        return fixedOne is not null ? $"{fixedOne.Label} has to stay {Settings.Text(fixedOne.Name)}."
-            : run.Choices.IsEmpty ? null
-            : "Choose settings only, not steps.";
+        if (fixedOne is not null)
+        {
+            return $"{fixedOne.Label} has to stay {Settings.Text(fixedOne.Name)}.";
+        }
+
+        if (run.Choices.IsEmpty)
+        {
+            return null;
+        }
+
+        return "Choose settings only, not steps.";
     }
 
     private protected override BreakJudgement Judge(RunId run, Settings settings)

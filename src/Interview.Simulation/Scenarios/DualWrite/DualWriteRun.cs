@@ -176,7 +176,11 @@ internal sealed class DualWriteRun
         {
             var sent = _trace.Add(Broker, TraceEventKind.Send, "The broker delivers the event.");
             var applies = delivery == 1 || !deduplicates;
-            Effects += applies ? 1 : 0;
+            if (applies)
+            {
+                Effects++;
+            }
+
             _trace.Receive(
                 Consumer, sent,
                 applies ? "The consumer sends the welcome email." : "The consumer knows the event's id and ignores it.",

@@ -122,7 +122,8 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     /// </remarks>
     public IModel Model(Settings settings)
     {
-        var (program, crash) = (ProgramOf(settings), CrashOf(settings));
+        var program = ProgramOf(settings);
+        var crash = CrashOf(settings);
         var system = crash is null && settings.Text(Deliveries) == Concurrent
             ? program.Concurrent()
             : program.OneByOne(crash);

@@ -24,8 +24,9 @@ public sealed record ErrorBudgetCurve(
     public static ErrorBudgetCurve Of(Settings settings)
     {
         var model = new ErrorBudgetModel(settings);
-        var (budget, errors, incident) =
-            (model.LeftByDependencies.ToDouble(), model.Errors.ToDouble(), model.IncidentMinutes);
+        var budget = model.LeftByDependencies.ToDouble();
+        var errors = model.Errors.ToDouble();
+        var incident = model.IncidentMinutes;
         var empty = errors > 0 && budget > 0 && budget / errors < incident ? budget / errors : 0;
         ImmutableArray<double> minutes =
             [.. new[] { 0, empty, incident, Math.Max(MinMinutesShown, Math.Ceiling(incident * 1.2)) }.Distinct()];

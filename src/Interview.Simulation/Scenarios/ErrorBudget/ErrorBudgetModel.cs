@@ -74,7 +74,8 @@ internal sealed class ErrorBudgetModel
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
-        var (rate, hours) = (_budget.BurnRate(Errors), _budget.HoursToEmpty(Errors));
+        var rate = _budget.BurnRate(Errors);
+        var hours = _budget.HoursToEmpty(Errors);
         run.Fact(ErrorBudgetScenario.Budget, Number.ToFactValue(Minutes.Value, 3), Minutes.Steps);
         run.Fact(ErrorBudgetScenario.Used, Number.ToFactValue(Used.Value, 3), Used.Steps);
         run.Fact(

@@ -39,7 +39,8 @@ internal static class EventTimeFacts
 
     private static FormulaStep ShownStep(EventTimeModel model, PlayedMinute minute)
     {
-        var (first, shown) = (ProseNumber.Of(model.FirstResult(minute)), ProseNumber.Of(model.GetFinalCount(minute)));
+        var first = ProseNumber.Of(model.FirstResult(minute));
+        var shown = ProseNumber.Of(model.GetFinalCount(minute));
         return model.Results == 1
             ? new FormulaStep("The only result for 12:00.", shown)
             : new FormulaStep("The chart's total after combining the results for 12:00.", $"{first}, …, 600: {shown}");

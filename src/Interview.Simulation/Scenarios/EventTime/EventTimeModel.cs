@@ -62,17 +62,31 @@ internal sealed class EventTimeModel
     public int FirstResultAt(PlayedMinute minute) => minute.End + _wait;
 
     /// <summary>Returns the number of plays in a minute's first result.</summary>
-    public int FirstResult(PlayedMinute minute) => CountsByArrival
-        ? Arrivals(minute)
-        : PlaysPerMinute - (minute.Fate == PlayFate.InTime ? 0 : minute.Delayed);
+    public int FirstResult(PlayedMinute minute)
+    {
+        if (CountsByArrival)
+        {
+            return Arrivals(minute);
+        }
+
+        return PlaysPerMinute - (minute.Fate == PlayFate.InTime ? 0 : minute.Delayed);
+    }
 
     /// <summary>Returns the chart's final count for a minute.</summary>
     public int GetFinalCount(PlayedMinute minute)
     {
         var first = FirstResult(minute);
-        return minute.Fate != PlayFate.Corrections ? first
-            : _adds ? (first + PlaysPerMinute) * (minute.Delayed + 1) / 2
-            : PlaysPerMinute;
+        if (minute.Fate != PlayFate.Corrections)
+        {
+            return first;
+        }
+
+        if (_adds)
+        {
+            return (first + PlaysPerMinute) * (minute.Delayed + 1) / 2;
+        }
+
+        return PlaysPerMinute;
     }
 
     private int CountDelayed(PlayFate fate) =>
@@ -80,7 +94,8 @@ internal sealed class EventTimeModel
 
     private PlayedMinute MinuteFrom(int start)
     {
-        var (end, delayed) = (start + Minute, Plays * SecondsInTunnel(start));
+        var end = start + Minute;
+        var delayed = Plays * SecondsInTunnel(start);
         return new PlayedMinute(start, delayed, delayed == 0 ? PlayFate.InTime : Fate(end));
     }
 
@@ -91,9 +106,17 @@ internal sealed class EventTimeModel
             return Exit < end ? PlayFate.InTime : PlayFate.Misplaced;
         }
 
-        return Exit <= end + _wait ? PlayFate.InTime
-            : Exit <= end + _wait + _lateness ? PlayFate.Corrections
-            : PlayFate.Dropped;
+        if (Exit <= end + _wait)
+        {
+            return PlayFate.InTime;
+        }
+
+        if (Exit <= end + _wait + _lateness)
+        {
+            return PlayFate.Corrections;
+        }
+
+        return PlayFate.Dropped;
     }
 
     /// <summary>Counts the plays that arrive during a minute, regardless of their event time.</summary>

@@ -28,9 +28,10 @@ public sealed record FailoverLossCurve(
     /// <param name="settings">Settings of the scenario <c>failover-loss</c>.</param>
     public static FailoverLossCurve Of(Settings settings)
     {
-        var (rate, lag) = (settings.Whole(FailoverLossScenario.Rate), settings.Number(FailoverLossScenario.Lag));
-        var (mode, promoted) =
-            (settings.Text(FailoverLossScenario.Mode), settings.Text(FailoverLossScenario.Promoted));
+        var rate = settings.Whole(FailoverLossScenario.Rate);
+        var lag = settings.Number(FailoverLossScenario.Lag);
+        var mode = settings.Text(FailoverLossScenario.Mode);
+        var promoted = settings.Text(FailoverLossScenario.Promoted);
         var crash = RunsMoreThanLag + lag;
         ImmutableArray<decimal> times = [.. new[] { 0, lag, crash }.Distinct()];
         ImmutableArray<double> Positions(decimal behind) =>

@@ -84,7 +84,8 @@ public sealed class FailoverLossScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (rate, mode) = (settings.Whole(Rate), settings.Text(Mode));
+        var rate = settings.Whole(Rate);
+        var mode = settings.Text(Mode);
         var behind = IsBehind(mode, settings.Text(Promoted)) ? settings.Number(Lag) : 0;
         var lost = Losses.Lost(rate, behind);
         return new RunBuilder(this, settings, seed)
@@ -115,10 +116,13 @@ public sealed class FailoverLossScenario : IPlayableScenario
     private static string Explain(int rate, decimal behind, decimal lost, string mode)
     {
         var count = lost == 1 ? "1 acknowledged write is" : $"{ProseNumber.Of(lost, 3)} acknowledged writes are";
-        return lost == 0
-            ? $"None is lost. {Why(mode, behind)}"
-            : $"{count} lost{(decimal.IsInteger(lost) ? "" : " on average")}: the new leader is "
-                + $"{Figure.Format(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
+        if (lost == 0)
+        {
+            return $"None is lost. {Why(mode, behind)}";
+        }
+
+        return $"{count} lost{(decimal.IsInteger(lost) ? "" : " on average")}: the new leader is "
+            + $"{Figure.Format(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
     }
 
     private static FactValue Number(decimal number) => decimal.IsInteger(number)

@@ -36,7 +36,8 @@ internal sealed class FailoverLossTrace
     {
         // The leader has run for two seconds more than the lag.
         var run = new FailoverLossTrace(mode);
-        var (replicated, last) = (2 * rate, (int)Math.Ceiling(rate * (2 + lag)));
+        var replicated = 2 * rate;
+        var last = (int)Math.Ceiling(rate * (2 + lag));
         run.Write(replicated, 2_000_000);
         run.Arrive(replicated, 2_000_000 + (long)(lag * 1_000_000));
         if (last > replicated)

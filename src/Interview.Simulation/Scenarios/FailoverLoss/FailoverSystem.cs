@@ -78,12 +78,15 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     {
         var write = state.Has(replica) + 1;
         var name = $"R{replica} stores write {write}";
-        return write > state.Sent
-            ? Cannot($"R{replica} stores another write", state, $"R{replica} is caught up with the leader.")
-            : Can(
-                name,
-                replica == 1 ? state with { Near = write } : state with { Far = write },
-                writer => writer.Receive(replica + 1, Sending(replica, write), $"{name}."));
+        if (write > state.Sent)
+        {
+            return Cannot($"R{replica} stores another write", state, $"R{replica} is caught up with the leader.");
+        }
+
+        return Can(
+            name,
+            replica == 1 ? state with { Near = write } : state with { Far = write },
+            writer => writer.Receive(replica + 1, Sending(replica, write), $"{name}."));
     }
 
     private GuardedCommand<FailoverState> Acknowledge(FailoverState state)
@@ -96,14 +99,18 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
             "semi-sync" => (state.Near, "R1"),
             _ => (Math.Max(state.Near, state.Far), "a replica"),
         };
-        return state switch
+        if (write > state.Sent)
         {
-            _ when write > state.Sent =>
-                Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged."),
-            _ when copies < write => Cannot(name, state, $"It waits until {wanted} has write {write}."),
-            _ => Can(name, state with { Acknowledged = write }, writer =>
-                writer.Exchange(Leader, Client, Sentence(name), $"The client counts on write {write}.")),
-        };
+            return Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged.");
+        }
+
+        if (copies < write)
+        {
+            return Cannot(name, state, $"It waits until {wanted} has write {write}.");
+        }
+
+        return Can(name, state with { Acknowledged = write }, writer =>
+            writer.Exchange(Leader, Client, Sentence(name), $"The client counts on write {write}."));
     }
 
     private static void Die(TraceWriter writer, FailoverState state)
@@ -120,23 +127,27 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
 
     private GuardedCommand<FailoverState> Promote(FailoverState state, int replica)
     {
-        var (name, other) = ($"R{replica} becomes the leader", 3 - replica);
-        return WhyNot(state, replica, other) is { } reason
-            ? Cannot(name, state, reason)
-            : Can(name, state with { Leader = replica }, writer =>
+        var name = $"R{replica} becomes the leader";
+        var other = 3 - replica;
+        if (WhyNot(state, replica, other) is { } reason)
+        {
+            return Cannot(name, state, reason);
+        }
+
+        return Can(name, state with { Leader = replica }, writer =>
+        {
+            if (mode == "majority-log")
             {
-                if (mode == "majority-log")
-                {
-                    writer.Exchange(
-                        replica + 1, other + 1, $"R{replica} asks R{other} for its vote.", $"R{other} votes for it.");
-                    writer.Send(other + 1, string.Empty, $"R{other} sends its vote.");
-                    writer.Receive(replica + 1, string.Empty, $"R{replica} has two of three votes and leads.");
-                }
-                else
-                {
-                    writer.AddEvent(replica + 1, Sentence(name));
-                }
-            });
+                writer.Exchange(
+                    replica + 1, other + 1, $"R{replica} asks R{other} for its vote.", $"R{other} votes for it.");
+                writer.Send(other + 1, string.Empty, $"R{other} sends its vote.");
+                writer.Receive(replica + 1, string.Empty, $"R{replica} has two of three votes and leads.");
+            }
+            else
+            {
+                writer.AddEvent(replica + 1, Sentence(name));
+            }
+        });
     }
 
     private string? WhyNot(FailoverState state, int replica, int other)

@@ -19,7 +19,8 @@ public sealed record FanOutCurve(
     /// <param name="settings">Settings of the scenario <c>fan-out</c>.</param>
     public static FanOutCurve Of(Settings settings)
     {
-        var (slow, width) = ((double)settings.Number(FanOutScenario.Slow) / 100, settings.Whole(FanOutScenario.Width));
+        var slow = (double)settings.Number(FanOutScenario.Slow) / 100;
+        var width = settings.Whole(FanOutScenario.Width);
         var spare = settings.Whole(FanOutScenario.Spare);
         ImmutableArray<int> widths = [.. Usual.Append(width).Distinct().Order()];
         ImmutableArray<double> Shares(double slowCall, int missing) =>

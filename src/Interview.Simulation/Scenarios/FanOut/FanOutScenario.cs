@@ -100,7 +100,8 @@ public sealed class FanOutScenario : IScenario
     {
         var percent = settings.Number(Slow);
         var p = (double)(percent / 100);
-        var (helps, hedges) = (p <= Hedged, settings.Text(Hedging) == AfterP95);
+        var helps = p <= Hedged;
+        var hedges = settings.Text(Hedging) == AfterP95;
         var call = hedges && helps
             ? Request.Hedged(p)
             : new Explained<double>(p, [new("Only the first copy matters.", $"p = {Figure.Format(p)}")]);

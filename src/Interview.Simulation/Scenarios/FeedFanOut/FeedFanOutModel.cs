@@ -80,11 +80,15 @@ internal sealed class FeedFanOutModel
 
     private static IEnumerable<AccountSize> SizesWith(decimal growth, int pulledFrom)
     {
-        var (accounts, followers, posts) = (SmallestAccounts, SmallestFollowers, SmallestPosts);
+        var accounts = SmallestAccounts;
+        var followers = SmallestFollowers;
+        var posts = SmallestPosts;
         for (var size = 0; size < SizeCount; size++)
         {
             yield return new AccountSize(accounts, followers, posts, followers >= pulledFrom);
-            (accounts, followers, posts) = (accounts / FewerAccounts, followers * MoreFollowers, posts * growth);
+            accounts = accounts / FewerAccounts;
+            followers = followers * MoreFollowers;
+            posts = posts * growth;
         }
     }
 

@@ -28,7 +28,8 @@ internal static class FeedFanOutTrace
 
     private static void AddTier(TraceBuilder trace, int lane, AccountSize size, decimal operations, StateChange total)
     {
-        var (followers, work) = (ProseNumber.Of(size.Followers), ProseNumber.Of(operations, 1));
+        var followers = ProseNumber.Of(size.Followers);
+        var work = ProseNumber.Of(operations, 1);
         if (size.IsPulled)
         {
             var asked = trace.Add(

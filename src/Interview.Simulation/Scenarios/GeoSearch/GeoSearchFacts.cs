@@ -11,7 +11,8 @@ internal static class GeoSearchFacts
 
     public static void AddFacts(RunBuilder run, GeoSearchModel model)
     {
-        var (density, cells) = (Figure.Format(model.Density), Figure.Format(model.Cells));
+        var density = Figure.Format(model.Density);
+        var cells = Figure.Format(model.Cells);
         run.Fact(GeoSearchScenario.Missed, Chance(model.Missed), MissedSteps(model));
         run.Fact(GeoSearchScenario.Cells, Number.ToFactValue(model.Cells, 3), CellsStep(model));
         run.Fact(
@@ -72,8 +73,8 @@ internal static class GeoSearchFacts
                 : new FormulaStep("The rider's own cell, and the eight around it.", "1 + 8 = 9");
         }
 
-        var (first, second) =
-            (Figure.Format(model.GetContinueProbability(0)), Figure.Format(model.GetContinueProbability(1)));
+        var first = Figure.Format(model.GetContinueProbability(0));
+        var second = Figure.Format(model.GetContinueProbability(1));
         return new FormulaStep(
             "Each ring has eight more cells than the one before, and is weighted by the chance that it's read.",
             $"1 + 8 x {first} + 16 x {second} + … = {Figure.Format(model.Cells)}");

@@ -89,7 +89,8 @@ internal sealed class GeoSearchModel
     /// </remarks>
     public double GetContinueProbability(int ring)
     {
-        var (from, to) = (_scale * ring, _scale * (ring + 0.5));
+        var from = _scale * ring;
+        var to = _scale * (ring + 0.5);
         var even = ErrorFunction.Complement(from) - ErrorFunction.Complement(to);
         var rising = Math.Exp(-from * from) - Math.Exp(-to * to);
         return (2 * ((2 * ring) + 1) * Math.Sqrt(Math.PI) / _scale * even) - (4 / (_scale * _scale) * rising);
@@ -100,7 +101,9 @@ internal sealed class GeoSearchModel
 
     private double CellsOfRings()
     {
-        var (cells, ring, chance) = (1.0, 0, 1.0);
+        var cells = 1.0;
+        var ring = 0;
+        var chance = 1.0;
         while (chance > Negligible)
         {
             chance = GetContinueProbability(ring);

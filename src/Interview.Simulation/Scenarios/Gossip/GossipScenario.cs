@@ -107,9 +107,12 @@ public sealed class GossipScenario : IScenario
     {
         var deadline = settings.Whole(Deadline);
         var rumour = CreateRumor(settings);
-        var (nodes, contacts) = (rumour.Nodes, rumour.Targets);
+        var nodes = rumour.Nodes;
+        var contacts = rumour.Targets;
         var rounds = Distributions.GetOrCreate(rumour, () => rumour.Rounds);
-        var (mean, chance, sure) = (rounds.Mean, rounds.ChanceWithin(deadline), rounds.RoundsFor(TargetProbability));
+        var mean = rounds.Mean;
+        var chance = rounds.ChanceWithin(deadline);
+        var sure = rounds.RoundsFor(TargetProbability);
         var (drawn, random) = Streams(seed);
         var steps = mean.Steps[..1];
         return new RunBuilder(this, settings, seed)

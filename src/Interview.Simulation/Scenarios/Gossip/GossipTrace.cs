@@ -26,7 +26,8 @@ internal sealed class GossipTrace
 
     private GossipTrace(Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds)
     {
-        (_rumor, _rounds) = (rumour, rounds);
+        _rumor = rumour;
+        _rounds = rounds;
         int[] knowing = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
         int[] missed = [.. Enumerable.Range(0, rumour.Nodes).Except(knowing).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
@@ -96,7 +97,8 @@ internal sealed class GossipTrace
 
     private void AddContact(Learning learning)
     {
-        var (from, to) = (Array.IndexOf(_nodes, learning.From), Array.IndexOf(_nodes, learning.To));
+        var from = Array.IndexOf(_nodes, learning.From);
+        var to = Array.IndexOf(_nodes, learning.To);
         var sent = _trace.Add(
             from, TraceEventKind.Send,
             learning.IsPull

@@ -27,13 +27,22 @@ public sealed record DetectorCurve(
     /// The counting detector's mean number of heartbeats between false alarms, for thresholds of 1 to 10 consecutive
     /// misses. Empty if no heartbeats are lost.
     /// </summary>
-    public ImmutableArray<double> BetweenAlarms => Loss.Numerator.IsZero
-        ? []
-        :
-        [
-            .. Enumerable.Range(1, MostMissed)
-                .Select(missed => FalseAlarms.MeanHeartbeats(Loss, missed).Value.ToDouble()),
-        ];
+    public ImmutableArray<double> BetweenAlarms
+    {
+        get
+        {
+            if (Loss.Numerator.IsZero)
+            {
+                return [];
+            }
+
+            return
+            [
+                .. Enumerable.Range(1, MostMissed)
+                    .Select(missed => FalseAlarms.MeanHeartbeats(Loss, missed).Value.ToDouble()),
+            ];
+        }
+    }
 
     /// <summary>Creates the chart data for both failure detectors from the settings.</summary>
     /// <param name="settings">Settings of the scenario <c>heartbeats</c>.</param>

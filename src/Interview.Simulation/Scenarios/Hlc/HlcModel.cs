@@ -55,10 +55,19 @@ internal sealed class HlcModel
 
     public string StampList => string.Join(' ', Indexes.Select(index => $"{Name(index)}{Hybrid[index]}"));
 
-    public string OrderReason => Wrong.IsEmpty
-        ? $"In all {Causes.Length} pairs of a cause and an effect the stamp of the effect is larger."
-        : $"In {Wrong.Length} of {Causes.Length} pairs of a cause and an effect the stamp of the effect is not larger. "
-            + Mistake;
+    public string OrderReason
+    {
+        get
+        {
+            if (Wrong.IsEmpty)
+            {
+                return $"In all {Causes.Length} pairs of a cause and an effect the stamp of the effect is larger.";
+            }
+
+            return $"In {Wrong.Length} of {Causes.Length} pairs of a cause and an effect the stamp of the effect is not larger. "
+                + Mistake;
+        }
+    }
 
     public string NearReason => _isHybrid
         ? $"l is ahead of the physical clock by {Lead} at most, and the clocks met differ by {Skew}."
@@ -78,14 +87,18 @@ internal sealed class HlcModel
         var before = Indexes.Where(other => other < index && _script.Events[other].Process == happened.Process)
             .Select(other => Hybrid[other])
             .LastOrDefault(_script.Processes[happened.Process].Start);
-        var (reading, result) = (Reading(index), Hybrid[index]);
-        return received is { } stamp
-            ? new FormulaStep(
+        var reading = Reading(index);
+        var result = Hybrid[index];
+        if (received is { } stamp)
+        {
+            return new FormulaStep(
                 $"{happened.Name} receives {stamp} at physical time {reading}; the previous timestamp is {before}",
-                $"l = max({before.Wall}, {stamp.Wall}, {reading}) = {result.Wall}, c = {result.Logical}")
-            : new FormulaStep(
-                $"{happened.Name} happens at physical time {reading}; the previous timestamp is {before}",
-                $"l = max({before.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
+                $"l = max({before.Wall}, {stamp.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
+        }
+
+        return new FormulaStep(
+            $"{happened.Name} happens at physical time {reading}; the previous timestamp is {before}",
+            $"l = max({before.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
     }
 
     /// <summary>Builds the script's trace, ending with a violation if the timestamps contradict causality.</summary>

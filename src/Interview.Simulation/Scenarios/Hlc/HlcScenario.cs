@@ -92,7 +92,8 @@ public sealed class HlcScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = new HlcModel(settings);
-        var (first, last) = (model.FirstReceipt, model.LastOfB);
+        var first = model.FirstReceipt;
+        var last = model.LastOfB;
         return new RunBuilder(this, settings, seed)
             .Fact("first-receipt", new WordValue($"{model.Hybrid[first]}"), model.Step(first))
             .Fact("stamps", new WordValue(model.StampList), [.. model.Hybrid.Select((_, index) => model.Step(index))])

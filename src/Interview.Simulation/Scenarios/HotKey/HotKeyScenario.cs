@@ -118,7 +118,8 @@ public sealed class HotKeyScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = HotKeyModel.Of(settings);
-        var (top, hottest) = (model.Law.Share(1), model.Loads.HottestShare);
+        var top = model.Law.Share(1);
+        var hottest = model.Loads.HottestShare;
         var fair = 1.0 / model.Shards;
         var sizedFor = settings.Text(settings.Whole(SizedFor) > 0 ? SizedFor : Shards);
         var gathers = model.Remedy == "salt" ? model.Parts : 1;

@@ -67,7 +67,8 @@ internal sealed class ShardLoads
     {
         get
         {
-            var (hot, rest) = (GetHotKeyLoad(Hottest), _others[Hottest]);
+            var hot = GetHotKeyLoad(Hottest);
+            var rest = _others[Hottest];
 
             // A sum of many shares can be off in its last digit.
             var share = Math.Min(1, hot + rest);

@@ -75,7 +75,11 @@ internal sealed class KvCacheModel
         _cached -= victim.Tokens;
         _paused++;
         _queue.Insert(0, victim);
-        Preempted += victim.PausedAt is null ? 1 : 0;
+        if (victim.PausedAt is null)
+        {
+            Preempted++;
+        }
+
         Recomputed += victim.Tokens;
         victim.PausedAt = Steps;
         RecordState();
@@ -88,7 +92,11 @@ internal sealed class KvCacheModel
         {
             LongestPause = Math.Max(LongestPause, Steps - next.PausedAt ?? 0);
             _cached += next.Tokens;
-            _paused -= next.PausedAt is null ? 0 : 1;
+            if (next.PausedAt is not null)
+            {
+                _paused--;
+            }
+
             _queue.RemoveAt(0);
             _running.Add(next);
         }

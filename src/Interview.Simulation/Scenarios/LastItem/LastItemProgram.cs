@@ -13,7 +13,8 @@ internal static class LastItemProgram
 
     public static ProgramSystem Build(Settings settings)
     {
-        var (stock, style) = (settings.Whole(LastItemScenario.Stock), settings.Text(LastItemScenario.Style));
+        var stock = settings.Whole(LastItemScenario.Stock);
+        var style = settings.Text(LastItemScenario.Style);
         var program = ProgramText.Parse(
             FormattableString.Invariant($"shared qty = {stock}\nshared sold = 0\nshared first = 0\nshared key = 0\n")
             + "promise qty >= 0 and first <= 1",
@@ -63,7 +64,8 @@ internal static class LastItemProgram
 
     private static ThreadReply? Reply(string style, Happening happened)
     {
-        var (isFirst, end) = (happened.Thread == 0, happened.After.Threads[happened.Thread].End);
+        var isFirst = happened.Thread == 0;
+        var end = happened.After.Threads[happened.Thread].End;
         return (style, happened.Step, end) switch
         {
             (LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey, 0, ThreadEnd.None) when isFirst =>
@@ -76,8 +78,18 @@ internal static class LastItemProgram
         };
     }
 
-    private static string DescribeViolation(ProgramState state, int stock) =>
-        Sold(state) > stock ? FormattableString.Invariant($"{Sold(state)} items are sold, and the stock was {stock}.")
-        : First(state) > 1 ? FormattableString.Invariant($"Buyer A has ordered 1 item, and has {First(state)}.")
-        : "Buyer A has its item, and is told that there is none.";
+    private static string DescribeViolation(ProgramState state, int stock)
+    {
+        if (Sold(state) > stock)
+        {
+            return FormattableString.Invariant($"{Sold(state)} items are sold, and the stock was {stock}.");
+        }
+
+        if (First(state) > 1)
+        {
+            return FormattableString.Invariant($"Buyer A has ordered 1 item, and has {First(state)}.");
+        }
+
+        return "Buyer A has its item, and is told that there is none.";
+    }
 }

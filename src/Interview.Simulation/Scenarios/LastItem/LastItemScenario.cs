@@ -112,7 +112,8 @@ public sealed class LastItemScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings)
     {
-        var (system, stock) = (LastItemProgram.Build(settings), settings.Whole(Stock));
+        var system = LastItemProgram.Build(settings);
+        var stock = settings.Whole(Stock);
         return system.ToModel(
             system.InTheEnd("not-oversold", state => LastItemProgram.Sold(state) <= stock),
             system.InTheEnd("one-per-order", state => LastItemProgram.First(state) <= 1),
@@ -122,7 +123,8 @@ public sealed class LastItemScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (system, stock) = (LastItemProgram.Build(settings), settings.Whole(Stock));
+        var system = LastItemProgram.Build(settings);
+        var stock = settings.Whole(Stock);
         var space = ScheduleSpace.Of(system);
         var builder = new RunBuilder(this, settings, seed);
         var oversold = space.CountWhere(state => LastItemProgram.Sold(state) > stock);

@@ -107,7 +107,8 @@ internal sealed class LeaseAndFenceTrace
 
     private void Ask(StorageStep step)
     {
-        var (client, name) = (step.Token == LeaseStory.TokenOfA ? A : B, LeaseStory.NameOf(step.Token));
+        var client = step.Token == LeaseStory.TokenOfA ? A : B;
+        var name = LeaseStory.NameOf(step.Token);
         var request = step.Kind switch
         {
             StorageStepKind.Announce => "shows its token to storage",
@@ -135,13 +136,19 @@ internal sealed class LeaseAndFenceTrace
         }
     }
 
-    private static ImmutableArray<StateChange> Changes(StorageStep step) =>
-        step.After == step.Before
-            ? []
-            : [
-                new StateChange("value", step.After.Value ?? "nothing"),
-                new StateChange("highest token", $"{step.After.HighestToken}"),
-            ];
+    private static ImmutableArray<StateChange> Changes(StorageStep step)
+    {
+        if (step.After == step.Before)
+        {
+            return [];
+        }
+
+        return
+        [
+            new StateChange("value", step.After.Value ?? "nothing"),
+            new StateChange("highest token", $"{step.After.HighestToken}"),
+        ];
+    }
 
     private static string Answer(StorageStep step, string name) => step switch
     {

@@ -56,7 +56,8 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
 
     public GuardedCommand<LeaseState> Arrive(LeaseState state)
     {
-        var (accepts, awaits) = (state.Storage.Accepts(Token), Kind != StorageStepKind.Write);
+        var accepts = state.Storage.Accepts(Token);
+        var awaits = Kind != StorageStepKind.Write;
         var name = (Kind, accepts) switch
         {
             (StorageStepKind.Read, _) => $"storage shows {Name} {LeaseText.ValueOf(state.Storage.Value)}",

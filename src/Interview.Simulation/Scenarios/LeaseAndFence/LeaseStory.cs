@@ -114,7 +114,11 @@ public sealed class LeaseStory
             var loses = applied && storage.Value is { } old && old != known && old != NameOf(token) ? old : null;
             var isStale = applied && storage.Value is not null && storage.HighestToken > token;
             steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, loses));
-            knownToB = kind == StorageStepKind.Read ? storage.Value : knownToB;
+            if (kind == StorageStepKind.Read)
+            {
+                knownToB = storage.Value;
+            }
+
             storage = after;
         }
 

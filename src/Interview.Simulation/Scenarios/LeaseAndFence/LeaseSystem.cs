@@ -68,7 +68,8 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
     public override IEnumerable<GuardedCommand<LeaseState>> Commands(LeaseState state)
     {
-        var (dueA, dueB) = (_times.DueA(state), _times.DueB(state));
+        var dueA = _times.DueA(state);
+        var dueB = _times.DueB(state);
         var isInFlight = LeaseRequest.Of(state) is not null;
         var isA = dueA <= story.HorizonMs && (dueA < dueB || (dueA == dueB && state.B == HolderStep.Works));
         var isB = (dueB <= story.HorizonMs || (state.HasDelay && dueB < long.MaxValue)) && !isA;
@@ -180,7 +181,8 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
     private static IEnumerable<GuardedCommand<LeaseState>> Crash(LeaseState state, int client, HolderStep step)
     {
-        var (isA, name) = (client == A, client == A ? "A crashes" : "B crashes");
+        var isA = client == A;
+        var name = client == A ? "A crashes" : "B crashes";
         if (step is not (HolderStep.Announces or HolderStep.Reads or HolderStep.Works or HolderStep.Paused
             or HolderStep.Resumed))
         {

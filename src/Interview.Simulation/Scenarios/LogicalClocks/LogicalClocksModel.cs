@@ -73,10 +73,19 @@ internal sealed class LogicalClocksModel
     public string VectorList => FormatStamps(index => $"{_vectors[index]}");
 
     /// <summary>How often the observer is wrong, with one example.</summary>
-    public string Conclusion => Wrong.IsEmpty
-        ? $"None of the {Concurrent.Length} concurrent pairs is taken for a cause and its effect."
-        : $"{Wrong.Length} of the {Concurrent.Length} concurrent pairs "
-            + $"{(Wrong.Length == 1 ? "is" : "are")} taken for a cause and its effect. {Mistake(Wrong[0])}";
+    public string Conclusion
+    {
+        get
+        {
+            if (Wrong.IsEmpty)
+            {
+                return $"None of the {Concurrent.Length} concurrent pairs is taken for a cause and its effect.";
+            }
+
+            return $"{Wrong.Length} of the {Concurrent.Length} concurrent pairs "
+                + $"{(Wrong.Length == 1 ? "is" : "are")} taken for a cause and its effect. {Mistake(Wrong[0])}";
+        }
+    }
 
     /// <summary>Explains why a concurrent pair looks causally ordered but isn't.</summary>
     public string Mistake(EventPair pair)

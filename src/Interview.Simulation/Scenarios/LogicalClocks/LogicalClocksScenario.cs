@@ -86,8 +86,10 @@ public sealed class LogicalClocksScenario : IPlayableScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = new LogicalClocksModel(settings);
-        var (events, all) = (model.Script.Events.Length, model.Pairs.Length);
-        var (concurrent, misleading) = (model.Concurrent.Length, model.Misleading.Length);
+        var events = model.Script.Events.Length;
+        var all = model.Pairs.Length;
+        var concurrent = model.Concurrent.Length;
+        var misleading = model.Misleading.Length;
         var ordered = all - concurrent;
         return new RunBuilder(this, settings, seed)
             .Fact("pairs", new WholeValue(all), Step("All pairs of events", $"{events} x {events - 1} / 2 = {all}"))

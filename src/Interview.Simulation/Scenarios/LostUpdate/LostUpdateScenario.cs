@@ -142,8 +142,14 @@ public sealed class LostUpdateScenario : IPlayableScenario
         return builder.Build(run.Trace, run.Choices);
     }
 
-    private static string Explain(ScheduleSpace space, WrongSchedule? first) => first is null
-        ? $"All {ProseNumber.Of((long)space.Total)} schedules end with the value that was acknowledged."
-        : $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules lose an "
+    private static string Explain(ScheduleSpace space, WrongSchedule? first)
+    {
+        if (first is null)
+        {
+            return $"All {ProseNumber.Of((long)space.Total)} schedules end with the value that was acknowledged.";
+        }
+
+        return $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules lose an "
             + $"acknowledged increment; the first of them is {ScheduleText.Print(space.System.Program, first.Turns)}.";
+    }
 }

@@ -55,10 +55,13 @@ internal sealed class LsmTreeModel
         {
             var disk = $"The disk has to write {Figure.Grouped(Needed, 1)} MB a second, and it can do "
                 + Figure.Grouped(Disk, 0);
-            return StallSeconds is { } seconds
-                ? $"{disk}: after {Seconds(seconds)}, {Debt} GB of merges are waiting, and the store "
-                    + "slows the writers down."
-                : $"{disk}.";
+            if (StallSeconds is { } seconds)
+            {
+                return $"{disk}: after {Seconds(seconds)}, {Debt} GB of merges are waiting, and the store "
+                    + "slows the writers down.";
+            }
+
+            return $"{disk}.";
         }
     }
 
@@ -66,7 +69,15 @@ internal sealed class LsmTreeModel
 
     /// <summary>Returns the number of files written per flush by compactions into a level.</summary>
     /// <param name="level">The level, from 1.</param>
-    public double WrittenTo(int level) => IsTiered ? 1 : level < Levels ? (Ratio + 1) / 2.0 : Ratio - 1;
+    public double WrittenTo(int level)
+    {
+        if (IsTiered)
+        {
+            return 1;
+        }
+
+        return level < Levels ? (Ratio + 1) / 2.0 : Ratio - 1;
+    }
 
     /// <summary>Returns the number of files written per flush, including compactions down to a level.</summary>
     /// <param name="level">The level; 0 for the flush alone.</param>
@@ -115,21 +126,33 @@ internal sealed class LsmTreeModel
     private static string Seconds(double seconds) => ProseNumber.Count(
         seconds < 10 ? ProseNumber.Rounded(seconds) : ProseNumber.Of(seconds, 0), "second");
 
-    private FormulaStep AmplificationStep() => IsTiered
-        ? new(
-            "The flush, and one merge into each level.",
-            $"1 + {Levels} = {Figure.Format(WriteAmplification)}")
-        : new(
+    private FormulaStep AmplificationStep()
+    {
+        if (IsTiered)
+        {
+            return new(
+                "The flush, and one merge into each level.",
+                $"1 + {Levels} = {Figure.Format(WriteAmplification)}");
+        }
+
+        return new(
             "The flush, the merges into each level but the last, and those into the last.",
             $"1 + ({Levels} - 1) x ({Ratio} + 1) / 2 + ({Ratio} - 1) = {Figure.Format(WriteAmplification)}");
+    }
 
     private FormulaStep RunsStep() => IsTiered
         ? new("Up to T - 1 runs on each level, and as many new files.", $"({Levels} + 1) x ({Ratio} - 1) = {Runs}")
         : new("One run on each level.", $"{Runs}");
 
-    private FormulaStep StallStep() => StallSeconds is { } seconds
-        ? new(
-            "The allowed compaction debt, divided by how fast it grows.",
-            $"{Debt} x 1000 / ({Figure.Format(Needed)} - {Disk}) = {Figure.Format(seconds)}")
-        : new("The disk keeps up.", $"{Figure.Format(Needed)} <= {Disk}");
+    private FormulaStep StallStep()
+    {
+        if (StallSeconds is { } seconds)
+        {
+            return new(
+                "The allowed compaction debt, divided by how fast it grows.",
+                $"{Debt} x 1000 / ({Figure.Format(Needed)} - {Disk}) = {Figure.Format(seconds)}");
+        }
+
+        return new("The disk keeps up.", $"{Figure.Format(Needed)} <= {Disk}");
+    }
 }

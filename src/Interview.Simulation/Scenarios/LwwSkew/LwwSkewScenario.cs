@@ -143,11 +143,17 @@ public sealed class LwwSkewScenario : IPlayableScenario
         },
         stamp);
 
-    private static FormulaStep WindowStep(LwwSkewModel model) => model.IsByClocks
-        ? new FormulaStep(
-            "B's clock has to pass what A's clock showed",
-            $"max(0, {LwwSkewModel.FormatSeconds(model.Skew)}) = {LwwSkewModel.FormatSeconds(model.LossWindow)}")
-        : new FormulaStep("B's timestamp is higher no matter when B writes", $"{model.StampB} > {model.StampA}");
+    private static FormulaStep WindowStep(LwwSkewModel model)
+    {
+        if (model.IsByClocks)
+        {
+            return new FormulaStep(
+                "B's clock has to pass what A's clock showed",
+                $"max(0, {LwwSkewModel.FormatSeconds(model.Skew)}) = {LwwSkewModel.FormatSeconds(model.LossWindow)}");
+        }
+
+        return new FormulaStep("B's timestamp is higher no matter when B writes", $"{model.StampB} > {model.StampA}");
+    }
 
     private static string Explain(LwwSkewModel model) =>
         $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped {model.StampA} and B's "

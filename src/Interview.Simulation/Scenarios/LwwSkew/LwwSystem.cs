@@ -40,9 +40,12 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         var own = lane == A ? state.HasWrittenA : state.HasWrittenB;
         var other = lane == A ? state.ToA == LwwTransfer.Arrived : state.ToB == LwwTransfer.Arrived;
         var value = own && other ? model.Survivor : own == (lane == A) ? "A" : "B";
-        return own || other
-            ? [new("value", value), new("stamp", value == "A" ? model.StampA : model.StampB)]
-            : [new("value", "none"), new("stamp", "none")];
+        if (own || other)
+        {
+            return [new("value", value), new("stamp", value == "A" ? model.StampA : model.StampB)];
+        }
+
+        return [new("value", "none"), new("stamp", "none")];
     }
 
     public override IEnumerable<GuardedCommand<LwwState>> Commands(LwwState state) =>
@@ -108,7 +111,8 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
 
     private IEnumerable<GuardedCommand<LwwState>> Transfer(LwwState state, int to, LwwTransfer transfer)
     {
-        var (from, name) = (1 - to, Lanes[to].Id);
+        var from = 1 - to;
+        var name = Lanes[to].Id;
         var write = $"the write of {Lanes[from].Id}";
         LwwState After(LwwTransfer next) => to == A ? state with { ToA = next } : state with { ToB = next };
         if (transfer == LwwTransfer.Unsent)

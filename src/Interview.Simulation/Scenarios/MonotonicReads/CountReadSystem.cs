@@ -80,7 +80,8 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     private IEnumerable<GuardedCommand<CountReadState>> Ask(CountReadState state, int replica)
     {
-        var (second, asked) = (SecondOf(state.Read), Name(replica));
+        var second = SecondOf(state.Read);
+        var asked = Name(replica);
         var name = $"the client reads from {asked} at second {second}";
         var isDown = state.IsDown && replica == 0;
         if (isDown || (!IsFree && RouteOf(state) != replica))
@@ -121,7 +122,8 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     private static void Question(TraceWriter writer, int replica, bool passesOn, int value)
     {
-        var (asked, other) = (Name(replica), Name(1 - replica));
+        var asked = Name(replica);
+        var other = Name(1 - replica);
         writer.Exchange(Client, replica + 1, $"The client asks {asked}.", passesOn
             ? $"{asked} is behind what the client has seen."
             : $"{asked} looks up the count.");

@@ -71,7 +71,8 @@ internal static class MonotonicReadsFacts
         var random = new Xoshiro256(seed);
         var drops = Enumerable.Range(0, Trials).Count(_ =>
         {
-            var (first, second) = (model.LagOf(random.Below(2)), model.LagOf(random.Below(2)));
+            var first = model.LagOf(random.Below(2));
+            var second = model.LagOf(random.Below(2));
             return model.IntervalSeconds - second < -first;
         });
         return new Estimate(drops, Trials);

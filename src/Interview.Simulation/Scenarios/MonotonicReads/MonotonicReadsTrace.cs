@@ -38,7 +38,8 @@ internal static class MonotonicReadsTrace
 
     private static void Read(TraceBuilder trace, MonotonicReadsModel model, CountRead read)
     {
-        var (asked, answers) = (Name(read.Asked), Name(read.Answers));
+        var asked = Name(read.Asked);
+        var answers = Name(read.Answers);
         var sent = trace.Add(Client, TraceEventKind.Send, $"Second {read.Second}: the client asks {asked}.");
         if (read.Asked != read.Answers)
         {

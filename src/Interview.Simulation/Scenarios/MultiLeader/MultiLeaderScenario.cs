@@ -77,8 +77,10 @@ public sealed class MultiLeaderScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (rate, delay) = ((double)settings.Number(Rate), settings.Whole(Delay));
-        var (policy, random) = (settings.Text(Policy), new Xoshiro256(seed));
+        var rate = (double)settings.Number(Rate);
+        var delay = settings.Whole(Delay);
+        var policy = settings.Text(Policy);
+        var random = new Xoshiro256(seed);
         var builder = new RunBuilder(this, settings, seed);
         if (policy == HomeRegion)
         {

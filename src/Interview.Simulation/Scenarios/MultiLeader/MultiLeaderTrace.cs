@@ -99,7 +99,8 @@ internal sealed class MultiLeaderTrace
 
     private void Write(int client, int region, string value)
     {
-        var (who, where) = (client == ClientWest ? "C1" : "C2", region == West ? "west" : "east");
+        var who = client == ClientWest ? "C1" : "C2";
+        var where = region == West ? "west" : "east";
         var asked = _trace.Add(client, TraceEventKind.Send, $"{who} asks the {where} to write {value}.");
         _trace.Receive(region, asked, $"The {where} stores {value}.", Value(value));
         var done = _trace.Add(region, TraceEventKind.Send, $"The {where} acknowledges {value}.");

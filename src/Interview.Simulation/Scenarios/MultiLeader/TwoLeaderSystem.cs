@@ -67,7 +67,9 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
     private GuardedCommand<TwoLeaderState> Write(TwoLeaderState state, bool isEggs)
     {
         var (client, at) = isEggs ? (0, West) : (3, East);
-        var (who, where, item) = (Lanes[client].Id, Lanes[at].Id, Item(isEggs));
+        var who = Lanes[client].Id;
+        var where = Lanes[at].Id;
+        var item = Item(isEggs);
         var name = $"{who} writes {item} in the {where}";
         var other = isEggs ? state.Milk : state.Eggs;
         if (policy == HomeRegion && !isEggs)
@@ -114,13 +116,17 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
 
     private GuardedCommand<TwoLeaderState> Copy(TwoLeaderState state, bool isEggs)
     {
-        var (to, item) = (isEggs ? East : West, Item(isEggs));
+        var to = isEggs ? East : West;
+        var item = Item(isEggs);
         var next = isEggs ? state with { Eggs = CopyStep.Everywhere } : state with { Milk = CopyStep.Everywhere };
         var name = $"the {Lanes[to].Id} receives {item}";
-        return state.IsCut
-            ? Cannot(name, state, "The link is cut.")
-            : Can(name, next, writer => writer.Receive(
-                to, item, $"The {Lanes[to].Id} receives {item} and holds {ValueAt(next, isWest: to == West)} now."));
+        if (state.IsCut)
+        {
+            return Cannot(name, state, "The link is cut.");
+        }
+
+        return Can(name, next, writer => writer.Receive(
+            to, item, $"The {Lanes[to].Id} receives {item} and holds {ValueAt(next, isWest: to == West)} now."));
     }
 
     private static GuardedCommand<TwoLeaderState> Cut(TwoLeaderState state) => state switch

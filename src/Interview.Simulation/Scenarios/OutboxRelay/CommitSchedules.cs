@@ -44,13 +44,16 @@ internal static class CommitSchedules
     private static Moment Step(Moment now, int transaction)
     {
         var number = now.Numbers[transaction];
-        return number == 0
-            ? now with { Numbers = now.Numbers.With(transaction, now.Inserted + 1), Inserted = now.Inserted + 1 }
-            : now with
-            {
-                Numbers = now.Numbers.With(transaction, Moment.Done),
-                Committed = now.Committed.Add(number),
-            };
+        if (number == 0)
+        {
+            return now with { Numbers = now.Numbers.With(transaction, now.Inserted + 1), Inserted = now.Inserted + 1 };
+        }
+
+        return now with
+        {
+            Numbers = now.Numbers.With(transaction, Moment.Done),
+            Committed = now.Committed.Add(number),
+        };
     }
 
     /// <summary>Runs one poll, in which the relay reads events, publishes them, and records its progress.</summary>

@@ -18,7 +18,9 @@ internal sealed class CommitTrace
     /// <param name="hasCrash">Whether the relay crashes after it has published for the first time.</param>
     public CommitTrace(string relay, int transactions, bool hasCrash)
     {
-        (_relay, _transactions, _crashes) = (relay, transactions, hasCrash);
+        _relay = relay;
+        _transactions = transactions;
+        _crashes = hasCrash;
         _trace = new TraceBuilder(
         [
             .. Enumerable.Range(1, transactions).Select(value => new Lane($"T{value}", "transaction")),

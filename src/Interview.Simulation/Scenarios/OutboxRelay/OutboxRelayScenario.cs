@@ -118,9 +118,10 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (relay, relays) = (settings.Text(Relay), settings.Whole(Relays));
-        var (publishing, commits) = (
-            RelaySchedules.Count(relay, relays), CommitSchedules.Count(relay, settings.Whole(Transactions)));
+        var relay = settings.Text(Relay);
+        var relays = settings.Whole(Relays);
+        var publishing = RelaySchedules.Count(relay, relays);
+        var commits = CommitSchedules.Count(relay, settings.Whole(Transactions));
         var taken = relay == Shared ? 1 : relays;
         return new RunBuilder(this, settings, seed)
             .Fact(Orders, new WholeValue(publishing.Orders), new FormulaStep(
@@ -137,13 +138,25 @@ public sealed class OutboxRelayScenario : IPlayableScenario
             .Build(OutboxRelayTrace.Build(settings));
     }
 
-    private static string Explain(PublishedOrders publishing) => publishing.Wrong == 0
-        ? "One relay publishes all events of a payment, oldest first."
-        : $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay overtakes "
-            + "another one with a later event.";
+    private static string Explain(PublishedOrders publishing)
+    {
+        if (publishing.Wrong == 0)
+        {
+            return "One relay publishes all events of a payment, oldest first.";
+        }
 
-    private static string Explain(CommittedOrders commits) => commits.Skipped == 0
-        ? $"In all {ProseNumber.Of(commits.Orders)} orders, the relay publishes each event that's committed."
-        : $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is committed "
+        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay overtakes "
+            + "another one with a later event.";
+    }
+
+    private static string Explain(CommittedOrders commits)
+    {
+        if (commits.Skipped == 0)
+        {
+            return $"In all {ProseNumber.Of(commits.Orders)} orders, the relay publishes each event that's committed.";
+        }
+
+        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is committed "
             + "behind one that's been published.";
+    }
 }

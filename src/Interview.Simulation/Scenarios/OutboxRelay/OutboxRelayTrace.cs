@@ -7,7 +7,8 @@ internal static class OutboxRelayTrace
 {
     public static Trace Build(Settings settings)
     {
-        var (relay, hasCrash) = (settings.Text(OutboxRelayScenario.Relay), settings.IsOn(OutboxRelayScenario.Crash));
+        var relay = settings.Text(OutboxRelayScenario.Relay);
+        var hasCrash = settings.IsOn(OutboxRelayScenario.Crash);
         return relay is OutboxRelayScenario.Shared or OutboxRelayScenario.ByKey
             ? new PublishingTrace(relay, settings.Whole(OutboxRelayScenario.Relays), hasCrash).Run()
             : new CommitTrace(relay, settings.Whole(OutboxRelayScenario.Transactions), hasCrash).Run();

@@ -50,13 +50,18 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
 
     private GuardedCommand<PollingState> Step(PollingState state, int lane)
     {
-        var (who, number, next) = (Lanes[lane].Id, state.Numbers[lane], state.Numbers.Max() + 1);
-        return number == 0
-            ? Can($"{who} inserts an event", state with { Numbers = state.Numbers.With(lane, next) }, writer =>
+        var who = Lanes[lane].Id;
+        var number = state.Numbers[lane];
+        var next = state.Numbers.Max() + 1;
+        if (number == 0)
+        {
+            return Can($"{who} inserts an event", state with { Numbers = state.Numbers.With(lane, next) }, writer =>
                 writer.Exchange(
-                    lane, Outbox, $"{who} inserts an event.", $"It gets number {next}, and no one else sees it yet."))
-            : Can($"{who} commits", state with { Committed = state.Committed.Add(number) }, writer =>
-                writer.Exchange(lane, Outbox, $"{who} commits.", $"Event {number} can be seen now."));
+                    lane, Outbox, $"{who} inserts an event.", $"It gets number {next}, and no one else sees it yet."));
+        }
+
+        return Can($"{who} commits", state with { Committed = state.Committed.Add(number) }, writer =>
+            writer.Exchange(lane, Outbox, $"{who} commits.", $"Event {number} can be seen now."));
     }
 
     private GuardedCommand<PollingState> Poll(PollingState state)

@@ -32,10 +32,20 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
     public override void Begin(TraceWriter writer) =>
         writer.AddEvent(Outbox, $"The outbox has {relays} events of a payment.");
 
-    public override IEnumerable<StateChange> Shown(PublishingState state, int lane) =>
-        lane == Outbox ? [new("free", FormatList(Free(state)))]
-        : lane == Broker ? [new("events", FormatList(state.Log))]
-        : [new("event", state.Held[lane] == 0 ? "none" : $"{state.Held[lane]}")];
+    public override IEnumerable<StateChange> Shown(PublishingState state, int lane)
+    {
+        if (lane == Outbox)
+        {
+            return [new("free", FormatList(Free(state)))];
+        }
+
+        if (lane == Broker)
+        {
+            return [new("events", FormatList(state.Log))];
+        }
+
+        return [new("event", state.Held[lane] == 0 ? "none" : $"{state.Held[lane]}")];
+    }
 
     public override IEnumerable<GuardedCommand<PublishingState>> Commands(PublishingState state) =>
         Enumerable.Range(1, relays).SelectMany(relay => state.Held[relay] == 0 ? Take(state, relay)
@@ -55,7 +65,8 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
             yield break;
         }
 
-        var (who, name) = ($"Relay {Lanes[relay].Id}", $"relay {Lanes[relay].Id} takes event {number}");
+        var who = $"Relay {Lanes[relay].Id}";
+        var name = $"relay {Lanes[relay].Id} takes event {number}";
         yield return !isShared && relay > 1
             ? Cannot(name, state, "All events of this payment belong to relay A.")
             : Can(name, state with { Held = state.Held.With(relay, number) }, writer =>
@@ -83,9 +94,11 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
 
     private IEnumerable<GuardedCommand<PublishingState>> Mark(PublishingState state, int relay)
     {
-        var (who, number) = ($"relay {Lanes[relay].Id}", state.Held[relay]);
+        var who = $"relay {Lanes[relay].Id}";
+        var number = state.Held[relay];
         var free = state with { Held = state.Held.With(relay, 0), Arrived = state.Arrived & ~(1 << relay) };
-        var (marks, crashes) = ($"{who} marks event {number} as published", $"{who} crashes");
+        var marks = $"{who} marks event {number} as published";
+        var crashes = $"{who} crashes";
         yield return Can(marks, free with { Marked = state.Marked | (1 << number) }, writer =>
             writer.Exchange(relay, Outbox, Sentence(marks), $"The outbox is done with event {number}."));
         yield return !mayCrash ? Cannot(crashes, state, "With these settings, no relay crashes.")

@@ -24,7 +24,9 @@ internal sealed class PublishingTrace
     /// <param name="hasCrash">Whether relay A crashes after publishing.</param>
     public PublishingTrace(string relay, int relays, bool hasCrash)
     {
-        (_isShared, _relays, _hasCrash) = (relay == OutboxRelayScenario.Shared, relays, hasCrash);
+        _isShared = relay == OutboxRelayScenario.Shared;
+        _relays = relays;
+        _hasCrash = hasCrash;
         _left = [.. Events.Take(relays)];
         _trace = new TraceBuilder(
         [

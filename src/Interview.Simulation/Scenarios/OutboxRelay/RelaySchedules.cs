@@ -28,7 +28,12 @@ internal static class RelaySchedules
             }
         }
 
-        return ends.Orders > 0 ? ends : new(1, now.IsWrong ? 1 : 0);
+        if (ends.Orders > 0)
+        {
+            return ends;
+        }
+
+        return new(1, now.IsWrong ? 1 : 0);
     }
 
     private static Moment Step(Moment now, int relay, bool isShared)

@@ -57,17 +57,38 @@ internal sealed record PartitionModel(
     /// <summary>A description of the partition, such as <c>sides of 3 and 2</c>.</summary>
     public string Sizes => $"sides of {string.Join(" and ", Sides)}";
 
-    public string WhyOneTruth => IsConsistent
-        ? OnlyMajority
-            ? $"At most one side can have {Majority} of {Votes} votes."
-            : Sides.Length == 1 ? "The network is not split." : "No key is written on two sides."
-        : $"{FormatCount(ConflictingKeys.Length, "key")} acknowledged on more than one side, and "
-            + $"{FormatCount(StaleReaders.Length, "fresh read")} older than an acknowledged write.";
+    public string WhyOneTruth
+    {
+        get
+        {
+            if (!IsConsistent)
+            {
+                return $"{FormatCount(ConflictingKeys.Length, "key")} acknowledged on more than one side, and "
+                    + $"{FormatCount(StaleReaders.Length, "fresh read")} older than an acknowledged write.";
+            }
 
-    public string WhyProgress => OnlyMajority
-        ? $"The sides have {string.Join(" + ", Sides.Select((_, side) => VotesOf(side)))} of {Votes} votes, and "
-            + $"{Majority} are needed: {(Progresses ? $"side {Name(Writers[0])} goes on" : "no side goes on")}."
-        : Policy == PartitionScenario.OldLeader ? "The old leader's side goes on." : "Every side answers.";
+            if (OnlyMajority)
+            {
+                return $"At most one side can have {Majority} of {Votes} votes.";
+            }
+
+            return Sides.Length == 1 ? "The network is not split." : "No key is written on two sides.";
+        }
+    }
+
+    public string WhyProgress
+    {
+        get
+        {
+            if (OnlyMajority)
+            {
+                return $"The sides have {string.Join(" + ", Sides.Select((_, side) => VotesOf(side)))} of {Votes} votes, and "
+                    + $"{Majority} are needed: {(Progresses ? $"side {Name(Writers[0])} goes on" : "no side goes on")}.";
+            }
+
+            return Policy == PartitionScenario.OldLeader ? "The old leader's side goes on." : "Every side answers.";
+        }
+    }
 
     public static PartitionModel Of(Settings settings)
     {

@@ -73,7 +73,8 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     {
         var key = _model.KeyOf(client);
         var name = $"client {client + 1} writes k{key + 1} = {client + 1}";
-        var (side, asked) = (_model.SideOf(client), state with { Written = state.Written | (1 << client) });
+        var side = _model.SideOf(client);
+        var asked = state with { Written = state.Written | (1 << client) };
         if (!Answers(state, client))
         {
             return Refuse(asked, client, name);
@@ -83,7 +84,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var values = state.Values;
         for (var index = 0; index < _model.Sides.Length; index++)
         {
-            values = !isSplit || index == side ? values.With(GetIndex(index, client), client) : values;
+            if (!isSplit || index == side)
+            {
+                values = values.With(GetIndex(index, client), client);
+            }
         }
 
         var wroteOn = isSplit ? state.WroteOn.With(key, state.WroteOn[key] | (1 << side)) : state.WroteOn;

@@ -51,7 +51,8 @@ internal sealed class PartitionTrace
 
     private void Write(int node)
     {
-        var (name, side) = ($"S{node + 1}", _model.SideOf(node));
+        var name = $"S{node + 1}";
+        var side = _model.SideOf(node);
         _trace.Add(node, TraceEventKind.Invoke, $"Client {node + 1} writes {KeyOf(node)} = {node + 1} at {name}.");
         for (var other = 0; other < _model.Nodes; other++)
         {
@@ -100,7 +101,8 @@ internal sealed class PartitionTrace
 
     private void Read(int node)
     {
-        var (name, side) = ($"S{node + 1}", _model.SideOf(node));
+        var name = $"S{node + 1}";
+        var side = _model.SideOf(node);
         if (!_model.AnswersReads(side))
         {
             _trace.Add(node, TraceEventKind.Return, $"{name} also refuses a fresh read of {KeyOf(node)}.");

@@ -44,8 +44,11 @@ internal static class PaxosFacts
 
     public static void AddTo(RunBuilder run, PaxosModel model)
     {
-        var (n, k, m) = (model.Acceptors, model.AcceptedBy, model.Majority);
-        var (majorities, free) = (model.Majorities, model.FreeMajorities);
+        var n = model.Acceptors;
+        var k = model.AcceptedBy;
+        var m = model.Majority;
+        var majorities = model.Majorities;
+        var free = model.FreeMajorities;
         var avoid = $"C({n} - {k}, {m}) = {free}";
         run.Fact(MayPropose.Name, new WordValue(Word(model)), Promises(model))
             .Fact(Majorities.Name, new WholeValue(majorities), new FormulaStep(
@@ -74,12 +77,18 @@ internal static class PaxosFacts
         _ => Any,
     };
 
-    private static FormulaStep Promises(PaxosModel model) => model.IsMajority
-        ? new(
-            "A promise reports what the acceptor last accepted. The proposer must adopt the value from the highest "
-            + "round.",
-            model.PromisesWithX)
-        : new("Proposer 2 has to wait for a majority of promises.", $"{model.Answers} < {model.Majority}");
+    private static FormulaStep Promises(PaxosModel model)
+    {
+        if (model.IsMajority)
+        {
+            return new(
+                "A promise reports what the acceptor last accepted. The proposer must adopt the value from the highest "
+                + "round.",
+                model.PromisesWithX);
+        }
+
+        return new("Proposer 2 has to wait for a majority of promises.", $"{model.Answers} < {model.Majority}");
+    }
 
     private static FormulaStep Second(PaxosModel model) => model switch
     {

@@ -27,7 +27,10 @@ internal sealed class PaxosModel
 
         foreach (var letter in letters)
         {
-            Answering |= letter - 'a' < Acceptors ? 1UL << (letter - 'a') : 0;
+            if (letter - 'a' < Acceptors)
+            {
+                Answering |= 1UL << (letter - 'a');
+            }
         }
     }
 
@@ -92,7 +95,8 @@ internal sealed class PaxosModel
 
     public static bool TwoAreChosen(SynodNode node, ClusterState<SynodProcess, SynodMessage> state)
     {
-        var (first, second) = (state.Nodes[node.FirstProposer].Chosen, state.Nodes[node.SecondProposer].Chosen);
+        var first = state.Nodes[node.FirstProposer].Chosen;
+        var second = state.Nodes[node.SecondProposer].Chosen;
         return first != second && first != SynodProcess.NoValue && second != SynodProcess.NoValue;
     }
 

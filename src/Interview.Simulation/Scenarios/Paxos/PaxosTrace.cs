@@ -16,7 +16,8 @@ internal sealed class PaxosTrace
 
     private PaxosTrace(PaxosModel model)
     {
-        (_model, _node) = (model, model.Node());
+        _model = model;
+        _node = model.Node();
         _run = new(PaxosModel.System(_node));
     }
 
@@ -36,7 +37,8 @@ internal sealed class PaxosTrace
 
     private Trace RunDuel()
     {
-        var (lower, higher) = (_node.FirstProposer, _node.SecondProposer);
+        var lower = _node.FirstProposer;
+        var higher = _node.SecondProposer;
         for (var i = 0; i < RefusalsShown; i++)
         {
             RunPhase(higher);
@@ -95,8 +97,8 @@ internal sealed class PaxosTrace
 
     private Trace End()
     {
-        var (first, second) =
-            (_run.State.Nodes[_node.FirstProposer].Chosen, _run.State.Nodes[_node.SecondProposer].Chosen);
+        var first = _run.State.Nodes[_node.FirstProposer].Chosen;
+        var second = _run.State.Nodes[_node.SecondProposer].Chosen;
         if (PaxosModel.TwoAreChosen(_node, _run.State))
         {
             return _run.Trace.With(

@@ -131,8 +131,10 @@ public sealed class PbsScenario : IScenario
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
-        var (model, random) = (PbsModel.Of(settings), new Xoshiro256(seed));
-        var (fresh, within) = (model.GetFreshChance(1), model.GetFreshChance(model.Versions));
+        var model = PbsModel.Of(settings);
+        var random = new Xoshiro256(seed);
+        var fresh = model.GetFreshChance(1);
+        var within = model.GetFreshChance(model.Versions);
         var trials = settings.Whole(Trials);
         return new RunBuilder(this, settings, seed)
             .Fact("fresh", fresh.Value, fresh.Steps, model.Sample(1, trials, random.Split()))
@@ -150,7 +152,9 @@ public sealed class PbsScenario : IScenario
 
     private static string Explain(PbsModel model)
     {
-        var (n, w, r) = (model.System.Replicas, model.System.WriteQuorum, model.System.ReadQuorum);
+        var n = model.System.Replicas;
+        var w = model.System.WriteQuorum;
+        var r = model.System.ReadQuorum;
         var wanted = model.Versions == 1 ? "the newest version" : $"one of the {model.Versions} newest versions";
         return model switch
         {

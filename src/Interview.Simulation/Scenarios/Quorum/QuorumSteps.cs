@@ -55,10 +55,20 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         }
     }
 
-    public override IEnumerable<StateChange> Shown(QuorumState state, int lane) =>
-        lane == Writer ? [new("write", IsSaved(state) ? "saved" : $"{Count(state.Stored)} of {_writeQuorum}")]
-        : lane < Reader ? [new("value", Has(state.Stored, lane) ? "new" : lane > _replicas ? "none" : "old")]
-        : [new("read", !HasRead(state) ? $"{state.Answers} of {_readQuorum}" : state.HasSeen ? "new" : "old")];
+    public override IEnumerable<StateChange> Shown(QuorumState state, int lane)
+    {
+        if (lane == Writer)
+        {
+            return [new("write", IsSaved(state) ? "saved" : $"{Count(state.Stored)} of {_writeQuorum}")];
+        }
+
+        if (lane < Reader)
+        {
+            return [new("value", Has(state.Stored, lane) ? "new" : lane > _replicas ? "none" : "old")];
+        }
+
+        return [new("read", !HasRead(state) ? $"{state.Answers} of {_readQuorum}" : state.HasSeen ? "new" : "old")];
+    }
 
     public override IEnumerable<GuardedCommand<QuorumState>> Commands(QuorumState state) => HasRead(state)
         ? []
@@ -100,8 +110,10 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
     private IEnumerable<GuardedCommand<QuorumState>> Write(QuorumState state, int lane)
     {
-        var (node, gone) = (Lanes[lane].Id, state with { Writes = state.Writes & ~(1 << lane) });
-        var (name, next) = ($"{node} stores the new value", gone with { Stored = state.Stored | (1 << lane) });
+        var node = Lanes[lane].Id;
+        var gone = state with { Writes = state.Writes & ~(1 << lane) };
+        var name = $"{node} stores the new value";
+        var next = gone with { Stored = state.Stored | (1 << lane) };
         yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
         {
             writer.Receive(lane, $"write {lane}", Sentence(name));
@@ -131,21 +143,26 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     private GuardedCommand<QuorumState> Ask(QuorumState state)
     {
         const string Name = "the reader asks the replicas";
-        return !IsSaved(state)
-            ? Cannot(Name, state, "The invariant is about reads that begin after the write is saved.")
-            : Can(Name, state with { HasAsked = true, Reads = Span(1, _replicas) }, writer =>
+        if (!IsSaved(state))
+        {
+            return Cannot(Name, state, "The invariant is about reads that begin after the write is saved.");
+        }
+
+        return Can(Name, state with { HasAsked = true, Reads = Span(1, _replicas) }, writer =>
+        {
+            for (var lane = 1; lane <= _replicas; lane++)
             {
-                for (var lane = 1; lane <= _replicas; lane++)
-                {
-                    writer.Send(Reader, $"read {lane}", $"The reader asks {Lanes[lane].Id}.");
-                }
-            });
+                writer.Send(Reader, $"read {lane}", $"The reader asks {Lanes[lane].Id}.");
+            }
+        });
     }
 
     private IEnumerable<GuardedCommand<QuorumState>> Read(QuorumState state, int lane)
     {
-        var (node, gone) = (Lanes[lane].Id, state with { Reads = state.Reads & ~(1 << lane) });
-        var (name, value) = ($"{node} answers the read", Has(state.Stored, lane) ? "new" : "old");
+        var node = Lanes[lane].Id;
+        var gone = state with { Reads = state.Reads & ~(1 << lane) };
+        var name = $"{node} answers the read";
+        var value = Has(state.Stored, lane) ? "new" : "old";
         var next = gone with { Answers = state.Answers + 1, HasSeen = state.HasSeen || Has(state.Stored, lane) };
         yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
         {
@@ -162,7 +179,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
     private GuardedCommand<QuorumState> Fault(QuorumState state, int lane)
     {
-        var (node, next) = (Lanes[lane].Id, state with { Down = state.Down ^ (1 << lane) });
+        var node = Lanes[lane].Id;
+        var next = state with { Down = state.Down ^ (1 << lane) };
         if (Has(state.Down, lane))
         {
             return lane > _live && !IsSaved(state)

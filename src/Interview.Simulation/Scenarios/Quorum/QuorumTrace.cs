@@ -123,7 +123,8 @@ internal sealed class QuorumTrace
 
     private void Exchange(int client, int server, string request, string work, string answer)
     {
-        var (asking, asked) = (_lanes[client].Id, _lanes[server].Id);
+        var asking = _lanes[client].Id;
+        var asked = _lanes[server].Id;
         var sent = _trace.Add(client, TraceEventKind.Send, $"The {asking} sends {request} to {asked}.");
         _trace.Receive(server, sent, $"{asked} {work}.");
         var answered = _trace.Add(server, TraceEventKind.Send, $"{asked} answers with {answer}.");

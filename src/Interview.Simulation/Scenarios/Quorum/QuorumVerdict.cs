@@ -32,11 +32,14 @@ internal static class QuorumVerdict
         var system = placement.System;
         var sum = placement.QuorumSum;
         var compared = $"{sum}, {(sum > system.Replicas ? "more" : "not more")} than N = {system.Replicas}";
-        return placement.StandIns == 0
-            ? $"W + R = {system.WriteQuorum} + {system.ReadQuorum} = {compared}"
-            : $"{ProseNumber.Count(placement.StandIns, "stand-in")} acknowledged, so {placement.Holders} of the N "
-                + $"replicas {(placement.Holders == 1 ? "holds" : "hold")} the write, and {placement.Holders} + R = "
-                + compared;
+        if (placement.StandIns == 0)
+        {
+            return $"W + R = {system.WriteQuorum} + {system.ReadQuorum} = {compared}";
+        }
+
+        return $"{ProseNumber.Count(placement.StandIns, "stand-in")} acknowledged, so {placement.Holders} of the N "
+            + $"replicas {(placement.Holders == 1 ? "holds" : "hold")} the write, and {placement.Holders} + R = "
+            + compared;
     }
 
     private static string Share(ReadSetCount sets, string among) =>

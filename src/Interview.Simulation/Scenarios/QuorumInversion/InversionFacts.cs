@@ -53,7 +53,9 @@ internal static class InversionFacts
 
     public static void AddTo(RunBuilder run, InversionModel model, ulong seed)
     {
-        var (pairs, inverted, first) = (model.Pairs.Length, model.Inverted.Length, model.PairsThatReadNewFirst);
+        var pairs = model.Pairs.Length;
+        var inverted = model.Inverted.Length;
+        var first = model.PairsThatReadNewFirst;
         var steps = Steps(model);
         run.Fact(FirstNew.Name, new FractionValue(Fraction.Of(first, pairs)), steps[0])
             .Fact(
@@ -76,7 +78,9 @@ internal static class InversionFacts
 
     private static ImmutableArray<FormulaStep> Steps(InversionModel model)
     {
-        var (pairs, inverted, first) = (model.Pairs.Length, model.Inverted.Length, model.PairsThatReadNewFirst);
+        var pairs = model.Pairs.Length;
+        var inverted = model.Inverted.Length;
+        var first = model.PairsThatReadNewFirst;
         return
         [
             First(model),
@@ -91,21 +95,28 @@ internal static class InversionFacts
 
     private static FormulaStep First(InversionModel model)
     {
-        var (n, p, r) = (model.Replicas, model.Progress, model.ReadQuorum);
+        var n = model.Replicas;
+        var p = model.Progress;
+        var r = model.ReadQuorum;
         var chance = Fraction.Of(model.PairsThatReadNewFirst, model.Pairs.Length);
-        return model.HasLeader
-            ? new(
+        if (model.HasLeader)
+        {
+            return new(
                 "The leader answers from committed writes: those that W replicas have stored.",
-                $"{p} {(model.IsAcknowledged ? ">=" : "<")} {model.WriteQuorum}: {chance}")
-            : new(
-                "The first read is new unless its set avoids every replica that has the write.",
-                $"1 - C({n} - {p}, {r}) / C({n}, {r}) = "
-                + $"1 - {Quotient(n - p, n, r)} = {chance}");
+                $"{p} {(model.IsAcknowledged ? ">=" : "<")} {model.WriteQuorum}: {chance}");
+        }
+
+        return new(
+            "The first read is new unless its set avoids every replica that has the write.",
+            $"1 - C({n} - {p}, {r}) / C({n}, {r}) = "
+            + $"1 - {Quotient(n - p, n, r)} = {chance}");
     }
 
     private static FormulaStep Second(InversionModel model, int inverted, int first)
     {
-        var (n, p, r) = (model.Replicas, model.Progress, model.ReadQuorum);
+        var n = model.Replicas;
+        var p = model.Progress;
+        var r = model.ReadQuorum;
         if (model.HasLeader)
         {
             return new("Both reads ask the leader, and what is committed stays committed.", "0");
@@ -130,8 +141,10 @@ internal static class InversionFacts
     /// <summary>Formats a ratio of subset counts, followed by its lowest terms if they differ.</summary>
     private static string Quotient(int among, int all, int size)
     {
-        var (part, whole) = (Combinations.Count(among, size), Combinations.Count(all, size));
-        var (written, reduced) = ($"{part}/{whole}", Fraction.Of(part, whole).ToString());
+        var part = Combinations.Count(among, size);
+        var whole = Combinations.Count(all, size);
+        var written = $"{part}/{whole}";
+        var reduced = Fraction.Of(part, whole).ToString();
         return written == reduced ? written : $"{written} = {reduced}";
     }
 
@@ -155,7 +168,10 @@ internal static class InversionFacts
             var second = model.Readers == QuorumInversionScenario.SameSet
                 ? first
                 : model.Sets[random.Below(model.Sets.Length)];
-            hits += model.ReadsNew(first) && !model.MeetsAfter(first, second) ? 1 : 0;
+            if (model.ReadsNew(first) && !model.MeetsAfter(first, second))
+            {
+                hits++;
+            }
         }
 
         return new Estimate(hits, Trials);

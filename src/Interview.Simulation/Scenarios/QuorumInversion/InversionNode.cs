@@ -55,7 +55,8 @@ internal sealed class InversionNode(InversionRules rules)
     public InversionProcess On(
         int self, in InversionProcess state, in Input<InversionMessage> input, Effects<InversionMessage> effects)
     {
-        var (from, message) = (1UL << input.From, input.Message);
+        var from = 1UL << input.From;
+        var message = input.Message;
         switch (message.Kind)
         {
             case InversionMessageKind.Store when IsLeader(self):
@@ -92,12 +93,20 @@ internal sealed class InversionNode(InversionRules rules)
     public void AddTo(in InversionMessage message, Fingerprint digest) =>
         digest.Add((int)message.Kind).Add(message.IsNew ? 1 : 0).Add(unchecked((long)message.Set));
 
-    public Lane Lane(int self) => self switch
+    public Lane Lane(int self)
     {
-        _ when self < rules.Replicas => new(string.Create(CultureInfo.InvariantCulture, $"S{self + 1}"), "replica"),
-        _ when self == Writer => new("writer", "client"),
-        _ => new(self == FirstReader ? "reader 1" : "reader 2", "client"),
-    };
+        if (self < rules.Replicas)
+        {
+            return new(string.Create(CultureInfo.InvariantCulture, $"S{self + 1}"), "replica");
+        }
+
+        if (self == Writer)
+        {
+            return new("writer", "client");
+        }
+
+        return new(self == FirstReader ? "reader 1" : "reader 2", "client");
+    }
 
     public string Describe(in InversionMessage message) => message.Kind switch
     {

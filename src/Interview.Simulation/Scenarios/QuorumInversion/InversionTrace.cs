@@ -33,7 +33,8 @@ internal sealed class InversionTrace
     public static InversionRun Run(InversionModel model, ulong first, ulong second)
     {
         var story = new InversionTrace(model, first, second);
-        var (run, node) = (story._run, story._node);
+        var run = story._run;
+        var node = story._node;
         var firstIsNew = run.State.Nodes[node.FirstReader].HasNew;
         var secondIsNew = run.State.Nodes[node.SecondReader].HasNew;
         return new(End(run.Trace, node, firstIsNew, secondIsNew), firstIsNew, secondIsNew);
@@ -55,24 +56,34 @@ internal sealed class InversionTrace
     {
         var firstIsNew = model.Pairs.Where(pair => model.ReadsNew(pair.First)).ToImmutableArray();
         var byWriteBack = firstIsNew.Where(pair => !model.ReadsNew(pair.Second)).ToImmutableArray();
-        return !byWriteBack.IsEmpty ? byWriteBack : firstIsNew.IsEmpty ? model.Pairs : firstIsNew;
+        if (!byWriteBack.IsEmpty)
+        {
+            return byWriteBack;
+        }
+
+        return firstIsNew.IsEmpty ? model.Pairs : firstIsNew;
     }
 
-    private static Trace End(Trace trace, InversionNode node, bool firstIsNew, bool secondIsNew) =>
-        firstIsNew && !secondIsNew
-            ? trace.With(
+    private static Trace End(Trace trace, InversionNode node, bool firstIsNew, bool secondIsNew)
+    {
+        if (firstIsNew && !secondIsNew)
+        {
+            return trace.With(
                 node.SecondReader,
                 TraceEventKind.Violation,
-                "Reader 2 has the old value, although reader 1 had the new one before reader 2 began.")
-            : trace.With(
-                node.SecondReader,
-                TraceEventKind.Local,
-                (firstIsNew, secondIsNew) switch
-                {
-                    (true, _) => "Reader 2 also gets the new value: reads don't go back.",
-                    (_, true) => "Reader 1 had the old value, and reader 2 gets the new one: reads don't go back.",
-                    _ => "Both reads return the old value: the write hasn't reached them yet.",
-                });
+                "Reader 2 has the old value, although reader 1 had the new one before reader 2 began.");
+        }
+
+        return trace.With(
+        node.SecondReader,
+        TraceEventKind.Local,
+        (firstIsNew, secondIsNew) switch
+        {
+            (true, _) => "Reader 2 also gets the new value: reads don't go back.",
+            (_, true) => "Reader 1 had the old value, and reader 2 gets the new one: reads don't go back.",
+            _ => "Both reads return the old value: the write hasn't reached them yet.",
+        });
+    }
 
     private void Write()
     {

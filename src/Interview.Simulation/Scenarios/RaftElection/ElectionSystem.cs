@@ -73,11 +73,25 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
     private static bool IsOver(ElectionState state) =>
         state.Candidates.Count > 0 && state.UnderWay == 0 && (state.Losses > 0 || state.Candidates.Count > 1);
 
-    private string RoleOf(ElectionState state, int server) =>
-        server < model.FirstUp ? "down"
-        : Leads(state, server) ? "leader"
-        : state.Candidates.IndexOf(server) >= 0 ? "candidate"
-        : "follower";
+    private string RoleOf(ElectionState state, int server)
+    {
+        if (server < model.FirstUp)
+        {
+            return "down";
+        }
+
+        if (Leads(state, server))
+        {
+            return "leader";
+        }
+
+        if (state.Candidates.IndexOf(server) >= 0)
+        {
+            return "candidate";
+        }
+
+        return "follower";
+    }
 
     private GuardedCommand<ElectionState> StartElection(ElectionState state, int server)
     {
@@ -121,7 +135,8 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private IEnumerable<GuardedCommand<ElectionState>> Request(ElectionState state, int candidate, int voter)
     {
-        var (from, to) = (RaftElectionModel.Name(candidate), RaftElectionModel.Name(voter));
+        var from = RaftElectionModel.Name(candidate);
+        var to = RaftElectionModel.Name(voter);
         var rest = state with { UnderWay = state.UnderWay & ~Bit(candidate, voter) };
         var refusal = state.Votes[voter] >= 0
             ? $"it has voted for {RaftElectionModel.Name(state.Votes[voter])}"

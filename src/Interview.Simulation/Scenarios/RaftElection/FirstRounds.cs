@@ -29,7 +29,8 @@ internal sealed class FirstRounds(RaftElectionModel model)
     public Explained<double> GetSplitProbability()
     {
         var share = Math.Min(1, (double)model.DelayMs / model.Timeouts.WindowMs);
-        var (chance, terms) = (0.0, new List<string>());
+        var chance = 0.0;
+        var terms = new List<string>();
         for (var standing = 1; standing <= _up.Length; standing++)
         {
             var stand = Binomial.Exactly(_up.Length, standing - 1, share)
@@ -63,7 +64,8 @@ internal sealed class FirstRounds(RaftElectionModel model)
             return (1, HasWinner() ? 0 : 1);
         }
 
-        var (orders, lost) = (0, 0);
+        var orders = 0;
+        var lost = 0;
         foreach (var server in _up)
         {
             if (_candidates.Contains(server))
@@ -73,7 +75,8 @@ internal sealed class FirstRounds(RaftElectionModel model)
 
             _candidates.Add(server);
             var (more, moreLost) = Count(size);
-            (orders, lost) = (orders + more, lost + moreLost);
+            orders = orders + more;
+            lost = lost + moreLost;
             _candidates.RemoveAt(_candidates.Count - 1);
         }
 

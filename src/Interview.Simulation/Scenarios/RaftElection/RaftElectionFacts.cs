@@ -47,7 +47,8 @@ internal static class RaftElectionFacts
 
     public static void AddFacts(RaftElectionModel model, ulong seed, RunBuilder run)
     {
-        var (timeouts, delay) = (model.Timeouts, model.DelayMs);
+        var timeouts = model.Timeouts;
+        var delay = model.DelayMs;
         var random = new Xoshiro256(seed);
         var risk = timeouts.ChanceWithin(delay);
         var voters = model.VotersOf(model.Candidate);

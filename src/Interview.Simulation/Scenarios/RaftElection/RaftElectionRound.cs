@@ -59,7 +59,10 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
         {
             var isCandidate = candidates == 0 || at < closed;
             votes[server] = isCandidate ? server : Vote(model, timeouts[..candidates], server);
-            candidates += isCandidate ? 1 : 0;
+            if (isCandidate)
+            {
+                candidates++;
+            }
         }
 
         return new(timeouts[..candidates].ToImmutableArray(), votes.ToImmutableArray());

@@ -96,7 +96,8 @@ internal sealed class RaftElectionTrace
     private void Answer(int candidate, int voter, long at, int request)
     {
         _trace.AtMicroseconds = at;
-        var (asking, asked) = (RaftElectionModel.Name(candidate), RaftElectionModel.Name(voter));
+        var asking = RaftElectionModel.Name(candidate);
+        var asked = RaftElectionModel.Name(voter);
         if (_round.Votes[voter] == candidate)
         {
             _trace.Receive(

@@ -45,14 +45,40 @@ internal sealed class Figure8System : RaftGroupSystem
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
         [.. ListRpcCommands(state), SendCommand(state), Crash(state), Return(state)];
 
-    protected override string? WhyNotCopy(RaftGroup group, int leader, int follower) =>
-        leader > 0 ? null
-        : follower > 2 ? "S1 reaches only S2 and S3 in this model."
-        : !_reaches && Has(group, 0, NewEntry) ? "With these settings, the term 4 entry stays on S1."
-        : follower < 2 || _copies ? null
-        : !_reaches ? "With these settings, S1 crashes before it copies to S3."
-        : !Has(group, 0, NewEntry) ? "With these settings, S3 gets the term 2 entry along with a new one."
-        : null;
+    protected override string? WhyNotCopy(RaftGroup group, int leader, int follower)
+    {
+        if (leader > 0)
+        {
+            return null;
+        }
+
+        if (follower > 2)
+        {
+            return "S1 reaches only S2 and S3 in this model.";
+        }
+
+        if (!_reaches && Has(group, 0, NewEntry))
+        {
+            return "With these settings, the term 4 entry stays on S1.";
+        }
+
+        if (follower < 2 || _copies)
+        {
+            return null;
+        }
+
+        if (!_reaches)
+        {
+            return "With these settings, S1 crashes before it copies to S3.";
+        }
+
+        if (!Has(group, 0, NewEntry))
+        {
+            return "With these settings, S3 gets the term 2 entry along with a new one.";
+        }
+
+        return null;
+    }
 
     protected override string? WhyNotStand(RaftGroup group, int server) =>
         group.IsUp(0) ? "S1 leads term 4." : null;
@@ -73,10 +99,13 @@ internal sealed class Figure8System : RaftGroupSystem
                 ? "With these settings, S1 copies the term 2 entry first."
             : null;
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
-        return refusal is not null
-            ? Cannot(Name, group, refusal)
-            : Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, writer =>
-                writer.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
+        if (refusal is not null)
+        {
+            return Cannot(Name, group, refusal);
+        }
+
+        return Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, writer =>
+            writer.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
     }
 
     private GuardedCommand<RaftGroup> Crash(RaftGroup group)
@@ -95,8 +124,16 @@ internal sealed class Figure8System : RaftGroupSystem
     private static GuardedCommand<RaftGroup> Return(RaftGroup group)
     {
         const string Name = "S5 is back";
-        return group.IsUp(4) ? Cannot(Name, group, "It is up.")
-            : group.IsUp(0) ? Cannot(Name, group, "It comes back after S1 crashes.")
-            : Can(Name, group.With(4, isUp: true), 4, TraceEventKind.Restart);
+        if (group.IsUp(4))
+        {
+            return Cannot(Name, group, "It is up.");
+        }
+
+        if (group.IsUp(0))
+        {
+            return Cannot(Name, group, "It comes back after S1 crashes.");
+        }
+
+        return Can(Name, group.With(4, isUp: true), 4, TraceEventKind.Restart);
     }
 }

@@ -46,12 +46,25 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
         [SendCommand(state), .. ListRpcCommands(state), Answer(state), Crash(state)];
 
-    protected override string? WhyNotCopy(RaftGroup group, int leader, int follower) =>
-        leader > 0 ? null
-        : !HasCommand(group, 0) ? "It has nothing to copy before the command."
-        : follower >= _copies
-            ? $"With these settings, {ProseNumber.Count(_copies, "server")} can store the command before S1 crashes."
-        : null;
+    protected override string? WhyNotCopy(RaftGroup group, int leader, int follower)
+    {
+        if (leader > 0)
+        {
+            return null;
+        }
+
+        if (!HasCommand(group, 0))
+        {
+            return "It has nothing to copy before the command.";
+        }
+
+        if (follower >= _copies)
+        {
+            return $"With these settings, {ProseNumber.Count(_copies, "server")} can store the command before S1 crashes.";
+        }
+
+        return null;
+    }
 
     protected override string? WhyNotStand(RaftGroup group, int server) => group.IsUp(0) ? "S1 leads term 2." : null;
 
@@ -94,10 +107,13 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
             : group.Servers[leader].Register.Find(Client) is null ? $"{Name(leader)} has not committed the command."
             : leader == 0 && !_isAcknowledged ? "With these settings, S1 crashes before it answers."
             : null;
-        return refusal is not null
-            ? Cannot(name, group, refusal)
-            : Can(name, group with { IsAnswered = true }, writer => writer.Exchange(
-                leader, Client, $"{Name(leader)} answers that the command is done.", Sentence(name)));
+        if (refusal is not null)
+        {
+            return Cannot(name, group, refusal);
+        }
+
+        return Can(name, group with { IsAnswered = true }, writer => writer.Exchange(
+            leader, Client, $"{Name(leader)} answers that the command is done.", Sentence(name)));
     }
 
     private GuardedCommand<RaftGroup> Crash(RaftGroup group)

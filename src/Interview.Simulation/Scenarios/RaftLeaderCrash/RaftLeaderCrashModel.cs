@@ -22,10 +22,19 @@ internal sealed record RaftLeaderCrashModel(
     /// <summary>The example run, in which the command executes the most times.</summary>
     public RaftLeaderCrashStory Shown => Leaders.MaxBy(story => story.Runs)!;
 
-    public string WhySurvives => IsAcknowledged
-        ? $"{Keepers.Length} of {Leaders.Length} possible leaders have the command: {Names(Keepers)}."
-        : $"The command was not acknowledged; {Keepers.Length} of {Leaders.Length} possible leaders "
-            + $"{(Keepers.Length == 1 ? "has" : "have")} it.";
+    public string WhySurvives
+    {
+        get
+        {
+            if (IsAcknowledged)
+            {
+                return $"{Keepers.Length} of {Leaders.Length} possible leaders have the command: {Names(Keepers)}.";
+            }
+
+            return $"The command was not acknowledged; {Keepers.Length} of {Leaders.Length} possible leaders "
+                + $"{(Keepers.Length == 1 ? "has" : "have")} it.";
+        }
+    }
 
     public string WhyOnce => (IsAcknowledged, MaxRuns) switch
     {

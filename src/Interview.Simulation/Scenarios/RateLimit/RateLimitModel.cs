@@ -72,7 +72,8 @@ internal sealed class RateLimitModel
 
     public void AddFacts(RunBuilder run)
     {
-        var (span, minute) = (GetMaxAdmitted(_spanSeconds * 1000L), GetMaxAdmitted(MinuteMs));
+        var span = GetMaxAdmitted(_spanSeconds * 1000L);
+        var minute = GetMaxAdmitted(MinuteMs);
         var perCounter = Before + After;
         run.Fact(
             RateLimitScenario.Boundary,
@@ -104,12 +105,16 @@ internal sealed class RateLimitModel
 
     private int EvenStream()
     {
-        var (limiter, passed) = (Fresh, 0);
+        var limiter = Fresh;
+        var passed = 0;
         for (var i = 0; i < 2 * Limit; i++)
         {
             var admission = limiter.Ask(BeforeMs + ((long)i * EvenSpanMs / (2 * Limit)));
             limiter = admission.Next;
-            passed += admission.Passes ? 1 : 0;
+            if (admission.Passes)
+            {
+                passed++;
+            }
         }
 
         return passed;
@@ -122,7 +127,10 @@ internal sealed class RateLimitModel
         {
             var admission = limiter.Ask(atMs);
             limiter = admission.Next;
-            passed += admission.Passes ? 1 : 0;
+            if (admission.Passes)
+            {
+                passed++;
+            }
         }
 
         return (passed, limiter);

@@ -39,7 +39,8 @@ internal static class RateLimitTrace
     private static void Burst(TraceBuilder trace, RateLimitModel model, int shown, long atMs, string clock, int passed)
     {
         trace.AtMicroseconds = atMs * 1000;
-        var (sentEach, passedEach) = (ProseNumber.Of(model.Limit), ProseNumber.Of(passed));
+        var sentEach = ProseNumber.Of(model.Limit);
+        var passedEach = ProseNumber.Of(passed);
         for (var counter = 1; counter <= shown; counter++)
         {
             var sent = trace.Add(

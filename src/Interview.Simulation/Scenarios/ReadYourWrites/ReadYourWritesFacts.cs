@@ -45,11 +45,17 @@ internal static class ReadYourWritesFacts
         AddLateChance(run, model, seed);
     }
 
-    private static FormulaStep ReplicaFrom(ReadYourWritesModel model) => model.ReplicaFrom is { } from
-        ? new FormulaStep(
-            $"The leader answers the reads before second {from}, and replicas answer the rest.",
-            $"min({from}, {ReadYourWritesModel.Reads}) = {model.LeaderReads}")
-        : new FormulaStep("The leader answers every read.", $"{model.LeaderReads} of {ReadYourWritesModel.Reads}");
+    private static FormulaStep ReplicaFrom(ReadYourWritesModel model)
+    {
+        if (model.ReplicaFrom is { } from)
+        {
+            return new FormulaStep(
+                $"The leader answers the reads before second {from}, and replicas answer the rest.",
+                $"min({from}, {ReadYourWritesModel.Reads}) = {model.LeaderReads}");
+        }
+
+        return new FormulaStep("The leader answers every read.", $"{model.LeaderReads} of {ReadYourWritesModel.Reads}");
+    }
 
     private static ImmutableArray<FormulaStep> Range(ReadYourWritesModel model)
     {
@@ -68,7 +74,8 @@ internal static class ReadYourWritesFacts
     /// <summary>P(lag > w) = exp(-w / mean) for an exponential lag.</summary>
     private static void AddLateChance(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
-        var (mean, window) = (model.Lag, model.Window);
+        var mean = model.Lag;
+        var window = model.Window;
         var chance = mean == 0 ? 0 : Math.Exp(-(double)window / mean);
         var random = new Xoshiro256(seed);
         var lateCount = Enumerable.Range(0, Trials).Count(_ => -mean * Math.Log(1 - random.NextDouble()) > window);

@@ -80,17 +80,21 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
     private GuardedCommand<ReplicaReadState> Copy(ReplicaReadState state, int replica)
     {
         var name = $"{DescribeCopy(replica)} write 1";
-        return state.Down == replica
-            ? Cannot(name, state, $"{Name(replica)} is down.")
-            : Can(
-                name,
-                state with { Copies = state.Copies | (1 << replica) },
-                writer => writer.Receive(replica + 2, Name(replica), $"{Name(replica)} has write 1."));
+        if (state.Down == replica)
+        {
+            return Cannot(name, state, $"{Name(replica)} is down.");
+        }
+
+        return Can(
+            name,
+            state with { Copies = state.Copies | (1 << replica) },
+            writer => writer.Receive(replica + 2, Name(replica), $"{Name(replica)} has write 1."));
     }
 
     private GuardedCommand<ReplicaReadState> Read(ReplicaReadState state, int replica)
     {
-        var (name, at) = ($"the client reads from {Name(replica)}", Name(replica));
+        var name = $"the client reads from {Name(replica)}";
+        var at = Name(replica);
         var reason = state switch
         {
             _ when state.Down == replica => $"{at} is down.",
@@ -105,7 +109,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
             return Cannot(name, state, reason);
         }
 
-        var (isFresh, passesOn) = (state.Has(replica), model.HasToken && !state.Has(replica));
+        var isFresh = state.Has(replica);
+        var passesOn = model.HasToken && !state.Has(replica);
         var next = state with { Second = state.Second + 1, IsStale = state.IsStale || !(isFresh || passesOn) };
         return Can(name, next, writer =>
         {
@@ -124,13 +129,16 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
     private GuardedCommand<ReplicaReadState> ReadLeader(ReplicaReadState state)
     {
         const string Read = "the client reads from the leader";
-        return !model.HasToken && model.IsByLeader(state.Second)
-            ? Can(Read, state with { Second = state.Second + 1 }, writer =>
+        if (!model.HasToken && model.IsByLeader(state.Second))
+        {
+            return Can(Read, state with { Second = state.Second + 1 }, writer =>
             {
                 writer.Exchange(Client, Leader, Sentence(Read), "The leader looks up the profile.");
                 Answer(writer, Leader, isFresh: true);
-            })
-            : Cannot(Read, state, "Replicas answer this read.");
+            });
+        }
+
+        return Cannot(Read, state, "Replicas answer this read.");
     }
 
     private void Answer(TraceWriter writer, int lane, bool isFresh)
@@ -165,10 +173,16 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
     }
 
     /// <summary>Returns a live replica whose copy of the write is overdue, or null if there is none.</summary>
-    private int? FindOverdueReplica(ReplicaReadState state) => state.Second < model.Lag
-        ? null
-        : Enumerable.Range(0, model.Replicas)
+    private int? FindOverdueReplica(ReplicaReadState state)
+    {
+        if (state.Second < model.Lag)
+        {
+            return null;
+        }
+
+        return Enumerable.Range(0, model.Replicas)
             .Where(value => !state.Has(value) && state.Down != value)
             .Select(value => (int?)value)
             .FirstOrDefault();
+    }
 }

@@ -32,10 +32,16 @@ internal static class ReconnectStormFacts
         run.Verdict(ReconnectStormScenario.LoginKeepsUp, model.KeepsUp, PeakReason(model));
     }
 
-    public static string OfflineReason(ReconnectStormModel model) => model.OfflineSeconds is { } seconds
-        ? $"The last phone is back after {ProseNumber.Count(seconds, "second")}."
-        : $"After a minute, {ProseNumber.Count(model.FirstMinute[^1].Left, "phone")} are still offline, and keep each "
+    public static string OfflineReason(ReconnectStormModel model)
+    {
+        if (model.OfflineSeconds is { } seconds)
+        {
+            return $"The last phone is back after {ProseNumber.Count(seconds, "second")}.";
+        }
+
+        return $"After a minute, {ProseNumber.Count(model.FirstMinute[^1].Left, "phone")} are still offline, and keep each "
             + "other out.";
+    }
 
     public static string PeakReason(ReconnectStormModel model) =>
         $"The busiest second has {ProseNumber.Count(model.Peak, "attempt")}, and the login service can handle "
@@ -43,7 +49,8 @@ internal static class ReconnectStormFacts
 
     private static FormulaStep PeakStep(ReconnectStormModel model)
     {
-        var (clients, peak) = (ProseNumber.Of(model.Clients), ProseNumber.Of(model.Peak));
+        var clients = ProseNumber.Of(model.Clients);
+        var peak = ProseNumber.Of(model.Peak);
         return model switch
         {
             { IsDrained: true } => new(
@@ -57,11 +64,17 @@ internal static class ReconnectStormFacts
     }
 
     /// <summary>Explains how many logins succeed in the busiest second.</summary>
-    private static FormulaStep AdmittedStep(ReconnectStormModel model) => model.KeepsUp
-        ? new FormulaStep(
-            "Each second, all phones that try get in.",
-            $"{ProseNumber.Of(model.Peak)} <= {ProseNumber.Of(model.Capacity)}")
-        : new FormulaStep(
+    private static FormulaStep AdmittedStep(ReconnectStormModel model)
+    {
+        if (model.KeepsUp)
+        {
+            return new FormulaStep(
+                "Each second, all phones that try get in.",
+                $"{ProseNumber.Of(model.Peak)} <= {ProseNumber.Of(model.Capacity)}");
+        }
+
+        return new FormulaStep(
             "Rejecting a login takes work, too. This is how many succeed in the busiest second.",
             $"{ProseNumber.Of(model.CountAdmitted(model.Peak))} of {ProseNumber.Of(model.Peak)}");
+    }
 }

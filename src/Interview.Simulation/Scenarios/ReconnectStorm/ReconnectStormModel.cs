@@ -84,7 +84,10 @@ internal sealed class ReconnectStormModel
 
     private void Reconnect()
     {
-        var (start, length, left, isStuck) = (0, FirstRound, Clients, false);
+        var start = 0;
+        var length = FirstRound;
+        var left = Clients;
+        var isStuck = false;
         while (left > 0 && !(isStuck && start >= Minute))
         {
             var round = RunRound(start, length, left);
@@ -95,7 +98,8 @@ internal sealed class ReconnectStormModel
 
             // Later rounds with the same phones and the same spread would fail the same way.
             isStuck = round.Admitted == 0 && (!IsSpread || length == MaxRoundSeconds);
-            (start, left) = (start + length, round.Left);
+            start = start + length;
+            left = round.Left;
             length = _reconnect == ReconnectStormScenario.EverySecond ? 1 : Math.Min(MaxRoundSeconds, 2 * length);
         }
 
@@ -107,7 +111,8 @@ internal sealed class ReconnectStormModel
 
     private LoginRound RunRound(int start, int length, int phones)
     {
-        var (seconds, admitted) = (IsSpread ? length : 1, 0);
+        var seconds = IsSpread ? length : 1;
+        var admitted = 0;
         for (var i = 0; i < seconds; i++)
         {
             var attempts = (int)(((i + 1L) * phones / seconds) - ((long)i * phones / seconds));
@@ -117,7 +122,10 @@ internal sealed class ReconnectStormModel
             if (start + i < Minute)
             {
                 Attempts += attempts;
-                Overloaded += attempts > Capacity ? 1 : 0;
+                if (attempts > Capacity)
+                {
+                    Overloaded++;
+                }
             }
 
             if (passed > 0)

@@ -121,7 +121,8 @@ public sealed class RedlockScenario : IPlayableScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = RedlockModel.Of(settings);
-        var (majority, tolerates) = (Numbers.Majority(model.Servers), Numbers.Tolerates(model.Servers));
+        var majority = Numbers.Majority(model.Servers);
+        var tolerates = Numbers.Tolerates(model.Servers);
         var second = model.SecondGrants.Length;
         return new RunBuilder(this, settings, seed)
             .Fact("majority", new WholeValue(majority.Value), majority.Steps)

@@ -54,9 +54,15 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         return [new("lock", Holds(state, client) ? "held" : client == 1 && HasFailed(state) ? "given up" : count)];
     }
 
-    public override IEnumerable<GuardedCommand<RedlockState>> Commands(RedlockState state) => Holds(state, 2)
-        ? []
-        : [
+    public override IEnumerable<GuardedCommand<RedlockState>> Commands(RedlockState state)
+    {
+        if (Holds(state, 2))
+        {
+            return [];
+        }
+
+        return
+        [
             .. Requests(state, 1),
             .. state.HasAsked ? Requests(state, 2) : [Second(state)],
             .. Enumerable.Range(1, model.Live).Select(server => Fault(state, server)),
@@ -64,6 +70,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                 .Where(server => state.Keys[server] == 1 && !IsDown(state, server))
                 .Select(server => Jump(state, server)),
         ];
+    }
 
     private static bool IsDown(RedlockState state, int server) => state.Crashed == server && !state.IsBack;
 
@@ -91,7 +98,12 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         const string Name = "client 2 asks for the lock";
         var keys = HasFailed(state) ? Sequence.Repeat(model.Servers + 1, 0) : state.Keys;
         var next = state with { HasAsked = true, Keys = keys, Pending = state.Pending.With(1, AllLive) };
-        return !IsOver(state) ? Cannot(Name, state, "Client 1 is still collecting its answers.") : Can(Name, next, t =>
+        if (!IsOver(state))
+        {
+            return Cannot(Name, state, "Client 1 is still collecting its answers.");
+        }
+
+        return Can(Name, next, t =>
         {
             foreach (var server in Enumerable.Range(1, model.Live).Where(value => keys[value] != state.Keys[value]))
             {
@@ -109,8 +121,8 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         foreach (var server in Enumerable.Range(1, model.Live).Where(server => (pending & (1 << server)) != 0))
         {
             var gone = state with { Pending = state.Pending.With(client - 1, pending & ~(1 << server)) };
-            var (name, lost) =
-                ($"S{server} answers client {client}", $"the request of client {client} to S{server} is lost");
+            var name = $"S{server} answers client {client}";
+            var lost = $"the request of client {client} to S{server} is lost";
             yield return IsDown(state, server)
                 ? Cannot(name, state, $"S{server} is down.")
                 : Answer(name, gone, (client, server), isLate: client == 1 && HasFailed(state));
@@ -166,9 +178,17 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         }
 
         var name = $"S{server} crashes";
-        return model.Restart == "none" ? Cannot(name, state, "With these settings, no server restarts.")
-            : state.Crashed != 0 ? Cannot(name, state, "This run has had one crash, and that's its limit.")
-            : Can(name, state with { Crashed = server }, server, TraceEventKind.Crash);
+        if (model.Restart == "none")
+        {
+            return Cannot(name, state, "With these settings, no server restarts.");
+        }
+
+        if (state.Crashed != 0)
+        {
+            return Cannot(name, state, "This run has had one crash, and that's its limit.");
+        }
+
+        return Can(name, state with { Crashed = server }, server, TraceEventKind.Crash);
     }
 
     private GuardedCommand<RedlockState> Jump(RedlockState state, int server)

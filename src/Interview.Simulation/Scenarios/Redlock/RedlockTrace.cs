@@ -36,7 +36,8 @@ internal sealed class RedlockTrace
 
     private void First()
     {
-        var (servers, grants) = (_model.Servers, _model.FirstGrants);
+        var servers = _model.Servers;
+        var grants = _model.FirstGrants;
         _trace.AtMicroseconds = 0;
         for (var server = 0; server < servers; server++)
         {
@@ -115,7 +116,8 @@ internal sealed class RedlockTrace
 
     private void Ask(int client, int server, bool grants, string whyNot)
     {
-        var (who, whom) = (client == 0 ? "C1" : "C2", _names[server]);
+        var who = client == 0 ? "C1" : "C2";
+        var whom = _names[server];
         var asked = _trace.Add(client, TraceEventKind.Send, $"{who} asks {whom} for the lock.");
         if (grants)
         {
@@ -129,7 +131,8 @@ internal sealed class RedlockTrace
 
     private void Grant(int client, int server)
     {
-        var (who, whom) = (client == 0 ? "C1" : "C2", _names[server]);
+        var who = client == 0 ? "C1" : "C2";
+        var whom = _names[server];
         var granted = _trace.Add(server + 1, TraceEventKind.Send, $"{whom} grants the lock.");
         _trace.Receive(client, granted, $"{who} has the grant of {whom}.");
     }

@@ -88,14 +88,21 @@ internal static class RingFacts
     /// <summary>
     /// Estimates the moved share for modulo hashing only. Keys on one ring aren't independent trials.
     /// </summary>
-    private static Estimate? Sample(RingPlacement placement, ulong seed) => placement.Scheme == "mod"
-        ? new(() => HashingExpectation.SampleMovedByModulo(
-            placement.NodesBefore, placement.NodesAfter, RingPlacement.Keys, new Xoshiro256(seed)))
-        : null;
+    private static Estimate? Sample(RingPlacement placement, ulong seed)
+    {
+        if (placement.Scheme != "mod")
+        {
+            return null;
+        }
+
+        return new(() => HashingExpectation.SampleMovedByModulo(
+            placement.NodesBefore, placement.NodesAfter, RingPlacement.Keys, new Xoshiro256(seed)));
+    }
 
     private static Explained<Fraction> Expected(RingPlacement placement)
     {
-        var (before, after) = (placement.NodesBefore, placement.NodesAfter);
+        var before = placement.NodesBefore;
+        var after = placement.NodesAfter;
         if (placement.Scheme == "maglev")
         {
             return MovedByMaglev(before, after);
@@ -124,7 +131,8 @@ internal static class RingFacts
 
     private static Explained<Fraction> MovedByMaglev(int before, int after)
     {
-        var (old, renewed) = (NumberedNodes.MaglevTableOf(before), NumberedNodes.MaglevTableOf(after));
+        var old = NumberedNodes.MaglevTableOf(before);
+        var renewed = NumberedNodes.MaglevTableOf(after);
         var changed = old.Where((node, entry) => renewed[entry] != node).Count();
         return new(
             Fraction.Of(changed, old.Length),
@@ -139,13 +147,16 @@ internal static class RingFacts
             return new(new DecimalValue(value, 4), steps);
         }
 
-        return placement.Scheme == "ring"
-            ? new(
-                new WordValue("no closed form"),
-                [new("There's only a formula for one point per node. With more, see the relative spread.", "v > 1")])
-            : new(
-                new DecimalValue(1.0 / placement.NodesBefore, 4),
-                [new("Hashes fall evenly on all nodes.", $"1 / {placement.NodesBefore}")]);
+        if (placement.Scheme == "ring")
+        {
+            return new(
+            new WordValue("no closed form"),
+            [new("There's only a formula for one point per node. With more, see the relative spread.", "v > 1")]);
+        }
+
+        return new(
+        new DecimalValue(1.0 / placement.NodesBefore, 4),
+        [new("Hashes fall evenly on all nodes.", $"1 / {placement.NodesBefore}")]);
     }
 
     private static Explained<double> Spread(RingPlacement placement) => placement.Scheme == "ring"

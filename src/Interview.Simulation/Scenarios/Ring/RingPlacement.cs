@@ -31,7 +31,8 @@ internal sealed record RingPlacement(
 
     public static RingPlacement Of(Settings settings)
     {
-        var (scheme, nodes) = (settings.Text(RingScenario.Scheme), settings.Whole(RingScenario.Nodes));
+        var scheme = settings.Text(RingScenario.Scheme);
+        var nodes = settings.Whole(RingScenario.Nodes);
         var after = string.Equals(settings.Text(RingScenario.Change), "add", StringComparison.Ordinal)
             ? nodes + 1
             : nodes - 1;

@@ -100,8 +100,14 @@ public sealed class RingScenario : IScenario
             .Build(RingTrace.Build(placement, movement, seed));
     }
 
-    private static string OnlyNeeded(KeyMovement movement) => movement.Needless == 0
-        ? $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the removed one."
-        : $"{ProseNumber.Of(movement.Needless)} of {ProseNumber.Of(movement.Keys)} sample keys move between nodes "
+    private static string OnlyNeeded(KeyMovement movement)
+    {
+        if (movement.Needless == 0)
+        {
+            return $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the removed one.";
+        }
+
+        return $"{ProseNumber.Of(movement.Needless)} of {ProseNumber.Of(movement.Keys)} sample keys move between nodes "
             + "that were there before and after.";
+    }
 }

@@ -30,10 +30,19 @@ internal sealed class RollingDeployModel
         ? "All numbers are still there."
         : $"{Text(Table.Lost)} of {Text(Table.Stored)} numbers are gone.";
 
-    public string Gap => Table.Unseen == 0
-        ? "Every pod finds the numbers that it looks for."
-        : $"{ProseNumber.Count(Table.Unseen, "customer")} {(Table.Unseen == 1 ? "seems" : "seem")} to have no number, "
-            + "because it's in the other column.";
+    public string Gap
+    {
+        get
+        {
+            if (Table.Unseen == 0)
+            {
+                return "Every pod finds the numbers that it looks for.";
+            }
+
+            return $"{ProseNumber.Count(Table.Unseen, "customer")} {(Table.Unseen == 1 ? "seems" : "seem")} to have no number, "
+                + "because it's in the other column.";
+        }
+    }
 
     public string Failure => Table.Failed == 0
         ? "Every pod finds the columns that it writes."

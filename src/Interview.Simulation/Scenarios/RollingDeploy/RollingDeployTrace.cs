@@ -42,9 +42,17 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         }
 
         var trace = _trace.Build();
-        return model.Table.Lost > 0 ? trace.WithViolation(trace.Events.Length, model.Loss)
-            : _brokenAt is { } index ? trace.WithViolation(index, model.Table.Failed > 0 ? model.Failure : model.Gap)
-            : trace;
+        if (model.Table.Lost > 0)
+        {
+            return trace.WithViolation(trace.Events.Length, model.Loss);
+        }
+
+        if (_brokenAt is { } index)
+        {
+            return trace.WithViolation(index, model.Table.Failed > 0 ? model.Failure : model.Gap);
+        }
+
+        return trace;
     }
 
     private static string Sentence(string step) => step switch
@@ -88,7 +96,9 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
     /// <summary>Replaces some pods, one after the other.</summary>
     private void Replace(int first, int next, DeployVersion version, bool isLast)
     {
-        var (old, replaced, unseen) = (0, 0, _rollout.Table.Unseen);
+        var old = 0;
+        var replaced = 0;
+        var unseen = _rollout.Table.Unseen;
         for (var pod = first; pod < next; pod++)
         {
             _rollout.Replace(pod, version);

@@ -22,7 +22,8 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
-        var (forward, back) = (runs.Forward, runs.Compensations);
+        var forward = runs.Forward;
+        var back = runs.Compensations;
         var total = Fraction.Of(back * MeanAttempts.Numerator, MeanAttempts.Denominator);
         run.Fact(
                 "committed",
@@ -55,11 +56,17 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
             : Step("The steps before the failing one; that one does not commit.", $"{failing} - 1 = {runs.Forward}");
     }
 
-    private FormulaStep CleanStep() => _retries
-        ? Step("With retries, every compensation eventually succeeds.", $"1")
-        : Step(
+    private FormulaStep CleanStep()
+    {
+        if (_retries)
+        {
+            return Step("With retries, every compensation eventually succeeds.", $"1");
+        }
+
+        return Step(
             "Every compensation has to succeed on its only attempt.",
             $"({Success})^{runs.Compensations} = {CleanChance}");
+    }
 
     private Estimate Sample(ulong seed)
     {

@@ -65,9 +65,12 @@ internal sealed partial class StaleLeaderSystem
             _ => ("the acknowledgement", Writer),
         };
         var name = $"{what} is lost";
-        return state.Losses == 0
-            ? Cannot(name, state, "This run can lose only one message.")
-            : Can(name, state with { UnderWay = StaleLeaderMessage.None, Losses = 0 }, writer =>
-                writer.Drop(lane, "message", Sentence(name)));
+        if (state.Losses == 0)
+        {
+            return Cannot(name, state, "This run can lose only one message.");
+        }
+
+        return Can(name, state with { UnderWay = StaleLeaderMessage.None, Losses = 0 }, writer =>
+            writer.Drop(lane, "message", Sentence(name)));
     }
 }

@@ -94,27 +94,36 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
         Can($"S1 stays in touch with {model.MajoritySide}", now, Old, TraceEventKind.Local),
     ];
 
-    private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now) => now.IsCut
-        ? Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, writer =>
+    private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now)
+    {
+        if (now.IsCut)
         {
-            writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
-            writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
-        })
-        : Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
+            return Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, writer =>
+            {
+                writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
+                writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
+            });
+        }
+
+        return Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
+    }
 
     private static GuardedCommand<StaleLeaderState> Heal(StaleLeaderState now)
     {
         const string Name = "S1 hears the others again";
-        return now.IsCut
-            ? Can(Name, now with { IsCut = false }, writer =>
+        if (now.IsCut)
+        {
+            return Can(Name, now with { IsCut = false }, writer =>
             {
                 writer.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
                 if (now.NewLeads)
                 {
                     writer.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
                 }
-            })
-            : Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
+            });
+        }
+
+        return Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
     }
 
     private static GuardedCommand<StaleLeaderState> Write(StaleLeaderState now)

@@ -76,7 +76,8 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     private IEnumerable<GuardedCommand<ExpiryState>> Request(ExpiryState state)
     {
-        var (request, after) = ($"request {state.Requests + 1}", state with { Requests = state.Requests + 1 });
+        var request = $"request {state.Requests + 1}";
+        var after = state with { Requests = state.Requests + 1 };
         if (state.Requests == ModeledRequests || state.HasOthers)
         {
             yield return Cannot("another request comes", state, "No more requests arrive before the value is cached.");
@@ -136,9 +137,12 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     private static GuardedCommand<ExpiryState> Fill(ExpiryState state)
     {
         const string Name = "the store answers with the value";
-        return state.Computing == 0
-            ? Cannot(Name, state, "No request is computing the value.")
-            : Can(Name, state with { IsFresh = true }, writer => writer.Exchange(
-                Store, Cache, Sentence(Name), "The cache holds the value again."));
+        if (state.Computing == 0)
+        {
+            return Cannot(Name, state, "No request is computing the value.");
+        }
+
+        return Can(Name, state with { IsFresh = true }, writer => writer.Exchange(
+            Store, Cache, Sentence(Name), "The cache holds the value again."));
     }
 }

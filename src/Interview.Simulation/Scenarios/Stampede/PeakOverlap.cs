@@ -26,7 +26,8 @@ internal static class PeakOverlap
             return keys;
         }
 
-        var (others, chances) = (keys - 1, new List<double>());
+        var others = keys - 1;
+        var chances = new List<double>();
         var min = (int)(others * chance);
         var exactly = Binomial.Exactly(others, min, chance);
         for (var count = min; count <= others && exactly > Negligible; count++)
@@ -35,7 +36,8 @@ internal static class PeakOverlap
             exactly *= (others - count) * chance / ((count + 1) * (1 - chance));
         }
 
-        var (max, beyond) = (chances.Count, 0.0);
+        var max = chances.Count;
+        var beyond = 0.0;
         while (max > 0 && keys * (beyond + chances[max - 1]) <= TailProbability)
         {
             max--;

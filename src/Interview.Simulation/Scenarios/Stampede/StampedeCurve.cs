@@ -48,16 +48,22 @@ public sealed record StampedeCurve(
     }
 
     /// <summary>Downsamples the refreshes evenly, keeping the first and the last.</summary>
-    private static IEnumerable<double> Downsample(double[] refreshes) =>
-        refreshes.Length <= MaxRefreshesShown
-            ? refreshes
-            : Enumerable.Range(0, MaxRefreshesShown)
-                .Select(i => refreshes[(int)((long)i * (refreshes.Length - 1) / (MaxRefreshesShown - 1))]);
+    private static IEnumerable<double> Downsample(double[] refreshes)
+    {
+        if (refreshes.Length <= MaxRefreshesShown)
+        {
+            return refreshes;
+        }
+
+        return Enumerable.Range(0, MaxRefreshesShown)
+            .Select(i => refreshes[(int)((long)i * (refreshes.Length - 1) / (MaxRefreshesShown - 1))]);
+    }
 
     /// <summary>Counts the values in a sorted array that are at or below a limit.</summary>
     private static int CountUpTo(double[] ascending, double limit)
     {
-        var (low, high) = (0, ascending.Length);
+        var low = 0;
+        var high = ascending.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;

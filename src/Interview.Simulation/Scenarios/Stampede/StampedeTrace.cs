@@ -70,7 +70,8 @@ internal sealed class StampedeTrace
 
     private void Others(long computing)
     {
-        var (hidden, others) = (computing - Shown, _model.Misses.Value - computing);
+        var hidden = computing - Shown;
+        var others = _model.Misses.Value - computing;
         if (hidden > 0)
         {
             _trace.Add(

@@ -126,11 +126,19 @@ internal sealed class CommitRun
     /// </returns>
     private (ImmutableArray<int> Waiting, long Microseconds) Wait(TimedRun<CommitProcess, CommitMessage> run)
     {
-        var (waiting, blocked) = (InDoubt(run), 0L);
+        var waiting = InDoubt(run);
+        var blocked = 0L;
         while (run.Now < RecoveredAt && run.Step())
         {
-            blocked = waiting.IsEmpty ? blocked : Math.Min(run.Now, RecoveredAt) - _crashed;
-            waiting = run.Now < RecoveredAt ? InDoubt(run) : waiting;
+            if (!waiting.IsEmpty)
+            {
+                blocked = Math.Min(run.Now, RecoveredAt) - _crashed;
+            }
+
+            if (run.Now < RecoveredAt)
+            {
+                waiting = InDoubt(run);
+            }
         }
 
         return (waiting, blocked);

@@ -21,12 +21,19 @@ internal sealed partial class CommitSystem
     private GuardedCommand<CommitState> Crash(CommitState state)
     {
         const string Name = "C crashes";
-        return state.HasCrashed ? Cannot(Name, state, "It can only crash once per run.")
-            : IsAtPoint(state)
-                ? Can(Name, state with { IsDown = true, HasCrashed = true }, Coordinator, TraceEventKind.Crash)
-            : Cannot(Name, state, _point == TwoPhaseCommitScenario.NoCrash
-                ? "With these settings, it never crashes."
-                : $"With these settings, it only crashes {PointInWords}.");
+        if (state.HasCrashed)
+        {
+            return Cannot(Name, state, "It can only crash once per run.");
+        }
+
+        if (IsAtPoint(state))
+        {
+            return Can(Name, state with { IsDown = true, HasCrashed = true }, Coordinator, TraceEventKind.Crash);
+        }
+
+        return Cannot(Name, state, _point == TwoPhaseCommitScenario.NoCrash
+            ? "With these settings, it never crashes."
+            : $"With these settings, it only crashes {PointInWords}.");
     }
 
     private string PointInWords => _point switch

@@ -50,13 +50,16 @@ internal sealed partial class CommitSystem
     private static GuardedCommand<CommitState> Arrive(CommitState state, int i)
     {
         var name = Name(i);
-        return state.IsDown
-            ? Can($"the vote of {name} finds C down", With(state, i, CommitMail.Answered), writer =>
-                writer.Drop(Coordinator, name, $"The vote of {name} finds C down."))
-            : Can(
-                $"C receives the vote of {name}",
-                With(state, i, CommitMail.Answered) with { Votes = state.Votes | (1 << i) },
-                writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
+        if (state.IsDown)
+        {
+            return Can($"the vote of {name} finds C down", With(state, i, CommitMail.Answered), writer =>
+                writer.Drop(Coordinator, name, $"The vote of {name} finds C down."));
+        }
+
+        return Can(
+            $"C receives the vote of {name}",
+            With(state, i, CommitMail.Answered) with { Votes = state.Votes | (1 << i) },
+            writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
     }
 
     private static CommitState With(CommitState state, int i, CommitMail mail) =>

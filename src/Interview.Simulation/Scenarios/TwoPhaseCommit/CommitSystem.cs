@@ -53,14 +53,20 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 
     private int All => (1 << _count) - 1;
 
-    public override IEnumerable<StateChange> Shown(CommitState state, int lane) => lane == Coordinator
-        ?
-        [
-            new("state", state.IsDown ? "down" : "up"), new("log", Word(state.Decision)),
-            new("votes", $"{BitOperations.PopCount((uint)state.Votes)}"),
-        ]
-        : [new("state", Word(state.Parts[lane - 1])),
+    public override IEnumerable<StateChange> Shown(CommitState state, int lane)
+    {
+        if (lane == Coordinator)
+        {
+            return
+            [
+                new("state", state.IsDown ? "down" : "up"), new("log", Word(state.Decision)),
+                new("votes", $"{BitOperations.PopCount((uint)state.Votes)}"),
+            ];
+        }
+
+        return [new("state", Word(state.Parts[lane - 1])),
             new("locks", state.Parts[lane - 1] <= CommitPart.InDoubt ? "held" : "free")];
+    }
 
     public override IEnumerable<GuardedCommand<CommitState>> Commands(CommitState state) =>
     [

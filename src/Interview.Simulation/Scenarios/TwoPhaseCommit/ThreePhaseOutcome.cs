@@ -34,9 +34,17 @@ internal static class ThreePhaseOutcome
         }
 
         run.RunUntil(run.Now + SettleMicroseconds);
-        return !ThreePhaseNode.AllAgree(run.States) ? "some commit and some abort"
-            : run.States[1].Phase == ThreePhase.Committed ? "commit"
-            : "abort";
+        if (!ThreePhaseNode.AllAgree(run.States))
+        {
+            return "some commit and some abort";
+        }
+
+        if (run.States[1].Phase == ThreePhase.Committed)
+        {
+            return "commit";
+        }
+
+        return "abort";
     }
 
     private static bool IsAt(string point, ThreePhaseProcess coordinator, int participants) => point switch

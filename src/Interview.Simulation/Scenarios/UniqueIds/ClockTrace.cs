@@ -51,7 +51,8 @@ internal sealed class ClockTrace(UniqueIdsModel model)
     private void Create(int atMs, int showsMs, bool isAgain)
     {
         SetTime(atMs);
-        var (count, last) = (_shownMs * model.Rate, showsMs + _shownMs - 1);
+        var count = _shownMs * model.Rate;
+        var last = showsMs + _shownMs - 1;
         var sent = _trace.Add(
             Server, TraceEventKind.Send, $"The server saves an order with the ID {showsMs}-1-0.", Clock(showsMs));
         _trace.Receive(

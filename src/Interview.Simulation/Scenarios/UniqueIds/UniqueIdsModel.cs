@@ -135,7 +135,8 @@ internal sealed class UniqueIdsModel
     /// <summary>Returns the collision probability by summing each ID's chance of being the first duplicate.</summary>
     private double OddsOfEqualPair()
     {
-        var (odds, share) = (0.0, Share);
+        var odds = 0.0;
+        var share = Share;
         for (var before = 1; before < Ids; before++)
         {
             odds += (1 - odds) * Math.Min(1, before * share);
@@ -180,11 +181,17 @@ internal sealed class UniqueIdsModel
         _ => new("Nothing is reused.", "0"),
     };
 
-    private FormulaStep OddsStep() => Scheme == UniqueIdsScenario.Random
-        ? new(
-            "Each ID has to differ from all before it.",
-            $"1 - product of (1 - i / 2^{Bits}) for i from 0 to {Ids - 1} = {Figure.Format(Odds)}")
-        : new("No randomness is involved.", Figure.Format(Odds));
+    private FormulaStep OddsStep()
+    {
+        if (Scheme == UniqueIdsScenario.Random)
+        {
+            return new(
+                "Each ID has to differ from all before it.",
+                $"1 - product of (1 - i / 2^{Bits}) for i from 0 to {Ids - 1} = {Figure.Format(Odds)}");
+        }
+
+        return new("No randomness is involved.", Figure.Format(Odds));
+    }
 
     private FormulaStep OutOfOrderStep() => Scheme switch
     {

@@ -103,7 +103,8 @@ internal static class UniqueIdsTrace
 
     private static void Grant(TraceBuilder trace, int lane, string who, int first, int block)
     {
-        var (from, to) = (UniqueIdsModel.Text(first), UniqueIdsModel.Text(first + block - 1));
+        var from = UniqueIdsModel.Text(first);
+        var to = UniqueIdsModel.Text(first + block - 1);
         trace.Deliver(
             Database, lane, $"The database hands out the next free block: {from} to {to}.",
             $"{who} can create IDs without asking.", new StateChange("block", $"{from}–{to}"));

@@ -71,12 +71,18 @@ internal static class VersionCheckFacts
         ? TooMany
         : new WholeValue((int)space.CountWhere(state => state.Counters[0] == count));
 
-    private static ImmutableArray<FormulaStep> ExplainCount(ScheduleSpace? space, int count) => space is null
-        ? []
-        :
+    private static ImmutableArray<FormulaStep> ExplainCount(ScheduleSpace? space, int count)
+    {
+        if (space is null)
+        {
+            return [];
+        }
+
+        return
         [
             new FormulaStep(
                 "Every interleaving is counted.",
                 FormattableString.Invariant($"#({count} succeed) = {Succeeding(space, count).Text}")),
         ];
+    }
 }

@@ -147,15 +147,27 @@ public sealed class VersionCheckScenario : IPlayableScenario
         ? null
         : int.Parse(settings.Text(Retries), CultureInfo.InvariantCulture);
 
-    private static string ExplainRounds(LockstepRounds rounds) => rounds.ReadsAgain
-        ? FormattableString.Invariant(
-            $"In lockstep {rounds.Successes} of {rounds.Writers} writers can succeed, one in each round.")
-        : FormattableString.Invariant($"In lockstep 1 of {rounds.Writers} writers succeeds, in the first round; ")
-            + "a version that is sent again never matches.";
+    private static string ExplainRounds(LockstepRounds rounds)
+    {
+        if (rounds.ReadsAgain)
+        {
+            return FormattableString.Invariant(
+                $"In lockstep {rounds.Successes} of {rounds.Writers} writers can succeed, one in each round.");
+        }
 
-    private static string ExplainSchedules(ScheduleSpace? space, int writers) => space is null
-        ? FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored between ")
-            + "its read and its write, and none retries."
-        : $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules some writer "
+        return FormattableString.Invariant($"In lockstep 1 of {rounds.Writers} writers succeeds, in the first round; ")
+            + "a version that is sent again never matches.";
+    }
+
+    private static string ExplainSchedules(ScheduleSpace? space, int writers)
+    {
+        if (space is null)
+        {
+            return FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored between ")
+                + "its read and its write, and none retries.";
+        }
+
+        return $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules some writer "
             + "fails at its first attempt, and none retries.";
+    }
 }

@@ -60,7 +60,8 @@ internal static class VersionCheckTrace
 
     private static void Attempt(TraceBuilder trace, int store, int writer, int version, bool matches)
     {
-        var (name, old) = (GetWriterName(writer + 1), version.ToString(CultureInfo.InvariantCulture));
+        var name = GetWriterName(writer + 1);
+        var old = version.ToString(CultureInfo.InvariantCulture);
         var next = (version + 1).ToString(CultureInfo.InvariantCulture);
         var sent = trace.Add(writer, TraceEventKind.Send, $"{name} writes where the version is {old}.");
         if (matches)

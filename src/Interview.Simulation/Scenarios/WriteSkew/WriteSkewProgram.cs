@@ -13,7 +13,8 @@ internal static class WriteSkewProgram
 {
     public static ProgramSystem Build(Settings settings)
     {
-        var (level, repair) = (settings.Text(WriteSkewScenario.Level), settings.Text(WriteSkewScenario.Repair));
+        var level = settings.Text(WriteSkewScenario.Level);
+        var repair = settings.Text(WriteSkewScenario.Repair);
         var names = "abc"[..settings.Whole(WriteSkewScenario.Doctors)];
         var locks = repair == WriteSkewScenario.LockRows ? " for update" : string.Empty;
         var count = string.Concat(names.Select(name => $"; read {name} -> {name}_seen{locks}"));

@@ -107,7 +107,8 @@ public sealed class WriteSkewScenario : IPlayableScenario
     {
         var system = WriteSkewProgram.Build(settings);
         var space = ScheduleSpace.Of(system);
-        var (share, all) = (Fraction.Of(space.Wrong, space.Total), ProseNumber.Of((long)space.Total));
+        var share = Fraction.Of(space.Wrong, space.Total);
+        var all = ProseNumber.Of((long)space.Total);
         var aborted = space.CountWhere(state => state.Threads.Any(thread => thread.End == ThreadEnd.Refused));
         var run = space.ShortestWrong() is { } wrong
             ? ProgramRun.Of(system, wrong.Turns)

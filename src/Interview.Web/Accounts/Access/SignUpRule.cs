@@ -21,7 +21,9 @@ internal sealed class SignUpRule
 
     private SignUpRule(ImmutableArray<string> words, ImmutableArray<ProviderSettings> providers, bool sendsEmails)
     {
-        (_words, _providers, _sendsEmails) = (words, providers, sendsEmails);
+        _words = words;
+        _providers = providers;
+        _sendsEmails = sendsEmails;
         _domains = [.. words.Where(IsDomain)];
     }
 
@@ -55,7 +57,12 @@ internal sealed class SignUpRule
             [.. text.ToLowerInvariant().Split(Separators, StringSplitOptions.RemoveEmptyEntries)],
             ProviderSettings.ReadAll(configuration),
             sendsEmails);
-        return rule.Validate() is { } fault ? throw new SettingException($"{Key} is \"{text}\"; {fault}") : rule;
+        if (rule.Validate() is { } fault)
+        {
+            throw new SettingException($"{Key} is \"{text}\"; {fault}");
+        }
+
+        return rule;
     }
 
     /// <summary>Determines whether an email address has an allowed domain. Subdomains don't match.</summary>

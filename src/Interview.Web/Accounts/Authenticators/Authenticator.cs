@@ -33,10 +33,13 @@ internal sealed class Authenticator(
     {
         try
         {
-            return offer is not null && _protector.Unprotect(offer).Split(' ') is [var owner, var secret]
-                && owner == account.Id.ToString()
-                    ? BuildKey(account, secret)
-                    : null;
+            if (offer is not null && _protector.Unprotect(offer).Split(' ') is [var owner, var secret]
+                && owner == account.Id.ToString())
+            {
+                return BuildKey(account, secret);
+            }
+
+            return null;
         }
         catch (CryptographicException)
         {

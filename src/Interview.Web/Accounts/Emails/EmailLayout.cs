@@ -66,10 +66,15 @@ internal static class EmailLayout
         _ => $"""<p style="margin:0 0 16px">{Encode(part.Text).ReplaceLineEndings("<br>")}</p>""",
     };
 
-    private static string RenderFooter(Email email) => email.Links is [{ Address: var address }, ..]
-        && IsHttpUrl(address)
-        ? $"If the button doesn't work, paste this into your browser:<br>{Encode(address)}"
-        : "";
+    private static string RenderFooter(Email email)
+    {
+        if (email.Links is [{ Address: var address }, ..] && IsHttpUrl(address))
+        {
+            return $"If the button doesn't work, paste this into your browser:<br>{Encode(address)}";
+        }
+
+        return "";
+    }
 
     /// <summary>A sample email's button has no link.</summary>
     private static string RenderHref(string address) => IsHttpUrl(address) ? $" href=\"{Encode(address)}\"" : "";

@@ -12,7 +12,8 @@ internal sealed record EmailPart(string Text, string? Address = null, bool IsBut
     /// </summary>
     public static IEnumerable<EmailPart> Split(Email email)
     {
-        var (rest, links) = (email.Text.ReplaceLineEndings("\n"), email.Links ?? []);
+        var rest = email.Text.ReplaceLineEndings("\n");
+        var links = email.Links ?? [];
         while (FindFirstLink(rest, links) is { } link)
         {
             var at = rest.IndexOf(link.Address, StringComparison.Ordinal);

@@ -11,11 +11,16 @@ internal static class EmailAddress
     public const int MaxLength = 254;
 
     /// <summary>The bare email address, or null if the text isn't one.</summary>
-    public static string? Parse(string? text) =>
-        text?.Trim() is { Length: <= MaxLength } typed
-        && MailboxAddress.TryParse(typed, out var parsed)
-        && parsed.Address == typed
-        && typed.IndexOf('@', StringComparison.Ordinal) is > 0
-            ? typed
-            : null;
+    public static string? Parse(string? text)
+    {
+        if (text?.Trim() is { Length: <= MaxLength } typed
+            && MailboxAddress.TryParse(typed, out var parsed)
+            && parsed.Address == typed
+            && typed.IndexOf('@', StringComparison.Ordinal) is > 0)
+        {
+            return typed;
+        }
+
+        return null;
+    }
 }

@@ -49,7 +49,12 @@ internal sealed class LoggingUserManager(
     {
         var isKnown = await GetPasskeyAsync(user, passkey.CredentialId) is not null;
         var saved = base.AddOrUpdatePasskeyAsync(user, passkey);
-        return isKnown ? await saved : await Log(user, "passkey added", saved);
+        if (isKnown)
+        {
+            return await saved;
+        }
+
+        return await Log(user, "passkey added", saved);
     }
 
     /// <inheritdoc/>

@@ -38,14 +38,19 @@ internal sealed class AccountMerge(
         next == ConfirmPage && await FindFirstPrincipal() is not null;
 
     /// <summary>The first and second accounts. Empty unless the user has signed in to both.</summary>
-    public async Task<IReadOnlyList<UserSummary>> ListAccounts() =>
-        await FindFirstPrincipal() is { } first
-        && first.GetVisitorId() != Context.User.GetVisitorId()
-        && await check.IsValid(first)
-        && await users.Find(first.GetVisitorId()!.Value) is { } summary
-        && await users.Find(Context.User.GetVisitorId()!.Value) is { } other
-            ? [summary, other]
-            : [];
+    public async Task<IReadOnlyList<UserSummary>> ListAccounts()
+    {
+        if (await FindFirstPrincipal() is { } first
+            && first.GetVisitorId() != Context.User.GetVisitorId()
+            && await check.IsValid(first)
+            && await users.Find(first.GetVisitorId()!.Value) is { } summary
+            && await users.Find(Context.User.GetVisitorId()!.Value) is { } other)
+        {
+            return [summary, other];
+        }
+
+        return [];
+    }
 
     /// <summary>
     /// Merges both accounts into the given one and signs in to it. Returns false if either sign-in has ended.

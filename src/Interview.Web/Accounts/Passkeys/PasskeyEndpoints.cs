@@ -86,7 +86,12 @@ internal static class PasskeyEndpoints
     {
         try
         {
-            return credential is { Length: > 0 } ? await check(credential) : null;
+            if (credential is not { Length: > 0 })
+            {
+                return null;
+            }
+
+            return await check(credential);
         }
         catch (InvalidOperationException)
         {

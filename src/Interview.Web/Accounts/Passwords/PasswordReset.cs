@@ -28,8 +28,15 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountEmails
 
     /// <summary>The URL at which an account's owner sets a new password, or null if there's no such account.</summary>
     /// <remarks>The URL grants access to the account, so only operators may see it.</remarks>
-    public async Task<string?> CreateResetUrl(string email) =>
-        await accounts.FindByEmailAsync(email) is { } account ? await CreateResetUrl(account) : null;
+    public async Task<string?> CreateResetUrl(string email)
+    {
+        if (await accounts.FindByEmailAsync(email) is not { } account)
+        {
+            return null;
+        }
+
+        return await CreateResetUrl(account);
+    }
 
     /// <summary>Sets the new password, ends every sign-in, and clears any lockout.</summary>
     public async Task<IdentityResult> SetPassword(string? id, string? token, string password)

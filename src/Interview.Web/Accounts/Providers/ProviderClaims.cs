@@ -25,12 +25,15 @@ internal static class ProviderClaims
     public static string? FindVerifiedEmail(this ClaimsPrincipal person)
     {
         var marks = person.ListVerificationFlags();
-        return person.ListEmails() is [var email]
+        if (person.ListEmails() is [var email]
             && marks.Count > 0
             && !marks.Contains(false)
-            && IsCurrent(person, email)
-            ? email
-            : null;
+            && IsCurrent(person, email))
+        {
+            return email;
+        }
+
+        return null;
     }
 
     /// <summary>Determines whether the provider sent an email address without a verification claim.</summary>

@@ -17,10 +17,15 @@ internal static class PasskeySetupEndpoints
     }
 
     private static async Task<IResult> GetCreationOptions(
-        [FromForm] string? _, SecondFactorSetup setup, AccountSignIn signIn) =>
-        await setup.FindAccountWithoutPasskey() is { } account
-            ? await PasskeyEndpoints.BuildCreationOptions(account, signIn)
-            : TypedResults.LocalRedirect(SecondFactorSetup.Page);
+        [FromForm] string? _, SecondFactorSetup setup, AccountSignIn signIn)
+    {
+        if (await setup.FindAccountWithoutPasskey() is { } account)
+        {
+            return await PasskeyEndpoints.BuildCreationOptions(account, signIn);
+        }
+
+        return TypedResults.LocalRedirect(SecondFactorSetup.Page);
+    }
 
     private static async Task<IResult> Add(
         [FromForm] string? credential, [FromForm] string? returnUrl, SecondFactorSetup setup, AccountSignIn signIn)

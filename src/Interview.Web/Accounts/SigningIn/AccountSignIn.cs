@@ -56,8 +56,15 @@ internal sealed class AccountSignIn : SignInManager<Account>
         TimeProvider time)
         : base(accounts, context, claims, options, logger, schemes, confirmation)
     {
-        (_signIns, _settings, _cookieValidator, _browser) = (signIns, settings, check, browser);
-        (_codes, _joinRules, _rule, _setup, _time) = (codes, joining, rule, setup, time);
+        _signIns = signIns;
+        _settings = settings;
+        _cookieValidator = check;
+        _browser = browser;
+        _codes = codes;
+        _joinRules = joining;
+        _rule = rule;
+        _setup = setup;
+        _time = time;
         _company = company;
         _emailSync = emailSync;
         AuthenticationScheme = CookieAuthenticationDefaults.AuthenticationScheme;

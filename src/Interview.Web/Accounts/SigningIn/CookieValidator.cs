@@ -63,7 +63,8 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     /// </summary>
     public static async Task Validate(CookieValidatePrincipalContext context)
     {
-        var (http, user) = (context.HttpContext, context.Principal!);
+        var http = context.HttpContext;
+        var user = context.Principal!;
         var isAccepted = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
         http.Features.Set(isAccepted && user.GetSignInId() is not null ? AccountCookieFeature.Present : null);
         var validator = http.RequestServices.GetRequiredService<CookieValidator>();

@@ -33,10 +33,13 @@ internal sealed class KnownBrowser(IDataProtectionProvider protection)
 
         try
         {
-            return _protector.Unprotect(cookie).Split(' ', 2) is [var number, var known]
-                && string.Equals(known, email, StringComparison.OrdinalIgnoreCase)
-                    ? number
-                    : null;
+            if (_protector.Unprotect(cookie).Split(' ', 2) is [var number, var known]
+                && string.Equals(known, email, StringComparison.OrdinalIgnoreCase))
+            {
+                return number;
+            }
+
+            return null;
         }
         catch (CryptographicException)
         {

@@ -55,7 +55,8 @@ internal static class ApiDocument
         if (schema.Type is { } type && type.HasFlag(JsonSchemaType.String)
             && (type.HasFlag(JsonSchemaType.Integer) || type.HasFlag(JsonSchemaType.Number)))
         {
-            (schema.Type, schema.Pattern) = (type & ~JsonSchemaType.String, null);
+            schema.Type = type & ~JsonSchemaType.String;
+            schema.Pattern = null;
         }
         else if (context.JsonPropertyInfo?.CustomConverter is IdConverter)
         {

@@ -25,7 +25,8 @@ internal sealed class ApiInvitationHandler(
         }
 
         var people = body.Candidates!.Select(CandidateValidator.ToNewCandidate).ToList();
-        var (request, cancel) = (context.Request, context.RequestAborted);
+        var request = context.Request;
+        var cancel = context.RequestAborted;
         var inviting = new InvitationRequest(people)
         {
             WantsEmails = body.SendEmails,
@@ -57,15 +58,21 @@ internal sealed class ApiInvitationHandler(
             new InvitedCandidates([.. invited], EmailStatusLabels.DescribeProblem(answer.Emails)));
     }
 
-    private static ProblemHttpResult ToProblem(InvitationAnswer answer) => answer.IsRepeated
-        ? ApiProblems.Create(
-            StatusCodes.Status422UnprocessableEntity,
-            $"This {IdempotencyHeader} belongs to another request. Use a new one.")
-        : TypedResults.Problem(
+    private static ProblemHttpResult ToProblem(InvitationAnswer answer)
+    {
+        if (answer.IsRepeated)
+        {
+            return ApiProblems.Create(
+                StatusCodes.Status422UnprocessableEntity,
+                $"This {IdempotencyHeader} belongs to another request. Use a new one.");
+        }
+
+        return TypedResults.Problem(
             "No one was invited: the email addresses in alreadyInvited have an invitation, or are listed twice. "
             + "Remove them, or send inviteAgain: true to give them another attempt.",
             statusCode: StatusCodes.Status409Conflict,
             extensions: [KeyValuePair.Create<string, object?>("alreadyInvited", answer.Known)]);
+    }
 
     private ProblemHttpResult? Validate(IReadOnlyList<CandidateToInvite?> people, AssessmentTerms? terms)
     {
@@ -79,12 +86,15 @@ internal sealed class ApiInvitationHandler(
         var deadlineErrors = people.Index()
             .Where(person => person.Item?.Deadline is { } deadline && terms?.AllowsDeadline(deadline, now) == false)
             .Select(person => new CandidateError(person.Index, "deadline", CandidateValidator.InvalidDeadlineMessage));
-        return people.SelectMany(CandidateValidator.Validate).Concat(deadlineErrors).ToList() is [var first, ..] errors
-            ? TypedResults.Problem(
-                $"No one was invited. In candidates[{first.Index}].{first.Field}: {first.Detail}",
-                statusCode: StatusCodes.Status400BadRequest,
-                extensions: [KeyValuePair.Create<string, object?>("errors", errors)])
-            : null;
+        if (people.SelectMany(CandidateValidator.Validate).Concat(deadlineErrors).ToList() is not [var first, ..] errors)
+        {
+            return null;
+        }
+
+        return TypedResults.Problem(
+            $"No one was invited. In candidates[{first.Index}].{first.Field}: {first.Detail}",
+            statusCode: StatusCodes.Status400BadRequest,
+            extensions: [KeyValuePair.Create<string, object?>("errors", errors)]);
     }
 }
 

@@ -47,9 +47,14 @@ internal static class ResultApi
         QuestionBank bank,
         SiteUrl site,
         HttpRequest request,
-        CancellationToken cancel) =>
-        await results.Find(caller.Key, caller.Team, assessment, candidate, cancel) is { } found
-            ? TypedResults.Ok(ApiResult.Of(
-                found, bank, site.ToAbsolute(CandidateUrls.GetPage(caller.Team, assessment, candidate), request)))
-            : ApiProblems.NotFound("result");
+        CancellationToken cancel)
+    {
+        if (await results.Find(caller.Key, caller.Team, assessment, candidate, cancel) is { } found)
+        {
+            return TypedResults.Ok(ApiResult.Of(
+                found, bank, site.ToAbsolute(CandidateUrls.GetPage(caller.Team, assessment, candidate), request)));
+        }
+
+        return ApiProblems.NotFound("result");
+    }
 }

@@ -93,9 +93,12 @@ internal static class GradingEndpoints
         {
             var found = Found.Select(point => FormText.ParseInt(point.Text)).ToList();
             var comment = FormText.NormalizeLines(Comment);
-            return FormText.ParseInt(Place) is { } place && !found.Contains(null)
-                ? new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null }
-                : null;
+            if (FormText.ParseInt(Place) is { } place && !found.Contains(null))
+            {
+                return new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null };
+            }
+
+            return null;
         }
     }
 }

@@ -84,13 +84,18 @@ internal sealed class ScorecardForm
     public bool IsChecked(int place, int point) => Found?.Contains($"{place} {point}", StringComparer.Ordinal) == true;
 
     /// <summary>Returns null without a recommendation.</summary>
-    public Scorecard? ToScorecard(ImmutableArray<LiveInterviewItem> items) =>
-        FormText.ParseEnum<Recommendation>(Recommendation) is { } recommendation
-            ? new Scorecard([.. items.Select(ToAnswer)], recommendation, FormText.NormalizeLines(Summary))
-            {
-                Version = Version,
-            }
-            : null;
+    public Scorecard? ToScorecard(ImmutableArray<LiveInterviewItem> items)
+    {
+        if (FormText.ParseEnum<Recommendation>(Recommendation) is not { } recommendation)
+        {
+            return null;
+        }
+
+        return new Scorecard([.. items.Select(ToAnswer)], recommendation, FormText.NormalizeLines(Summary))
+        {
+            Version = Version,
+        };
+    }
 
     private static ScorecardAnswer Merge(ScorecardAnswer own, ScorecardAnswer newer, LiveInterviewItem item)
     {

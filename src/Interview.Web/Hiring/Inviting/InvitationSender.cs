@@ -124,10 +124,16 @@ internal sealed class InvitationSender(
         CreateOffer(team, assessment.Terms, await ListKinds(user, team.Id, assessment));
 
     private InvitationRequest WithEmailBuilder(
-        InvitationRequest inviting, AssessmentOffer offer, HttpRequest request) => !CanSend
-        ? inviting
-        : inviting with
+        InvitationRequest inviting, AssessmentOffer offer, HttpRequest request)
+    {
+        if (!CanSend)
+        {
+            return inviting;
+        }
+
+        return inviting with
         {
             Write = (person, key) => CandidateEmails.BuildInvitation(offer, person, GetUrl(key, request)),
         };
+    }
 }

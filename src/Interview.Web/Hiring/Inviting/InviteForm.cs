@@ -90,11 +90,21 @@ public sealed class InviteForm
     public bool InvitesAgain => Known == "again";
 
     /// <summary>Parses the extra time that was entered. Returns null if it isn't allowed.</summary>
-    public static int? ParseMinutes(string? text) =>
-        string.IsNullOrEmpty(text) ? 0
-        : int.TryParse(text, CultureInfo.InvariantCulture, out var minutes)
-            && minutes is >= 0 and <= Candidates.MaxExtraMinutes ? minutes
-        : null;
+    public static int? ParseMinutes(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return 0;
+        }
+
+        if (int.TryParse(text, CultureInfo.InvariantCulture, out var minutes)
+            && minutes is >= 0 and <= Candidates.MaxExtraMinutes)
+        {
+            return minutes;
+        }
+
+        return null;
+    }
 
     public static bool IsTooLong(InviteeList list) => list.People.Length > Candidates.MaxInvitations;
 

@@ -37,7 +37,11 @@ public sealed partial class InvitePage
     {
         _form = SentPeople ?? new();
         _form.UpgradeLegacyPost(FormName);
-        _idempotencyKey = _form.Once is { Length: IdempotencyKeyLength } key ? key : _idempotencyKey;
+        if (_form.Once is { Length: IdempotencyKeyLength } key)
+        {
+            _idempotencyKey = key;
+        }
+
         await _form.LoadFile(Context.Request);
         var termsError = HasTermsFields ? ApplyTerms() : null;
         _people = InviteeList.Parse(_form, _terms.Minutes);

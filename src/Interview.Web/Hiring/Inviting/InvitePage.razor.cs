@@ -80,17 +80,38 @@ public sealed partial class InvitePage
         var count => $"Send {PluralText.Format(count, "invitation", "invitations")}",
     };
 
-    private string NextStepsText => _terms switch
+    private string NextStepsText
     {
-        _ when IsSettings => "Saving doesn't email anyone.",
-        _ when !IsNew && _terms.ClosesAt <= Time.GetUtcNow() =>
-            "This assessment has closed. No one can start until you reopen it in its settings.",
-        _ when !Invitations.CanSend => "This site doesn't send emails. You get each link and this text to copy.",
-        _ when !SendsEmails || !_terms.Reminds => "",
-        _ when CandidateReminders.IsEarlyEnough(_terms, Time.GetUtcNow()) =>
-            "Anyone who hasn't started gets one reminder, two days before their deadline.",
-        _ => "The deadline is too soon for a reminder.",
-    };
+        get
+        {
+            if (IsSettings)
+            {
+                return "Saving doesn't email anyone.";
+            }
+
+            if (!IsNew && _terms.ClosesAt <= Time.GetUtcNow())
+            {
+                return "This assessment has closed. No one can start until you reopen it in its settings.";
+            }
+
+            if (!Invitations.CanSend)
+            {
+                return "This site doesn't send emails. You get each link and this text to copy.";
+            }
+
+            if (!SendsEmails || !_terms.Reminds)
+            {
+                return "";
+            }
+
+            if (CandidateReminders.IsEarlyEnough(_terms, Time.GetUtcNow()))
+            {
+                return "Anyone who hasn't started gets one reminder, two days before their deadline.";
+            }
+
+            return "The deadline is too soon for a reminder.";
+        }
+    }
 
     /// <inheritdoc/>
     protected override async Task LoadData()

@@ -117,11 +117,14 @@ internal static partial class InviteeColumns
     {
         var words = columns.FindAll(column => column.IsMostly(
             value => value.Any(char.IsLetter) && !value.Any(sign => char.IsAsciiDigit(sign) || sign is '@' or '/')));
-        return words is [var first, var second, ..]
+        if (words is [var first, var second, ..]
             && second.Index == first.Index + 1
-            && first.IsMostly(value => !value.Contains(' ', StringComparison.Ordinal))
-                ? [(first, FirstName), (second, LastName)]
-                : [(words.FirstOrDefault(), Name)];
+            && first.IsMostly(value => !value.Contains(' ', StringComparison.Ordinal)))
+        {
+            return [(first, FirstName), (second, LastName)];
+        }
+
+        return [(words.FirstOrDefault(), Name)];
     }
 
     private static Column? FindBest(List<Column> columns, Regex header) => columns

@@ -38,12 +38,17 @@ internal static partial class InviteeLineParser
         && person.Email.LastIndexOf('.') > person.Email.IndexOf('@', StringComparison.Ordinal);
 
     // In the row of one person, a second address may be their manager's. In a list, a name at the end lacks one.
-    private static bool IsAmbiguous(string line, List<NewCandidate> people, string[] words) =>
-        !line.Contains('<', StringComparison.Ordinal) && !words[^1].Any(char.IsLetter)
-            ? people.Exists(person => person.Name.Length > 0)
+    private static bool IsAmbiguous(string line, List<NewCandidate> people, string[] words)
+    {
+        if (!line.Contains('<', StringComparison.Ordinal) && !words[^1].Any(char.IsLetter))
+        {
+            return people.Exists(person => person.Name.Length > 0)
                 && people.DistinctBy(person => person.Email, StringComparer.OrdinalIgnoreCase)
-                    .Skip(1).Any(person => person.Name.Length == 0)
-            : people.Count > 1 && words[0].Any(char.IsLetter) && words[^1].Any(char.IsLetter);
+                    .Skip(1).Any(person => person.Name.Length == 0);
+        }
+
+        return people.Count > 1 && words[0].Any(char.IsLetter) && words[^1].Any(char.IsLetter);
+    }
 
     /// <summary>Finds the name in a row's cells: the first words, which may span two cells.</summary>
     private static string ExtractName(IEnumerable<string> cells, string address)

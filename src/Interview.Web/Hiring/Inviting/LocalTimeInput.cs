@@ -14,9 +14,14 @@ internal static class LocalTimeInput
         TimeZoneInfo.ConvertTime(moment, Zone).ToString(Format, CultureInfo.InvariantCulture);
 
     /// <summary>The time in UTC, or null if the text isn't a date and time in this century.</summary>
-    public static DateTimeOffset? Parse(string? text) =>
-        DateTime.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
-        && local.Year is >= 2000 and < 2100
-            ? new DateTimeOffset(local, Zone.GetUtcOffset(local)).ToUniversalTime()
-            : null;
+    public static DateTimeOffset? Parse(string? text)
+    {
+        if (DateTime.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
+            && local.Year is >= 2000 and < 2100)
+        {
+            return new DateTimeOffset(local, Zone.GetUtcOffset(local)).ToUniversalTime();
+        }
+
+        return null;
+    }
 }

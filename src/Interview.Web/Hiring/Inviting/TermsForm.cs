@@ -56,10 +56,19 @@ public sealed class TermsForm
 
     public string? Survey { get; init; }
 
-    private static string? VisitorTimeZone => VisitorLocale.TimeZone is { HasIanaId: false } zone
-        && TimeZoneInfo.TryConvertWindowsIdToIanaId(zone.Id, out var id)
-            ? id
-            : VisitorLocale.TimeZone?.Id;
+    private static string? VisitorTimeZone
+    {
+        get
+        {
+            if (VisitorLocale.TimeZone is { HasIanaId: false } zone
+                && TimeZoneInfo.TryConvertWindowsIdToIanaId(zone.Id, out var id))
+            {
+                return id;
+            }
+
+            return VisitorLocale.TimeZone?.Id;
+        }
+    }
 
     /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>

@@ -88,7 +88,8 @@ public sealed partial class MembersPage
             User, Id, _role, key => MemberInvitationEmail.Build(Team!.Name, _role, address, GetJoinUrl(key)))
             is { } invited)
         {
-            (_link, _inviteProblem) = (GetJoinUrl(invited.Key), EmailStatusLabels.DescribeFailure(invited.Email));
+            _link = GetJoinUrl(invited.Key);
+            _inviteProblem = EmailStatusLabels.DescribeFailure(invited.Email);
             _emailed = invited.Email == EmailState.Waiting ? address : null;
             Outbox.Signal();
         }

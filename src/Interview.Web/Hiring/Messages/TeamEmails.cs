@@ -57,7 +57,8 @@ internal sealed class TeamEmails(
             return null;
         }
 
-        var (start, choice) = (ToAbsoluteUrl($"/teams/{team.Id}"), ToAbsoluteUrl($"/teams/{team.Id}/settings"));
+        var start = ToAbsoluteUrl($"/teams/{team.Id}");
+        var choice = ToAbsoluteUrl($"/teams/{team.Id}/settings");
         var listed = lines.Take(MaxItemsPerEmail).ToList();
         return new Email(
             digest.Address,

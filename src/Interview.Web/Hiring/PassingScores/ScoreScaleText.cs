@@ -51,15 +51,23 @@ internal static class ScoreScaleText
     public static string? Summarize(IReadOnlyCollection<RankedCandidate> ranking)
     {
         var active = ranking.Where(candidate => !candidate.HasWithdrawn).ToList();
-        return active.Exists(candidate => candidate.Group is not null)
-            ? $"{FormatCount(ScoreGroup.Above)} above the passing score. "
-                + $"{FormatCount(ScoreGroup.Close)} too close to call."
-            : null;
+        if (!active.Exists(candidate => candidate.Group is not null))
+        {
+            return null;
+        }
 
-        string FormatCount(ScoreGroup group) => active.Count(candidate => candidate.Group == group)
-            is > 0 and var count
-            ? PluralText.Format(count, "is", "are")
-            : "No one is";
+        return $"{FormatCount(ScoreGroup.Above)} above the passing score. "
+            + $"{FormatCount(ScoreGroup.Close)} too close to call.";
+
+        string FormatCount(ScoreGroup group)
+        {
+            if (active.Count(candidate => candidate.Group == group) is > 0 and var count)
+            {
+                return PluralText.Format(count, "is", "are");
+            }
+
+            return "No one is";
+        }
     }
 
     /// <summary>The score adjustment for drawn questions, or null if it's under half a point.</summary>

@@ -70,14 +70,22 @@ internal static class CandidateFileText
     ];
 
     private static Line[] DescribeResult(
-        CandidateFile file) => file.Time is not { } time ? [("State", "Not finished")] :
-    [
-        ("Started", TimeText.FormatDateTime(time.StartedAt)),
-        ("Time taken", TimeText.FormatDuration(time.Took)),
-        ("Points", file.Score is { } score
-            ? FormatPoints(score) + (file.IsFinal ? "" : ", before the last grades")
-            : null),
-    ];
+        CandidateFile file)
+    {
+        if (file.Time is not { } time)
+        {
+            return [("State", "Not finished")];
+        }
+
+        return
+        [
+            ("Started", TimeText.FormatDateTime(time.StartedAt)),
+            ("Time taken", TimeText.FormatDuration(time.Took)),
+            ("Points", file.Score is { } score
+                ? FormatPoints(score) + (file.IsFinal ? "" : ", before the last grades")
+                : null),
+        ];
+    }
 
     private static Line[] DescribeAnswer(CandidateFileAnswer answer) =>
     [
@@ -124,10 +132,15 @@ internal static class CandidateFileText
         mark.Comment ?? "",
     ]).TrimEnd();
 
-    private static Line[] DescribeEvaluations(CandidateFile file) => file.AwaitsDecision
-        ? [("Not in this copy", $"Grades, comments, and decisions follow once {file.Team} sends you its decision. "
-            + "You can ask for them before that.")]
-        :
+    private static Line[] DescribeEvaluations(CandidateFile file)
+    {
+        if (file.AwaitsDecision)
+        {
+            return [("Not in this copy", $"Grades, comments, and decisions follow once {file.Team} sends you its decision. "
+                + "You can ask for them before that.")];
+        }
+
+        return
         [
             .. file.Comments.Select(comment => ("A reviewer's comment", (string?)comment)),
             .. file.Interviews.Select(notes => ("Live interview", (string?)(notes == "" ? "No notes" : notes))),
@@ -136,6 +149,7 @@ internal static class CandidateFileText
                 (string?)$"{DecisionLabels.GetLabel(entry.Decision)}{FormatByline(entry.By)}. Reason: {entry.Reason}")),
             (file.Message is { At: var at } ? $"Sent on {TimeText.FormatDateTime(at)}" : "", file.Message?.Text),
         ];
+    }
 
     private static Line[] DescribeRecipients(CandidateFile file) =>
     [

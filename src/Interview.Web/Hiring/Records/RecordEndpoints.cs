@@ -23,11 +23,16 @@ internal static class RecordEndpoints
     }
 
     private static async Task<IResult> DownloadLog(
-        Guid organization, string format, Guid? assessment, AuditLog log, HttpContext context) =>
-        IsSupportedFormat(format)
-        && await log.Export(context.GetMemberId(), organization, assessment) is { } entries
-            ? ToFileResult(RecordTables.BuildAuditTable(entries), format, context)
-            : TypedResults.NotFound();
+        Guid organization, string format, Guid? assessment, AuditLog log, HttpContext context)
+    {
+        if (IsSupportedFormat(format)
+            && await log.Export(context.GetMemberId(), organization, assessment) is { } entries)
+        {
+            return ToFileResult(RecordTables.BuildAuditTable(entries), format, context);
+        }
+
+        return TypedResults.NotFound();
+    }
 
     private static async Task<IResult> DownloadTable(
         Guid organization, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context)
@@ -79,9 +84,12 @@ internal static class RecordEndpoints
     private static IResult ToFileResult(CandidateFile? file, HttpContext context, string suffix = "")
     {
         context.Response.Headers.CacheControl = "no-store";
-        return file is null
-            ? TypedResults.NotFound()
-            : TypedResults.File(
-                CandidateFileHtml.Render(file), "text/html; charset=utf-8", $"candidate-{file.Number}{suffix}.html");
+        if (file is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.File(
+            CandidateFileHtml.Render(file), "text/html; charset=utf-8", $"candidate-{file.Number}{suffix}.html");
     }
 }

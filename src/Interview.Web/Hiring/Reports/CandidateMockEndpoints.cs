@@ -22,11 +22,16 @@ internal static class CandidateMockEndpoints
         routes.MapPost("/mock/sessions/{session:guid}/openers", GradeOpener).RequireAuthorization();
 
     /// <summary>The interview ID in a room or report URL, or null for any other URL.</summary>
-    private static Guid? ParseSessionId(string address) =>
-        address.Split('/', '?', '#').SkipWhile(part => part != "sessions").ElementAtOrDefault(1) is { } id
-        && Guid.TryParse(id, out var session)
-            ? session
-            : null;
+    private static Guid? ParseSessionId(string address)
+    {
+        if (address.Split('/', '?', '#').SkipWhile(part => part != "sessions").ElementAtOrDefault(1) is { } id
+            && Guid.TryParse(id, out var session))
+        {
+            return session;
+        }
+
+        return null;
+    }
 
     private static async Task<IResult> Create(
         Guid organization,

@@ -11,7 +11,12 @@ internal static class CorrectionText
     {
         var steps = preview.Changes.Where(change => change.ChangesScore)
             .Select(change => change.Totals.After - change.Totals.Before).ToLookup(step => step > 0);
-        return steps.Count == 0 ? "No score changes." : string.Join(' ', steps.OrderBy(way => !way.Key).Select(way =>
+        if (steps.Count == 0)
+        {
+            return "No score changes.";
+        }
+
+        return string.Join(' ', steps.OrderBy(way => !way.Key).Select(way =>
         {
             var min = PluralText.FormatPoints(way.Min(Math.Abs), "0.##");
             var max = PluralText.FormatPoints(way.Max(Math.Abs), "0.##");

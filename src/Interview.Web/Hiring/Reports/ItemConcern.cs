@@ -7,9 +7,23 @@ namespace Interview.Web.Hiring.Reports;
 internal static class ItemConcern
 {
     /// <summary>The reason as a sentence, or null if nothing stands out or too few candidates have answered.</summary>
-    public static string? Describe(ItemReport item) =>
-        item.Correction is { IsLeftOut: true } ? null
-        : item.CommonMistake is not null ? "Your strongest candidates agree on another answer. Check the key."
-        : new QuizItemAnalysis(item.Question, item.Statistics).ReviewReason is { } review ? $"{review}."
-        : null;
+    public static string? Describe(ItemReport item)
+    {
+        if (item.Correction is { IsLeftOut: true })
+        {
+            return null;
+        }
+
+        if (item.CommonMistake is not null)
+        {
+            return "Your strongest candidates agree on another answer. Check the key.";
+        }
+
+        if (new QuizItemAnalysis(item.Question, item.Statistics).ReviewReason is { } review)
+        {
+            return $"{review}.";
+        }
+
+        return null;
+    }
 }

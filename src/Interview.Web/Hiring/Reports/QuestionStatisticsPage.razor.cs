@@ -71,14 +71,19 @@ public sealed partial class QuestionStatisticsPage
         || (item.Correction?.IsLeftOut != true
             && _exposures.GetValueOrDefault(item.Question.Id)?.NeedsSuccessor == true);
 
-    private Question? FindReplacement(Question question, Exposure exposure) =>
-        exposure.NeedsSuccessor && _draft.HasFixedQuestion(question)
-        ? ReplacementQuestions.Find(
-            question,
-            _own.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
-                .Where(item => !_draft.HasFixedQuestion(item)),
-            _exposures)
-        : null;
+    private Question? FindReplacement(Question question, Exposure exposure)
+    {
+        if (exposure.NeedsSuccessor && _draft.HasFixedQuestion(question))
+        {
+            return ReplacementQuestions.Find(
+                question,
+                _own.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
+                    .Where(item => !_draft.HasFixedQuestion(item)),
+                _exposures);
+        }
+
+        return null;
+    }
 
     private Question? FindCurrentVersion(string id) => Bank.FindForTeam(Team, id) ?? _own.GetValueOrDefault(id);
 }

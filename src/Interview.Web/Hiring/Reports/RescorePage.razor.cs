@@ -39,11 +39,36 @@ public sealed partial class RescorePage
 
     private string BackUrl => $"{Address}/questions#{Text}";
 
-    private string ActionLabel => _undone is not null ? "Undo" : Leave == "out" ? "Exclude" : "Re-score";
+    private string ActionLabel
+    {
+        get
+        {
+            if (_undone is not null)
+            {
+                return "Undo";
+            }
 
-    private string Heading => _preview is null ? "Re-score a question"
-        : _undone is null ? $"{ActionLabel} “{_preview.Title}”"
-        : $"Undo the last correction of “{_preview.Title}”";
+            return Leave == "out" ? "Exclude" : "Re-score";
+        }
+    }
+
+    private string Heading
+    {
+        get
+        {
+            if (_preview is null)
+            {
+                return "Re-score a question";
+            }
+
+            if (_undone is null)
+            {
+                return $"{ActionLabel} “{_preview.Title}”";
+            }
+
+            return $"Undo the last correction of “{_preview.Title}”";
+        }
+    }
 
     private string ErrorMessage => this switch
     {

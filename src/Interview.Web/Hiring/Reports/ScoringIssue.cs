@@ -35,7 +35,8 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
 
     private static ScoringIssue? FindForItem(ItemReport item, Exposure? exposure)
     {
-        var (title, page) = ($"“{item.Question.Title}”", $"/questions#{item.ContentHash}");
+        var title = $"“{item.Question.Title}”";
+        var page = $"/questions#{item.ContentHash}";
         return item switch
         {
             { Correction.IsLeftOut: true } => null,

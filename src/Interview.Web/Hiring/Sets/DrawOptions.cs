@@ -21,10 +21,22 @@ internal static class DrawOptions
         var pool = draw.GetPool(matching, FrozenItem.IsAnswerPublic);
         var from = $"from {PluralText.Format(pool.Count, "question")}";
         var known = pool.Count(FrozenItem.IsAnswerPublic);
-        return pool.Count < matching.Count ? $"{from}, excluding {FormatPublicCount(matching.Count - pool.Count)}"
-            : known == 0 ? from
-            : known == pool.Count || draw.TakesPublic ? $"{from}, {FormatPublicCount(known)}"
-            : $"{from}: everyone gets the {pool.Count - known} without a public answer";
+        if (pool.Count < matching.Count)
+        {
+            return $"{from}, excluding {FormatPublicCount(matching.Count - pool.Count)}";
+        }
+
+        if (known == 0)
+        {
+            return from;
+        }
+
+        if (known == pool.Count || draw.TakesPublic)
+        {
+            return $"{from}, {FormatPublicCount(known)}";
+        }
+
+        return $"{from}: everyone gets the {pool.Count - known} without a public answer";
 
         static string FormatPublicCount(int count) =>
             PluralText.Format(count, "with a public answer", "with public answers");

@@ -42,7 +42,10 @@ public sealed partial class MoveButtons
         {
             Followed.NeedsFocus = false;
             await (Followed.Step switch { < 0 => _up, > 0 => _down, _ => _remove }).FocusAsync();
-            Followed.Index = Followed.Index == Place && !Followed.NeedsFocus ? null : Followed.Index;
+            if (Followed.Index == Place && !Followed.NeedsFocus)
+            {
+                Followed.Index = null;
+            }
         }
     }
 

@@ -62,7 +62,8 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         // Titles are stored trimmed. Keep the spaces here, because the user may still be typing.
         var theirs = now.Title == sent.Title.Trim() ? now with { Title = sent.Title } : now;
         IsMerged |= !SetMerge.AreEqual(theirs, sent);
-        (Refused, _basis) = (refused, now);
+        Refused = refused;
+        _basis = now;
         Draft = SetMerge.Compute(sent, Draft, theirs).Draft;
     }
 }

@@ -209,7 +209,11 @@ public sealed partial class SetEditor
         _isInReview = false;
         var own = Draft;
         await saving;
-        _removedFrom = SetMerge.AreEqual(own, Draft) ? _removedFrom : null; // an undo would take back theirs, too
+        if (!SetMerge.AreEqual(own, Draft))
+        {
+            _removedFrom = null;
+        }
+ // an undo would take back theirs, too
         _check = await Retry(() => Sets.Check(_user, TeamId, Set)) ?? _check;
         await LoadPublishedVersion();
     }

@@ -11,8 +11,14 @@ internal static class ItemButtons
     /// <param name="item">The question and its history.</param>
     /// <param name="role">The member's role.</param>
     /// <param name="email">The member's address.</param>
-    public static ImmutableArray<ItemStep> ListSteps(TeamItem item, TeamRole role, string? email) =>
-        !role.Allows(TeamRight.Review) ? [] : item.State switch
+    public static ImmutableArray<ItemStep> ListSteps(TeamItem item, TeamRole role, string? email)
+    {
+        if (!role.Allows(TeamRight.Review))
+        {
+            return [];
+        }
+
+        return item.State switch
         {
             ItemState.Draft when role.Allows(TeamRight.Curate) => [ItemStep.SentToReview, ItemStep.Commented],
             ItemState.InReview when IsWrittenBy(item, email) => [ItemStep.Commented, ItemStep.SentBack],
@@ -20,6 +26,7 @@ internal static class ItemButtons
             ItemState.Published when role.Allows(TeamRight.Curate) => [ItemStep.Commented, ItemStep.Retired],
             _ => [ItemStep.Commented],
         };
+    }
 
     /// <summary>The available steps in a team that doesn't require approval.</summary>
     public static ImmutableArray<ItemStep> ListStepsWithoutApproval(TeamItem item, TeamRole role) => item.State switch

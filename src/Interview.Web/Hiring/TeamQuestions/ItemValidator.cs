@@ -25,10 +25,13 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         {
             var written = bank.Restore(id, source);
             var read = own.Parse(id, source);
-            return read.Question is { } question
-                ? new ItemValidationResult(
-                    question, FindProblem(question), VerifyClaims(question, VerifyClaims(written.Check)))
-                : new ItemValidationResult(null, $"{read.Problem} {read.Advice}".TrimEnd(), []);
+            if (read.Question is { } question)
+            {
+                return new ItemValidationResult(
+                    question, FindProblem(question), VerifyClaims(question, VerifyClaims(written.Check)));
+            }
+
+            return new ItemValidationResult(null, $"{read.Problem} {read.Advice}".TrimEnd(), []);
         }
         catch (UnreadableQuestionException e)
         {
@@ -52,10 +55,13 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
             return "This text is public on this site, so candidates can look up the answer. Write yours over it.";
         }
 
-        return question is ChoiceQuestion { KeepsOrder: false } choice
-            && OptionReferences.Any(choice.Options.Select(option => option.Text.Plain), [question.Prompt.Plain])
-            ? "The options are shuffled, but the text refers to their positions. Add keep-order: true."
-            : null;
+        if (question is ChoiceQuestion { KeepsOrder: false } choice
+            && OptionReferences.Any(choice.Options.Select(option => option.Text.Plain), [question.Prompt.Plain]))
+        {
+            return "The options are shuffled, but the text refers to their positions. Add keep-order: true.";
+        }
+
+        return null;
     }
 
     /// <summary>The text below the front matter. Editing only the front matter doesn't change what is asked.</summary>
@@ -76,10 +82,17 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         // The preview shows the answer.
         question.Prepare();
         var faults = AnswerProof.Lint(question);
-        return !faults.IsEmpty ? [.. faults.Select(fault => new ItemClaim(FormatError(fault), Holds: false))]
-            : question.Family is { } family
-            ? claims.Add(new ItemClaim($"Candidates get one of {family.Variants.Count()} variants.", Holds: true))
-            : claims.Add(new ItemClaim("Confirmed: the simulator can grade this drill.", Holds: true));
+        if (!faults.IsEmpty)
+        {
+            return [.. faults.Select(fault => new ItemClaim(FormatError(fault), Holds: false))];
+        }
+
+        if (question.Family is { } family)
+        {
+            return claims.Add(new ItemClaim($"Candidates get one of {family.Variants.Count()} variants.", Holds: true));
+        }
+
+        return claims.Add(new ItemClaim("Confirmed: the simulator can grade this drill.", Holds: true));
     }
 
     private static ImmutableArray<ItemClaim> VerifyClaims(Check? check)

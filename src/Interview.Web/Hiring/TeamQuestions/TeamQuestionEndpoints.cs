@@ -64,7 +64,11 @@ internal static class TeamQuestionEndpoints
         }
 
         form.SetCorrectOptions(key.CorrectOptions);
-        form.Kind = key.CorrectOptions.Length > 1 ? QuestionForm.MultipleChoice : form.Kind;
+        if (key.CorrectOptions.Length > 1)
+        {
+            form.Kind = QuestionForm.MultipleChoice;
+        }
+
         return form.ToMarkdown();
     }
 }

@@ -18,7 +18,8 @@ internal sealed class WebhookClient : IDisposable
 
     public WebhookClient(WebhookUrlPolicy addresses, TimeProvider time)
     {
-        (_addresses, _time) = (addresses, time);
+        _addresses = addresses;
+        _time = time;
         _client = new HttpClient(new SocketsHttpHandler
         {
             // Redirects and proxies would bypass the check on the destination.
@@ -57,10 +58,13 @@ internal sealed class WebhookClient : IDisposable
                 ? HttpCompletionOption.ResponseHeadersRead
                 : HttpCompletionOption.ResponseContentRead;
             using var answer = await _client.SendAsync(request, until, cancel);
-            return answer.IsSuccessStatusCode && refusal is not null
-                && refusal(Encoding.UTF8.GetString(await answer.Content.ReadAsByteArrayAsync(cancel))) is { } refused
-                ? new DeliveryOutcome(HasArrived: false, refused)
-                : ToOutcome(answer);
+            if (answer.IsSuccessStatusCode && refusal is not null
+                && refusal(Encoding.UTF8.GetString(await answer.Content.ReadAsByteArrayAsync(cancel))) is { } refused)
+            {
+                return new DeliveryOutcome(HasArrived: false, refused);
+            }
+
+            return ToOutcome(answer);
         }
         catch (HttpRequestException)
         {
@@ -86,7 +90,8 @@ internal sealed class WebhookClient : IDisposable
 
     private HttpRequestMessage CreateRequest(Uri address, DueDelivery delivery)
     {
-        var (id, now) = ($"msg_{delivery.Id:n}", _time.GetUtcNow());
+        var id = $"msg_{delivery.Id:n}";
+        var now = _time.GetUtcNow();
         return new HttpRequestMessage(HttpMethod.Post, address)
         {
             Content = new StringContent(delivery.Body, Encoding.UTF8, "application/json"),

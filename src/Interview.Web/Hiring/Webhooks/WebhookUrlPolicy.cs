@@ -32,12 +32,17 @@ internal sealed class WebhookUrlPolicy(bool allowsPrivate)
         new(configuration.IsEnabled("Webhooks:AllowPrivateNetworks"));
 
     /// <summary>Parses a URL that a member entered. Returns null if nothing can be sent to it.</summary>
-    public Uri? Parse(string? text) =>
-        Uri.TryCreate(text?.Trim(), UriKind.Absolute, out var address)
-        && (address.Scheme == Uri.UriSchemeHttps || (allowsPrivate && address.Scheme == Uri.UriSchemeHttp))
-        && address.UserInfo.Length == 0
-            ? address
-            : null;
+    public Uri? Parse(string? text)
+    {
+        if (Uri.TryCreate(text?.Trim(), UriKind.Absolute, out var address)
+            && (address.Scheme == Uri.UriSchemeHttps || (allowsPrivate && address.Scheme == Uri.UriSchemeHttp))
+            && address.UserInfo.Length == 0)
+        {
+            return address;
+        }
+
+        return null;
+    }
 
     /// <summary>Determines whether webhooks may be sent to an IP address.</summary>
     public bool Allows(IPAddress server)

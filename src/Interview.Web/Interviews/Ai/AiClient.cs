@@ -101,9 +101,12 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
         {
             // Ollama aborts a load if the request that started it disconnects, so the first request in line outlives
             // its caller. Those behind it are canceled, so they don't pile up.
-            return Volatile.Read(ref _pendingRequests) == 0
-                ? await send(request, CancellationToken.None).WaitAsync(waiting.Token)
-                : await send(request, waiting.Token);
+            if (Volatile.Read(ref _pendingRequests) == 0)
+            {
+                return await send(request, CancellationToken.None).WaitAsync(waiting.Token);
+            }
+
+            return await send(request, waiting.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

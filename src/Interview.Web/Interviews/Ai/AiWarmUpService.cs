@@ -27,9 +27,12 @@ internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, ISe
         return _warmUps.GetOrCreate(round.Session.Id, entry =>
         {
             entry.SlidingExpiration = RoundLifetime;
-            return limits.Allow(visitor)
-                ? client.WarmUp(TurnPrompt.BuildWarmUp(round), CancellationToken.None)
-                : Task.CompletedTask;
+            if (!limits.Allow(visitor))
+            {
+                return Task.CompletedTask;
+            }
+
+            return client.WarmUp(TurnPrompt.BuildWarmUp(round), CancellationToken.None);
         })!;
     }
 

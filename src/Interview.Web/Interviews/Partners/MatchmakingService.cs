@@ -27,8 +27,15 @@ internal sealed partial class MatchmakingService(
     }
 
     /// <inheritdoc/>
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        options.Scope == PartnerScope.Off ? Task.CompletedTask : base.ExecuteAsync(stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (options.Scope == PartnerScope.Off)
+        {
+            return Task.CompletedTask;
+        }
+
+        return base.ExecuteAsync(stoppingToken);
+    }
 
     /// <inheritdoc/>
     protected override Task RunOnce(CancellationToken cancel) => Run(cancel);

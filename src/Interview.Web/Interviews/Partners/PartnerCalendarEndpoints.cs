@@ -28,11 +28,16 @@ internal static class PartnerCalendarEndpoints
             : TypedResults.NotFound();
 
     private static async Task<IResult> DownloadMatch(
-        Guid id, PartnerProfiles profiles, SiteUrl site, HttpContext context) =>
-        (await profiles.GetHome(context.User.GetVisitorId(), context.RequestAborted)).Matches
-        .FirstOrDefault(match => match.Id == id && match.State == MatchState.Agreed) is { } match
-            ? BuildCalendarFile([match], site, context, isSubscribed: false)
-            : TypedResults.NotFound();
+        Guid id, PartnerProfiles profiles, SiteUrl site, HttpContext context)
+    {
+        if ((await profiles.GetHome(context.User.GetVisitorId(), context.RequestAborted)).Matches
+            .FirstOrDefault(match => match.Id == id && match.State == MatchState.Agreed) is { } match)
+        {
+            return BuildCalendarFile([match], site, context, isSubscribed: false);
+        }
+
+        return TypedResults.NotFound();
+    }
 
     private static ContentHttpResult BuildCalendarFile(
         IEnumerable<MatchSummary> matches, SiteUrl site, HttpContext context, bool isSubscribed)

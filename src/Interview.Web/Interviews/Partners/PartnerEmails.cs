@@ -16,7 +16,8 @@ internal static class PartnerEmails
         var start = TimeZoneInfo.ConvertTime(letter.Match.Time.Start, zone);
         var when = start.ToString("dddd 'at' h:mm tt", CultureInfo.InvariantCulture);
         var (subject, text, button) = GetContent(letter, when);
-        var (match, home) = (new Uri(site, MatchEndpoints.GetUrl(letter.Match.Id)), new Uri(site, "/partners"));
+        var match = new Uri(site, MatchEndpoints.GetUrl(letter.Match.Id));
+        var home = new Uri(site, "/partners");
         var day = start.ToString("MMMM d", CultureInfo.InvariantCulture);
         return new Email(
             letter.Email,

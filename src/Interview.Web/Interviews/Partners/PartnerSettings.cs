@@ -21,17 +21,27 @@ internal sealed record PartnerSettings(PartnerScope Scope, string? MeetingLink)
         }
 
         var link = configuration["Site:MeetingLink"] is { Length: > 0 } pattern ? pattern : null;
-        return link is null || IsValidTemplate(link)
-            ? new PartnerSettings(scope, link)
-            : throw new SettingException(
-                $"Site:MeetingLink is \"{link}\"; it should look like https://meet.example.org/{RoomPlaceholder}.");
+        if (link is null || IsValidTemplate(link))
+        {
+            return new PartnerSettings(scope, link);
+        }
+
+        throw new SettingException(
+            $"Site:MeetingLink is \"{link}\"; it should look like https://meet.example.org/{RoomPlaceholder}.");
     }
 
     /// <summary>A match's meeting URL: the link that either partner pasted, or else their own room.</summary>
-    public Uri? GetMeetingUrl(MatchView match) =>
-        (match.Link
-            ?? (match.CallKey is { } key ? MeetingLink?.Replace(RoomPlaceholder, key, StringComparison.Ordinal) : null))
-        is { } link ? new Uri(link) : null;
+    public Uri? GetMeetingUrl(MatchView match)
+    {
+        if ((match.Link
+                ?? (match.CallKey is { } key ? MeetingLink?.Replace(RoomPlaceholder, key, StringComparison.Ordinal) : null))
+            is { } link)
+        {
+            return new Uri(link);
+        }
+
+        return null;
+    }
 
     private static bool IsValidTemplate(string link) => link.Contains(RoomPlaceholder, StringComparison.Ordinal)
         && Uri.TryCreate(link.Replace(RoomPlaceholder, "room", StringComparison.Ordinal), UriKind.Absolute, out var uri)

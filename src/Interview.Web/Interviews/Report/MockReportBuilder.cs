@@ -50,7 +50,8 @@ internal sealed class MockReportBuilder(
     private MockReport BuildGradedReport(
         Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
-        var (mock, session) = (round.Mock, round.Session);
+        var mock = round.Mock;
+        var session = round.Session;
         var times = MockTimes.Compute(session, time.GetUtcNow());
         var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
         var events = GroupByStage(session.Events);

@@ -105,7 +105,12 @@ internal static class RoomCommandEndpoints
         }
 
         var saved = await documents.Write(user, session.Id, MockDocument.Results, results, basedOn: null, cancel);
-        return saved.Outcome == MockOutcome.Succeeded ? await documents.Load(session, cancel: cancel) : papers;
+        if (saved.Outcome == MockOutcome.Succeeded)
+        {
+            return await documents.Load(session, cancel: cancel);
+        }
+
+        return papers;
     }
 
     private static string GetUrlAfterEnd(
@@ -173,7 +178,8 @@ internal static class RoomCommandEndpoints
     private static Func<Round, NewMockEvent[]>? FindDesignHandler(
         Round before, RoomCommand move, QuestionBank bank, CancellationToken cancel)
     {
-        var (mock, place) = (before.Mock, MockPlace.Read(move.Place ?? ""));
+        var mock = before.Mock;
+        var place = MockPlace.Read(move.Place ?? "");
         return move.Act switch
         {
             "say" when FormText.NormalizeLines(move.Text) is { Length: > 0 } words =>

@@ -154,12 +154,15 @@ internal static class RoomEndpoints
         }
 
         var result = await documents.Write(user, id, paper, text, change.Number);
-        return result.Value is { } written
-            ? DraftChange.CreateResponse(
+        if (result.Value is { } written)
+        {
+            return DraftChange.CreateResponse(
                 text,
                 new(written.Text, written.Number),
-                other => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [other] })
-            : TypedResults.NotFound();
+                other => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [other] });
+        }
+
+        return TypedResults.NotFound();
     }
 
     private static async Task<IResult> SwapRoles(

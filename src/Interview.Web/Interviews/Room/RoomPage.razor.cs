@@ -61,10 +61,20 @@ public sealed partial class RoomPage
         }
     }
 
-    private static string GetTitle(MockInterview mock, MockSession session) =>
-        !session.KnowsTask ? HostLabels.GetTitle(session.Host)
-        : session is { IsApplicant: true, Host.Team: var team } ? $"{team}: {mock.Title}"
-        : mock.Title;
+    private static string GetTitle(MockInterview mock, MockSession session)
+    {
+        if (!session.KnowsTask)
+        {
+            return HostLabels.GetTitle(session.Host);
+        }
+
+        if (session is { IsApplicant: true, Host.Team: var team })
+        {
+            return $"{team}: {mock.Title}";
+        }
+
+        return mock.Title;
+    }
 
     private RoomFocus GetFocus(MockInterview mock, MockSession session)
     {

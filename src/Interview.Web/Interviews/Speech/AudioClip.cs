@@ -21,11 +21,16 @@ internal sealed record AudioClip(byte[] Wav)
     public TimeSpan Length => TimeSpan.FromSeconds((double)(Wav.Length - HeaderBytes) / BytesPerSecond);
 
     /// <summary>Creates a clip from a WAV file, or returns null if it has another format or no samples.</summary>
-    public static AudioClip? Parse(byte[] wav) =>
-        wav.Length > HeaderBytes
-        && wav.AsSpan().StartsWith("RIFF"u8)
-        && wav.AsSpan(8).StartsWith(Format)
-        && BinaryPrimitives.ReadInt32LittleEndian(wav.AsSpan(HeaderBytes - 4)) == wav.Length - HeaderBytes
-            ? new AudioClip(wav)
-            : null;
+    public static AudioClip? Parse(byte[] wav)
+    {
+        if (wav.Length > HeaderBytes
+            && wav.AsSpan().StartsWith("RIFF"u8)
+            && wav.AsSpan(8).StartsWith(Format)
+            && BinaryPrimitives.ReadInt32LittleEndian(wav.AsSpan(HeaderBytes - 4)) == wav.Length - HeaderBytes)
+        {
+            return new AudioClip(wav);
+        }
+
+        return null;
+    }
 }

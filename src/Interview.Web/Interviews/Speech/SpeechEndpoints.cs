@@ -32,9 +32,12 @@ internal static class SpeechEndpoints
         Guid id, SpeechClient endpoint, SpeechRateLimiter limits, MockSessions sessions, HttpContext context)
     {
         var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
-        return session is { IsAlone: true, IsEnded: false }
-            ? await Transcribe(endpoint, limits, context)
-            : CreateErrorResult(StatusCodes.Status404NotFound);
+        if (session is { IsAlone: true, IsEnded: false })
+        {
+            return await Transcribe(endpoint, limits, context);
+        }
+
+        return CreateErrorResult(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> Transcribe(SpeechClient endpoint, SpeechRateLimiter limits, HttpContext context)
@@ -57,11 +60,17 @@ internal static class SpeechEndpoints
             return CreateErrorResult(StatusCodes.Status415UnsupportedMediaType);
         }
 
-        return !limits.TryAcquire(context, (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration))
-            ? CreateErrorResult(StatusCodes.Status429TooManyRequests)
-            : await endpoint.Transcribe(utterance.Wav, cancel) is { } text
-                ? TypedResults.Ok(new { Text = text })
-                : CreateErrorResult(StatusCodes.Status502BadGateway);
+        if (!limits.TryAcquire(context, (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration)))
+        {
+            return CreateErrorResult(StatusCodes.Status429TooManyRequests);
+        }
+
+        if (await endpoint.Transcribe(utterance.Wav, cancel) is { } text)
+        {
+            return TypedResults.Ok(new { Text = text });
+        }
+
+        return CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 
     /// <summary>
@@ -87,11 +96,17 @@ internal static class SpeechEndpoints
             return CreateErrorResult(StatusCodes.Status404NotFound);
         }
 
-        return !limits.TryAcquire(context, clips: 1)
-            ? CreateErrorResult(StatusCodes.Status429TooManyRequests)
-            : await endpoint.Synthesize(words, cancel) is { } sound
-                ? TypedResults.Bytes(sound, "audio/mpeg")
-                : CreateErrorResult(StatusCodes.Status502BadGateway);
+        if (!limits.TryAcquire(context, clips: 1))
+        {
+            return CreateErrorResult(StatusCodes.Status429TooManyRequests);
+        }
+
+        if (await endpoint.Synthesize(words, cancel) is { } sound)
+        {
+            return TypedResults.Bytes(sound, "audio/mpeg");
+        }
+
+        return CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 
     /// <summary>Includes a body so that an error page doesn't replace the response.</summary>

@@ -26,10 +26,17 @@ internal sealed record SpeechSettings(
 
     private static SpeechSettings? Parse(IConfiguration configuration)
     {
-        var (own, hears, speaks) = (Read("SpeechEndpoint"), Read("TranscriptionModel"), Read("VoiceModel"));
+        var own = Read("SpeechEndpoint");
+        var hears = Read("TranscriptionModel");
+        var speaks = Read("VoiceModel");
         if ((hears ?? speaks) is null)
         {
-            return own is null ? null : throw new SettingException(
+            if (own is null)
+            {
+                return null;
+            }
+
+            throw new SettingException(
                 "Interviewer:SpeechEndpoint has no model; set Interviewer:TranscriptionModel or VoiceModel.");
         }
 
@@ -37,16 +44,19 @@ internal sealed record SpeechSettings(
         var server = own is null ? "Endpoint" : "SpeechEndpoint";
         var key = (own ?? Read("SpeechKey")) is null ? "Key" : "SpeechKey";
         var timeout = AiSettings.ParseTimeout(Read("Timeout") ?? "60");
-        return Read(server) is { } endpoint
-            ? new SpeechSettings(
-                AiSettings.ParseEndpoint(
-                    endpoint, configuration.IsEnabled("Interviewer:AllowHttp"), $"Interviewer:{server}"),
-                AiSettings.ParseApiKey(Read(key), $"Interviewer:{key}"),
-                hears,
-                speaks,
-                Read("Voice") ?? "alloy",
-                timeout < MaxTimeout ? timeout : MaxTimeout)
-            : throw new SettingException("Interviewer:SpeechEndpoint is empty; set it, or Interviewer:Endpoint.");
+        if (Read(server) is not { } endpoint)
+        {
+            throw new SettingException("Interviewer:SpeechEndpoint is empty; set it, or Interviewer:Endpoint.");
+        }
+
+        return new SpeechSettings(
+            AiSettings.ParseEndpoint(
+                endpoint, configuration.IsEnabled("Interviewer:AllowHttp"), $"Interviewer:{server}"),
+            AiSettings.ParseApiKey(Read(key), $"Interviewer:{key}"),
+            hears,
+            speaks,
+            Read("Voice") ?? "alloy",
+            timeout < MaxTimeout ? timeout : MaxTimeout);
 
         string? Read(string name) => configuration[$"Interviewer:{name}"] is { Length: > 0 } value ? value : null;
     }

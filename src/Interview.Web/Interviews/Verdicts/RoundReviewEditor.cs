@@ -69,10 +69,13 @@ internal sealed class RoundReviewEditor(
         var isAsked = await Update(user, id, (round, log) =>
         {
             asked = round;
-            return AllowsAiReview(round) && !round.IsAssistantLed && log is { Model: null, TimesAsked: < MaxRequests }
-                && log.TimesAsked == timesAsked
-                ? [ReviewLog.CreateRequestEvent()]
-                : null;
+            if (AllowsAiReview(round) && !round.IsAssistantLed && log is { Model: null, TimesAsked: < MaxRequests }
+                && log.TimesAsked == timesAsked)
+            {
+                return [ReviewLog.CreateRequestEvent()];
+            }
+
+            return null;
         });
 
         // Leaving the page doesn't stop it: the operator has paid for the answer.

@@ -62,9 +62,18 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     }
 
     /// <summary>The answer that the inputs open with, in their format.</summary>
-    public string InputValue => Item.Answer is { } last
-        ? OptionPositions.FromResponse(Question, Item.OptionOrder, IsReview ? Tries[0] : last.Response)
-        : "";
+    public string InputValue
+    {
+        get
+        {
+            if (Item.Answer is not { } last)
+            {
+                return "";
+            }
+
+            return OptionPositions.FromResponse(Question, Item.OptionOrder, IsReview ? Tries[0] : last.Response);
+        }
+    }
 
     /// <summary>The comma-separated indexes of the rubric points that a written answer was graded with.</summary>
     public string CheckedPoints => Item is { Question: OpenQuestion open, Answer: { } answer }

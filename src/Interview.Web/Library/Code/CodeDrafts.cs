@@ -15,11 +15,14 @@ internal sealed class CodeDrafts(FormDrafts drafts)
     public async Task<string?> Find(Guid user, CodeQuestion exercise, CancellationToken cancel)
     {
         var draft = await drafts.Find(user, GetDraftName(exercise), cancel);
-        return draft.Text.Length > 0
+        if (draft.Text.Length > 0
             && JsonSerializer.Deserialize<Dictionary<string, string[]>>(draft.Text)!.GetValueOrDefault(Field)
-                is [var code, ..]
-            ? code
-            : null;
+                is [var code, ..])
+        {
+            return code;
+        }
+
+        return null;
     }
 
     /// <summary>Replaces a learner's draft.</summary>

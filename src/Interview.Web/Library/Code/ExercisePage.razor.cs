@@ -111,7 +111,8 @@ public sealed partial class ExercisePage
 
     private async Task Submit()
     {
-        var (exercise, user) = (_exercise!, await Context.EnsureVisitor(Visitors));
+        var exercise = _exercise!;
+        var user = await Context.EnsureVisitor(Visitors);
         _code = (SentCode ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         var reading = exercise.Read(_code);
         if (Scripted is null && reading.Response is not null)

@@ -40,12 +40,17 @@ internal static class DesignRunEndpoints
             ? TypedResults.LocalRedirect(DesignUrls.GetPageUrl(found))
             : TypedResults.NotFound();
 
-    private static async Task<IResult> GetFrames(string slug, RunInput input, HttpContext context) =>
-        await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context))
-            is { Drawn: null or { Obstacle: null } } view
-            ? await WidgetEndpoints.ListFrames(
-                context, query => WidgetEndpoints.Compute(context, () => view.Widget.CreateFrame(query)))
-            : TypedResults.NotFound();
+    private static async Task<IResult> GetFrames(string slug, RunInput input, HttpContext context)
+    {
+        if (await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context))
+            is { Drawn: null or { Obstacle: null } } view)
+        {
+            return await WidgetEndpoints.ListFrames(
+                context, query => WidgetEndpoints.Compute(context, () => view.Widget.CreateFrame(query)));
+        }
+
+        return TypedResults.NotFound();
+    }
 
     private static DesignRunView? CreateView(string slug, RunInput input, HttpContext context)
     {

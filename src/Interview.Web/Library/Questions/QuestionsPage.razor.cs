@@ -42,6 +42,13 @@ public sealed partial class QuestionsPage(QuestionBank bank)
     /// <summary>
     /// The bank isn't searched while the learner's own questions are shown, so its bookmarks aren't counted.
     /// </summary>
-    private int? CountForFilter(BookmarkFilter view) =>
-        view == BookmarkFilter.Mine ? _own.Count : IsMine ? null : _list.KeptCounts[view];
+    private int? CountForFilter(BookmarkFilter view)
+    {
+        if (view == BookmarkFilter.Mine)
+        {
+            return _own.Count;
+        }
+
+        return IsMine ? null : _list.KeptCounts[view];
+    }
 }

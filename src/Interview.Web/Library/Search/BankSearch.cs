@@ -72,7 +72,8 @@ internal sealed class BankSearch : IContentIndex
         }
 
         var (hits, terms) = Score(query.Text);
-        var (forms, unmatched) = (terms.Forms, terms.Unmatched.AsEnumerable());
+        var forms = terms.Forms;
+        var unmatched = terms.Unmatched.AsEnumerable();
         if (own is { Count: > 0 })
         {
             var (ownHits, ownTerms) = own.Score(query.Text);

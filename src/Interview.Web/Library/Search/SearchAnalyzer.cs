@@ -38,7 +38,8 @@ internal sealed class SearchAnalyzer : Analyzer
     public static List<SearchToken> Tokenize(string text)
     {
         using var tokens = Instance.GetTokenStream("", text);
-        var (form, place) = (tokens.AddAttribute<ICharTermAttribute>(), tokens.AddAttribute<IOffsetAttribute>());
+        var form = tokens.AddAttribute<ICharTermAttribute>();
+        var place = tokens.AddAttribute<IOffsetAttribute>();
         var words = new List<SearchToken>();
         tokens.Reset();
         while (tokens.IncrementToken())

@@ -66,7 +66,10 @@ internal sealed class SearchTerms
             {
                 var word = words[position].Written;
                 _stems[position] = Correct(word) ?? _stems[position];
-                Unmatched = _index.Complete(word) is null ? Unmatched.Add(word) : Unmatched;
+                if (_index.Complete(word) is null)
+                {
+                    Unmatched = Unmatched.Add(word);
+                }
             }
         }
 

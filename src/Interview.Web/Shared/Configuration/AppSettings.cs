@@ -19,9 +19,12 @@ internal static class AppSettings
     public static string GetContentFolder(this IConfiguration configuration)
     {
         var path = configuration["Content:Path"];
-        return string.IsNullOrWhiteSpace(path)
-            ? throw new SettingException("Content:Path is empty; set it to the folder that holds questions/.")
-            : configuration.ResolvePath(path);
+        if (string.IsNullOrWhiteSpace(path))
+        {
+            throw new SettingException("Content:Path is empty; set it to the folder that holds questions/.");
+        }
+
+        return configuration.ResolvePath(path);
     }
 
     /// <summary>Whether a setting that's off by default is enabled.</summary>
@@ -53,10 +56,13 @@ internal static class AppSettings
             return null;
         }
 
-        return ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days > 0
-            ? TimeSpan.FromDays(days)
-            : throw new SettingException(
-                $"Retention:VisitorDays is \"{text}\"; it should be a number of days, such as 400.");
+        if (ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days > 0)
+        {
+            return TimeSpan.FromDays(days);
+        }
+
+        throw new SettingException(
+            $"Retention:VisitorDays is \"{text}\"; it should be a number of days, such as 400.");
     }
 
     /// <summary>The database: <c>Database:Provider</c> and <c>ConnectionStrings:Interview</c>.</summary>
@@ -69,13 +75,16 @@ internal static class AppSettings
         }
 
         var connection = configuration.GetConnectionString("Interview");
-        return string.IsNullOrWhiteSpace(connection)
-            ? throw new SettingException("ConnectionStrings:Interview is empty; set it to the database to use.")
-            : new DatabaseOptions(provider, connection)
-            {
-                Folder = configuration.GetBaseFolder(),
-                BackupFolder = configuration["Database:BackupFolder"] is { Length: > 0 } folder ? folder : null,
-            };
+        if (string.IsNullOrWhiteSpace(connection))
+        {
+            throw new SettingException("ConnectionStrings:Interview is empty; set it to the database to use.");
+        }
+
+        return new DatabaseOptions(provider, connection)
+        {
+            Folder = configuration.GetBaseFolder(),
+            BackupFolder = configuration["Database:BackupFolder"] is { Length: > 0 } folder ? folder : null,
+        };
     }
 
     private static string GetBaseFolder(this IConfiguration configuration) =>

@@ -17,8 +17,11 @@ internal static class NumberSettings
             return defaultValue;
         }
 
-        return int.TryParse(text, CultureInfo.InvariantCulture, out var limit) && limit is >= 1 and <= MaxLimit
-            ? limit
-            : throw new SettingException($"{key} is \"{text}\"; it should be a number from 1 to {MaxLimit}.");
+        if (int.TryParse(text, CultureInfo.InvariantCulture, out var limit) && limit is >= 1 and <= MaxLimit)
+        {
+            return limit;
+        }
+
+        throw new SettingException($"{key} is \"{text}\"; it should be a number from 1 to {MaxLimit}.");
     }
 }

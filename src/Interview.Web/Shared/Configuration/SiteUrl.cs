@@ -16,10 +16,13 @@ internal sealed record SiteUrl(Uri? Address)
         var text = configuration["Site:Address"];
         if (string.IsNullOrEmpty(text))
         {
-            return string.IsNullOrEmpty(configuration["Mail:Host"])
-                ? new SiteUrl(Address: null)
-                : throw new SettingException(
+            if (!string.IsNullOrEmpty(configuration["Mail:Host"]))
+            {
+                throw new SettingException(
                     "Site:Address is empty; emails link to it: https://interview.example.org.");
+            }
+
+            return new SiteUrl(Address: null);
         }
 
         if (!Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
@@ -28,10 +31,13 @@ internal sealed record SiteUrl(Uri? Address)
                 $"Site:Address is \"{text}\"; it should look like https://interview.example.org.");
         }
 
-        return address.AbsolutePath == "/"
-            ? new SiteUrl(address)
-            : throw new SettingException(
+        if (address.AbsolutePath != "/")
+        {
+            throw new SettingException(
                 $"Site:Address is \"{text}\"; the site can't run under a path, so give it a hostname of its own.");
+        }
+
+        return new SiteUrl(address);
     }
 
     /// <summary>Whether the setting names this host and port, given as in a Host header.</summary>

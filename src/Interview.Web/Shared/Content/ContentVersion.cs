@@ -20,10 +20,20 @@ internal sealed class ContentVersion(QuestionBank bank, FrozenSet<Type> perBank,
     public QuestionBank Bank => bank;
 
     /// <inheritdoc/>
-    public object? GetService(Type serviceType) =>
-        serviceType == typeof(QuestionBank) ? bank
-        : perBank.Contains(serviceType) ? _services.GetOrAdd(serviceType, Create, this).Value
-        : app.GetService(serviceType);
+    public object? GetService(Type serviceType)
+    {
+        if (serviceType == typeof(QuestionBank))
+        {
+            return bank;
+        }
+
+        if (perBank.Contains(serviceType))
+        {
+            return _services.GetOrAdd(serviceType, Create, this).Value;
+        }
+
+        return app.GetService(serviceType);
+    }
 
     private static Lazy<object> Create(Type type, ContentVersion version) =>
         new(() => ActivatorUtilities.CreateInstance(version, type));

@@ -23,7 +23,10 @@ internal sealed partial class LiveContent
         TimeProvider time,
         ILogger<LiveContent> log)
     {
-        (_source, App, _time, _log) = (source, app, time, log);
+        _source = source;
+        App = app;
+        _time = time;
+        _log = log;
         _perBank = perBank.Select(service => service.Type).ToFrozenSet();
         _fingerprint = source.ComputeFingerprint();
         _current = new ContentVersion(source.Read(), _perBank, app);
@@ -90,7 +93,8 @@ internal sealed partial class LiveContent
                 ((IContentIndex)next.GetRequiredService(index)).Build();
             }
 
-            (_current, LoadedAt) = (next, _time.GetUtcNow());
+            _current = next;
+            LoadedAt = _time.GetUtcNow();
             LogReloaded(bank.Questions.Length);
         }
 

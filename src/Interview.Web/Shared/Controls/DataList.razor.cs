@@ -81,8 +81,15 @@ public sealed partial class DataList<T>(NavigationManager navigation)
         return Page is null ? sorted : sorted.Skip((CurrentPage - 1) * PageSize).Take(PageSize);
     }
 
-    private string? GetSortDirection(ListColumn<T> column) =>
-        !column.SortsBy(Sort) ? null : Sort![0] == '-' ? "ascending" : "descending";
+    private string? GetSortDirection(ListColumn<T> column)
+    {
+        if (!column.SortsBy(Sort))
+        {
+            return null;
+        }
+
+        return Sort![0] == '-' ? "ascending" : "descending";
+    }
 
     /// <summary>Cycles through ascending, descending, and the original order.</summary>
     private string GetSortUrl(string key)

@@ -36,7 +36,8 @@ public sealed partial class NumberField<T>
 
     private async Task Set(T value)
     {
-        (_entered, _pending) = (value, _pending + 1);
+        _entered = value;
+        _pending = _pending + 1;
         await ValueChanged.InvokeAsync(value);
         _pending--;
     }

@@ -33,12 +33,17 @@ internal sealed class DraftCleanupMiddleware(RequestDelegate next)
     public static void Keep(HttpContext context) => context.Items[KeepKey] = true;
 
     /// <summary>Finds the draft of the form that this request submitted, or returns null.</summary>
-    public static (string Name, int Number)? FindSubmitted(HttpContext context) =>
-        context.Features.Get<IFormFeature>()?.Form?[Field].ToString().Split(' ', 2) is [var first, var name]
-        && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && !name.Any(char.IsControl)
-            ? (name, number)
-            : null;
+    public static (string Name, int Number)? FindSubmitted(HttpContext context)
+    {
+        if (context.Features.Get<IFormFeature>()?.Form?[Field].ToString().Split(' ', 2) is [var first, var name]
+            && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            && !name.Any(char.IsControl))
+        {
+            return (name, number);
+        }
+
+        return null;
+    }
 
     /// <summary>Clears the draft of the form that this request sent, if it has one.</summary>
     public static async Task Clear(HttpContext context)

@@ -75,9 +75,12 @@ internal static class DraftEndpoints
         var text = SerializeFields(fields);
         var user = await context.EnsureVisitor(visitors);
         var standing = await drafts.Write(user, name, new Draft(text, change.Number));
-        return standing is not null
-            ? DraftChange.CreateResponse(text, standing, other => JsonElement.Parse(other.Length == 0 ? "{}" : other))
-            : DraftChange.TooLarge;
+        if (standing is not null)
+        {
+            return DraftChange.CreateResponse(text, standing, other => JsonElement.Parse(other.Length == 0 ? "{}" : other));
+        }
+
+        return DraftChange.TooLarge;
     }
 
     [DefersCookieCheck]

@@ -10,8 +10,13 @@ namespace Interview.Web.Shared.Fragments;
 /// <param name="page">The services of the page.</param>
 internal sealed class FragmentServiceProvider(IServiceProvider page) : IServiceProvider
 {
-    public object? GetService(Type serviceType) =>
-        serviceType == typeof(AntiforgeryStateProvider)
-            ? new AntiforgeryPlaceholder(page.GetRequiredService<IOptions<AntiforgeryOptions>>())
-            : serviceType == typeof(IServiceProvider) ? this : page.GetService(serviceType);
+    public object? GetService(Type serviceType)
+    {
+        if (serviceType == typeof(AntiforgeryStateProvider))
+        {
+            return new AntiforgeryPlaceholder(page.GetRequiredService<IOptions<AntiforgeryOptions>>());
+        }
+
+        return serviceType == typeof(IServiceProvider) ? this : page.GetService(serviceType);
+    }
 }

@@ -23,14 +23,19 @@ internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, 
     public string? SingleKeys => IgnoresSingleKeys ? KeysOff : null;
 
     /// <summary>Reads the settings from the cookie, or returns the system defaults if there is none.</summary>
-    public static Appearance Read(HttpContext context) =>
-        context.Request.Cookies[Cookie.Name!]?.Split(' ') is [var theme, var motion, var zone, .. var more]
-            ? new Appearance(
+    public static Appearance Read(HttpContext context)
+    {
+        if (context.Request.Cookies[Cookie.Name!]?.Split(' ') is [var theme, var motion, var zone, .. var more])
+        {
+            return new Appearance(
                 Enum.TryParse<Theme>(theme, out var chosen) ? chosen : default,
                 Enum.TryParse<Motion>(motion, out var moving) ? moving : default,
                 zone.Length > 0 ? zone : null,
-                more is [KeysOff, ..])
-            : new Appearance(default, default, TimeZone: null, IgnoresSingleKeys: false);
+                more is [KeysOff, ..]);
+        }
+
+        return new Appearance(default, default, TimeZone: null, IgnoresSingleKeys: false);
+    }
 
     /// <summary>Sends a learner's settings to the browser, when they're saved and on a new device.</summary>
     public static void WriteCookie(HttpContext context, LearnerSettings settings)

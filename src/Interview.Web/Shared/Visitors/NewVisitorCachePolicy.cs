@@ -30,7 +30,8 @@ internal sealed class NewVisitorCachePolicy(
     /// <inheritdoc/>
     public ValueTask CacheRequestAsync(OutputCacheContext context, CancellationToken cancellation)
     {
-        var (http, request) = (context.HttpContext, context.HttpContext.Request);
+        var http = context.HttpContext;
+        var request = context.HttpContext.Request;
         if (HttpMethods.IsGet(request.Method) && !request.QueryString.HasValue && http.User.GetVisitorId() is null)
         {
             context.EnableOutputCaching = context.AllowCacheLookup = context.AllowCacheStorage = true;

@@ -18,7 +18,9 @@ public sealed class Embed
 
     private Embed(IScenario? scenario, ScenarioStory? story, Dictionary<string, StringValues> query)
     {
-        (Scenario, Story, _query) = (scenario, story, query);
+        Scenario = scenario;
+        Story = story;
+        _query = query;
     }
 
     /// <summary>The scenario, or null for the sandbox.</summary>

@@ -96,10 +96,16 @@ internal sealed partial class EmbedCustomization
         key is "step" or "note" or "note-step" || key.StartsWith(NameKey, StringComparison.Ordinal);
 
     /// <summary>Substitutes the custom names into the text.</summary>
-    public string ApplyNames(string text) => Names.IsEmpty
-        ? text
-        : NameRegex.Replace(
+    public string ApplyNames(string text)
+    {
+        if (Names.IsEmpty)
+        {
+            return text;
+        }
+
+        return NameRegex.Replace(
             text, name => name.Value == "A" && ArticleRegex().IsMatch(text, name.Index) ? "A" : _words[name.Value]);
+    }
 
     /// <summary>Scenes treat a pipe character as the separator between alternative labels.</summary>
     private string SanitizeName(string name, string node) => name switch

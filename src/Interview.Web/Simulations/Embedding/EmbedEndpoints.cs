@@ -63,22 +63,26 @@ internal static class EmbedEndpoints
             return CreateNotFound("The url must point to a scenario or the sandbox on this site.");
         }
 
-        var (width, height) = (GetCappedSize("maxwidth", DefaultWidth), GetCappedSize("maxheight", embed.Height));
-        return width < MinWidth || height < MinHeight
-            ? CreateNotFound($"A run needs at least {MinWidth} by {MinHeight} pixels.")
-            : TypedResults.Json(
-                new
-                {
-                    Version = "1.0",
-                    Type = "rich",
-                    embed.Title,
-                    ProviderName = "Interview",
-                    ProviderUrl = home.AbsoluteUri,
-                    Html = embed.BuildHtml(site.ToAbsolute(embed.Address, request), width, height),
-                    Width = width,
-                    Height = height,
-                },
-                SnakeCaseOptions);
+        var width = GetCappedSize("maxwidth", DefaultWidth);
+        var height = GetCappedSize("maxheight", embed.Height);
+        if (width < MinWidth || height < MinHeight)
+        {
+            return CreateNotFound($"A run needs at least {MinWidth} by {MinHeight} pixels.");
+        }
+
+        return TypedResults.Json(
+        new
+        {
+            Version = "1.0",
+            Type = "rich",
+            embed.Title,
+            ProviderName = "Interview",
+            ProviderUrl = home.AbsoluteUri,
+            Html = embed.BuildHtml(site.ToAbsolute(embed.Address, request), width, height),
+            Width = width,
+            Height = height,
+        },
+        SnakeCaseOptions);
 
         int GetCappedSize(string key, int usual) =>
             int.TryParse(request.Query[key], NumberStyles.None, CultureInfo.InvariantCulture, out var max) && max > 0

@@ -55,8 +55,13 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
     }
 
     /// <summary>Clamps a step to the run's last one. Returns null for the sandbox, which has no steps.</summary>
-    public int? ClampStep(int? step) =>
-        step is { } wanted && Staged is not null
-            ? Math.Clamp(wanted, IsPlayback || View?.IsRace != true ? 0 : 1, Staged.Situation.Moments.Length - 1)
-            : null;
+    public int? ClampStep(int? step)
+    {
+        if (step is { } wanted && Staged is not null)
+        {
+            return Math.Clamp(wanted, IsPlayback || View?.IsRace != true ? 0 : 1, Staged.Situation.Moments.Length - 1);
+        }
+
+        return null;
+    }
 }

@@ -85,10 +85,20 @@ public abstract class TryPage<TResult> : DeferredComponent
         int.TryParse(text, NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Shows what the address asks for, or else the first example.</summary>
-    protected override Task OnInitializedAsync() =>
-        IsPost ? Task.CompletedTask
-        : Shared is not null ? ShowShared(Shared)
-        : Show((Examples.FirstOrDefault(example => example.Name == Example) ?? Examples[0]).Text);
+    protected override Task OnInitializedAsync()
+    {
+        if (IsPost)
+        {
+            return Task.CompletedTask;
+        }
+
+        if (Shared is not null)
+        {
+            return ShowShared(Shared);
+        }
+
+        return Show((Examples.FirstOrDefault(example => example.Name == Example) ?? Examples[0]).Text);
+    }
 
     /// <summary>
     /// Handles the form. An uploaded file takes priority, then a long link from try.js, then the text.
@@ -101,7 +111,8 @@ public abstract class TryPage<TResult> : DeferredComponent
         }
         else if (file.Length is 0 or > TryLimits.MaxFileBytes)
         {
-            (Text, Problem) = (SentText ?? "", file.Length == 0 ? "That file is empty." : TryLimits.TooLargeMessage);
+            Text = SentText ?? "";
+            Problem = file.Length == 0 ? "That file is empty." : TryLimits.TooLargeMessage;
         }
         else if (await UploadedTextReader.Read(file, Context.RequestAborted) is { } text)
         {
@@ -110,7 +121,8 @@ public abstract class TryPage<TResult> : DeferredComponent
         }
         else
         {
-            (Text, Problem) = (SentText ?? "", "We can't read that file as text. Save it as UTF-8.");
+            Text = SentText ?? "";
+            Problem = "We can't read that file as text. Save it as UTF-8.";
         }
     }
 

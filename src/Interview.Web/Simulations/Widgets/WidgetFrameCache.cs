@@ -28,14 +28,20 @@ internal sealed class WidgetFrameCache(QuestionBank bank)
 
     /// <summary>Gets a frame, computing it if necessary.</summary>
     /// <param name="rename">Puts an embed's own node names into a text. Such frames aren't cached.</param>
-    public WidgetFrame GetOrCreate(FrameKey key, Func<string, string>? rename = null) => rename is not null
-        ? Create(key, rename)
-        : Frames.GetOrCreate((_version, key), entry =>
+    public WidgetFrame GetOrCreate(FrameKey key, Func<string, string>? rename = null)
+    {
+        if (rename is not null)
+        {
+            return Create(key, rename);
+        }
+
+        return Frames.GetOrCreate((_version, key), entry =>
         {
             var frame = Create(key, rename: null);
             entry.Size = BytesPerCharacter * (frame.ToJson().Length + key.Selection.Length + key.Slots.Length);
             return frame;
         })!;
+    }
 
     public WidgetModel CreateModel(
         FrameKey key, IReadOnlyList<WidgetPreset>? presets = null, Func<string, string>? rename = null) =>

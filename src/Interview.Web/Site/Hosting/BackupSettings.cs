@@ -26,8 +26,11 @@ internal sealed record BackupSettings(string Folder, int Keep)
             return DefaultKeep;
         }
 
-        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var keep) && keep > 0
-            ? keep
-            : throw new SettingException($"Backups:Keep is \"{text}\"; it should be 1 or more, such as 14.");
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var keep) && keep > 0)
+        {
+            return keep;
+        }
+
+        throw new SettingException($"Backups:Keep is \"{text}\"; it should be 1 or more, such as 14.");
     }
 }

@@ -13,9 +13,14 @@ internal static class StartupOutput
     public static void PrintError(this IConfiguration? configuration, LogLevel level, string line) =>
         Console.Error.WriteLine(Format(configuration, level, line));
 
-    private static string Format(IConfiguration? configuration, LogLevel level, string line) =>
-        JsonLinesFormatter.FormatterName.Equals(
-            configuration?["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase)
-            ? JsonLinesFormatter.Format(level, "Interview", line)
-            : line;
+    private static string Format(IConfiguration? configuration, LogLevel level, string line)
+    {
+        if (JsonLinesFormatter.FormatterName.Equals(
+            configuration?["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase))
+        {
+            return JsonLinesFormatter.Format(level, "Interview", line);
+        }
+
+        return line;
+    }
 }

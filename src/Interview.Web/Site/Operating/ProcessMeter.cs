@@ -18,7 +18,8 @@ internal sealed class ProcessMeter : IHostedService, IDisposable
 
     public ProcessMeter(IMeterFactory meters, RecentRequests requests, TimeProvider time)
     {
-        (_time, _startedAt) = (time, time.GetTimestamp());
+        _time = time;
+        _startedAt = time.GetTimestamp();
         _listener.InstrumentPublished = (instrument, listener) =>
         {
             // Another app in the same process has meters with the same names.

@@ -86,7 +86,8 @@ internal static class InterviewDayEndpoints
                 asked);
         }
 
-        var (lines, next) = (DebriefQuestions.ParseLines(asked), plan.ParseInterviewDate(date));
+        var lines = DebriefQuestions.ParseLines(asked);
+        var next = plan.ParseInterviewDate(date);
         if (then == "plan" && next is null)
         {
             return Refuse(context, "date", asked);

@@ -38,10 +38,16 @@ internal sealed class OfflineAnswerKey(SessionItem item)
         },
         JsonSerializerOptions.Web);
 
-    private IEnumerable<string> ListSelections() => item.Question is MultipleChoiceQuestion
-        ? Enumerable.Range(1, (1 << Options.Length) - 1)
-            .Select(mask => string.Join(',', Options.Where((_, bit) => (mask & (1 << bit)) != 0)))
-        : Options;
+    private IEnumerable<string> ListSelections()
+    {
+        if (item.Question is MultipleChoiceQuestion)
+        {
+            return Enumerable.Range(1, (1 << Options.Length) - 1)
+                .Select(mask => string.Join(',', Options.Where((_, bit) => (mask & (1 << bit)) != 0)));
+        }
+
+        return Options;
+    }
 
     private Outcome GetOutcome(string selection, int tryIndex)
     {

@@ -204,7 +204,8 @@ internal sealed class QuestionPicker(
 
     private async Task<List<Question>> ListMatching(Guid user, PracticeOptions options, DailyPlan day, Guid session)
     {
-        var (learner, due) = (day.Learner, day.Reviews);
+        var learner = day.Learner;
+        var due = day.Reviews;
         var hardest = DifficultyLevels.GetMax(learner.Settings.Level);
         var elsewhere = await practice.ListOpenElsewhere(user, session);
         return

@@ -69,9 +69,14 @@ internal sealed class SettingsForm
     /// <summary>Converts a fraction to a whole percentage.</summary>
     public static int ToPercent(double share) => (int)Math.Round(share * 100);
 
-    private static int? ParseInRange(string? text, int min, int max) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && number >= min && number <= max
-            ? number
-            : null;
+    private static int? ParseInRange(string? text, int min, int max)
+    {
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            && number >= min && number <= max)
+        {
+            return number;
+        }
+
+        return null;
+    }
 }

@@ -41,9 +41,12 @@ internal static class ProgressText
 
         var sure = $"Of {Numbers.FormatCount(verySure.Count)} answers you were very sure of,";
         var wrong = Numbers.FormatCount(verySure.Count - verySure.Sum);
-        return CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value).Verdict
-            == CalibrationVerdict.Calibrated
-            ? $"{sure} {Numbers.FormatCount(verySure.Sum)} were correct. You can rely on it."
-            : $"{sure} you missed {wrong}. In the interview, say how you'd check.";
+        if (CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value).Verdict
+            == CalibrationVerdict.Calibrated)
+        {
+            return $"{sure} {Numbers.FormatCount(verySure.Sum)} were correct. You can rely on it.";
+        }
+
+        return $"{sure} you missed {wrong}. In the interview, say how you'd check.";
     }
 }

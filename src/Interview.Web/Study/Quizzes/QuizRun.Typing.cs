@@ -50,7 +50,8 @@ public sealed partial class QuizRun
     {
         if (IsTypingExam)
         {
-            var (took, now) = (time.GetElapsedTime(_shownAt), time.GetTimestamp());
+            var took = time.GetElapsedTime(_shownAt);
+            var now = time.GetTimestamp();
             var outcome = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Certainty, took));
             if (outcome == SessionOutcome.Succeeded)
             {
@@ -59,14 +60,22 @@ public sealed partial class QuizRun
         }
 
         await LoadSession();
-        Notice = IsTypingExam ? GetInvalidAnswerNotice(Item) : Notice;
+        if (IsTypingExam)
+        {
+            Notice = GetInvalidAnswerNotice(Item);
+        }
     }
 
     /// <summary>Explains why an exam item's text isn't a valid answer, or returns null.</summary>
-    private static QuizNotice? GetInvalidAnswerNotice(SessionItem item) =>
-        item is { Answer: null, Uncounted.Text: var text, Question: not OpenQuestion }
-        && item.Question.Read(OptionPositions.ToSubmission(item.Question, item.OptionOrder, text)).Problem
-            is { } problem
-            ? QuizNotice.CreateWarning(problem)
-            : null;
+    private static QuizNotice? GetInvalidAnswerNotice(SessionItem item)
+    {
+        if (item is { Answer: null, Uncounted.Text: var text, Question: not OpenQuestion }
+            && item.Question.Read(OptionPositions.ToSubmission(item.Question, item.OptionOrder, text)).Problem
+                is { } problem)
+        {
+            return QuizNotice.CreateWarning(problem);
+        }
+
+        return null;
+    }
 }

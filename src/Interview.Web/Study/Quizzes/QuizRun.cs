@@ -76,7 +76,11 @@ public sealed partial class QuizRun(
     /// <summary>Sets an item's selected or typed answer. An exam saves it immediately.</summary>
     public Task SetDraft(int index, string draft) => EnqueueAnswer(index, async () =>
     {
-        Draft = IsTypingExam ? Draft : draft;
+        if (!IsTypingExam)
+        {
+            Draft = draft;
+        }
+
         await SaveExamAnswer();
     });
 
@@ -93,7 +97,11 @@ public sealed partial class QuizRun(
     /// <summary>Sets the value of one of several inputs.</summary>
     public Task SetAnswerPart(int index, AnswerPart part) => EnqueueAnswer(index, async () =>
     {
-        Draft = IsTypingExam ? Draft : AnswerParts.WithPart(Item.Question, Draft, part);
+        if (!IsTypingExam)
+        {
+            Draft = AnswerParts.WithPart(Item.Question, Draft, part);
+        }
+
         await SaveExamAnswer();
     });
 

@@ -33,8 +33,15 @@ internal sealed partial class ReviewEmailSender(
     }
 
     /// <inheritdoc/>
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        outbox.IsConfigured && site.Address is not null ? base.ExecuteAsync(stoppingToken) : Task.CompletedTask;
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (outbox.IsConfigured && site.Address is not null)
+        {
+            return base.ExecuteAsync(stoppingToken);
+        }
+
+        return Task.CompletedTask;
+    }
 
     /// <inheritdoc/>
     protected override Task RunOnce(CancellationToken cancel) =>

@@ -94,12 +94,20 @@ internal sealed class BankSyllabus(QuestionBank bank)
                },
         ];
 
-        TopicPriority GetPriority(string slug) => slug switch
+        TopicPriority GetPriority(string slug)
         {
-            _ when essential.Contains(slug, StringComparer.Ordinal) => TopicPriority.Essential,
-            _ when inRound.Exists(entry => entry.Topic == slug) => TopicPriority.InRound,
-            _ => TopicPriority.Other,
-        };
+            if (essential.Contains(slug, StringComparer.Ordinal))
+            {
+                return TopicPriority.Essential;
+            }
+
+            if (inRound.Exists(entry => entry.Topic == slug))
+            {
+                return TopicPriority.InRound;
+            }
+
+            return TopicPriority.Other;
+        }
     }
 
     private ILookup<string, SyllabusQuestion> GroupQuestions(Func<Question, bool> isIncluded)

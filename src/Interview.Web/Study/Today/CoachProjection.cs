@@ -93,12 +93,17 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     ];
 
     /// <summary>A response has its meaning only for the text and the numbers that it answered.</summary>
-    private string? FindMisconception(PastAnswer answer) =>
-        answer is { WasKnown: false, Miss: var (response, hash) }
-        && bank.Find(answer.Question) is (ChoiceQuestion or TrueFalseQuestion or NumericQuestion) and var question
-        && question.Family is null && question.ContentHash == hash && question.Read(response).Response == response
-            ? question.Mark(response).Remarks.Select(remark => remark.Misconception).OfType<string>().FirstOrDefault()
-            : null;
+    private string? FindMisconception(PastAnswer answer)
+    {
+        if (answer is { WasKnown: false, Miss: var (response, hash) }
+            && bank.Find(answer.Question) is (ChoiceQuestion or TrueFalseQuestion or NumericQuestion) and var question
+            && question.Family is null && question.ContentHash == hash && question.Read(response).Response == response)
+        {
+            return question.Mark(response).Remarks.Select(remark => remark.Misconception).OfType<string>().FirstOrDefault();
+        }
+
+        return null;
+    }
 
     /// <summary>Whether an answer was said aloud, or solved a coding exercise.</summary>
     private bool IsActivity(PastAnswer answer) => answer.MovesSchedule

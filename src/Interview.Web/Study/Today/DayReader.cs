@@ -51,7 +51,8 @@ internal sealed class DayReader(
         var own = await ownQuestions.ListForUser(user, cancel);
         var timeZone = VisitorLocale.TimeZone ?? TimeZones.Find(settings.TimeZone ?? plan?.TimeZone);
         var empty = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
-        var (ticks, today) = (new PlanLog(plan), empty.GetDay(time.GetUtcNow()));
+        var ticks = new PlanLog(plan);
+        var today = empty.GetDay(time.GetUtcNow());
         var rounds = await ListEndedMocks(user, cancel);
         var (timed, advice) = await LoadFinishedRounds(user, rounds, empty.GetDay, cancel);
         var all = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), ticks.Round);
@@ -111,7 +112,8 @@ internal sealed class DayReader(
         var preset = bank.FindPreset(plan?.Plan);
         var hasFullDays = interviews.IsEmpty ? preset is not null : interviews.Any(date => date >= today);
         var minutes = hasFullDays ? plan?.Minutes ?? preset?.GetMinutes() ?? Goal.UsualDay : Goal.ShortDay;
-        var (off, week) = (ticks.ListDates(PlanLog.DayOff).ToHashSet(), plan?.Dates.Week ?? Weekdays.All);
+        var off = ticks.ListDates(PlanLog.DayOff).ToHashSet();
+        var week = plan?.Dates.Week ?? Weekdays.All;
 
         // Up to data format 3, a preset could be scheduled to start later. It starts now.
         return new Goal(

@@ -49,15 +49,40 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     };
 
     /// <summary>What a day is about, in a few words.</summary>
-    public string GetTitle(DailyPlan day, DayList list) =>
-        (list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam]) is { } large
-            ? GetTitle(day, large)
-            : list[Activity.CatchUp] is { } catchUp && catchUp.Minutes * 2 > list.Minutes ? GetTitle(day, catchUp)
-            : list[Activity.NewTopics] is { } topics ? FormatModules(topics)
-            : list[Activity.DayPage] is not null ? "Final review"
-            : (list[Activity.CatchUp] ?? list[Activity.StillOpen]) is not null ? "What's still open"
-            : list[Activity.Reviews] is not null ? "Reviews"
-            : list.Items is [var first, ..] ? GetTitle(day, first) : "Nothing is due";
+    public string GetTitle(DailyPlan day, DayList list)
+    {
+        if ((list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam]) is { } large)
+        {
+            return GetTitle(day, large);
+        }
+
+        if (list[Activity.CatchUp] is { } catchUp && catchUp.Minutes * 2 > list.Minutes)
+        {
+            return GetTitle(day, catchUp);
+        }
+
+        if (list[Activity.NewTopics] is { } topics)
+        {
+            return FormatModules(topics);
+        }
+
+        if (list[Activity.DayPage] is not null)
+        {
+            return "Final review";
+        }
+
+        if ((list[Activity.CatchUp] ?? list[Activity.StillOpen]) is not null)
+        {
+            return "What's still open";
+        }
+
+        if (list[Activity.Reviews] is not null)
+        {
+            return "Reviews";
+        }
+
+        return list.Items is [var first, ..] ? GetTitle(day, first) : "Nothing is due";
+    }
 
     public string GetReason(DailyPlan day, DayItem item) => item.Activity switch
     {

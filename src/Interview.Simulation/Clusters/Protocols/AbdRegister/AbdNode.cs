@@ -137,11 +137,19 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         Effects<RegisterMessage<AbdMessage>> effects)
     {
         var responses = query.Responses.With(from, answer);
-        var (heard, newest) = (0, answer);
+        var heard = 0;
+        var newest = answer;
         foreach (var response in responses)
         {
-            heard += response is null ? 0 : 1;
-            newest = response is { } known && known.Sequencer.IsAfter(newest.Sequencer) ? known : newest;
+            if (response is not null)
+            {
+                heard++;
+            }
+
+            if (response is { } known && known.Sequencer.IsAfter(newest.Sequencer))
+            {
+                newest = known;
+            }
         }
 
         if (heard != Majority)

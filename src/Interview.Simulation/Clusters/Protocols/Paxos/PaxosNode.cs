@@ -136,7 +136,11 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         AcceptedProposal? highest = null;
         foreach (var other in promises)
         {
-            promised += other is null ? 0 : 1;
+            if (other is not null)
+            {
+                promised++;
+            }
+
             if (other?.Accepted is { } accepted && highest?.Ballot.IsAfter(accepted.Ballot) != true)
             {
                 highest = accepted;

@@ -83,9 +83,15 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         digest.Add((int)message.Kind).Add(message.Round).Add(message.AcceptedRound).Add(message.Value);
 
     /// <inheritdoc/>
-    public Lane Lane(int self) => self < _options.Acceptors
-        ? new(((char)('A' + self)).ToString(), "acceptor")
-        : new(self == FirstProposer ? "P1" : "P2", "proposer");
+    public Lane Lane(int self)
+    {
+        if (self < _options.Acceptors)
+        {
+            return new(((char)('A' + self)).ToString(), "acceptor");
+        }
+
+        return new(self == FirstProposer ? "P1" : "P2", "proposer");
+    }
 
     /// <inheritdoc/>
     public string Describe(in SynodMessage message) => SynodText.DescribeMessage(message);

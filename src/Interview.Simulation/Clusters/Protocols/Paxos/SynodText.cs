@@ -13,7 +13,8 @@ internal static class SynodText
 
     public static string DescribeMessage(in SynodMessage message)
     {
-        var (round, before) = (Number(message.Round), Number(message.AcceptedRound));
+        var round = Number(message.Round);
+        var before = Number(message.AcceptedRound);
         return message.Kind switch
         {
             SynodMessageKind.Prepare => $"Prepare for round {round}",

@@ -98,9 +98,15 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
     }
 
     /// <inheritdoc/>
-    public Lane Lane(int self) => self < Options.Replicas
-        ? new(string.Create(CultureInfo.InvariantCulture, $"S{self + 1}"), "replica")
-        : self == Options.Monitor ? new("M", "monitor") : new("C", "client");
+    public Lane Lane(int self)
+    {
+        if (self < Options.Replicas)
+        {
+            return new(string.Create(CultureInfo.InvariantCulture, $"S{self + 1}"), "replica");
+        }
+
+        return self == Options.Monitor ? new("M", "monitor") : new("C", "client");
+    }
 
     /// <inheritdoc/>
     public string Describe(in ReplicationMessage message) => ReplicationText.DescribeMessage(message);

@@ -18,7 +18,10 @@ internal sealed class RaftCalls(RaftOptions options)
         while (SentTo(follower) is { } request)
         {
             servers = Deliver(servers, leader, follower, request);
-            servers = SentTo(leader) is { } answer ? Deliver(servers, follower, leader, answer) : servers;
+            if (SentTo(leader) is { } answer)
+            {
+                servers = Deliver(servers, follower, leader, answer);
+            }
         }
 
         return servers;
@@ -31,7 +34,8 @@ internal sealed class RaftCalls(RaftOptions options)
     /// <summary>Runs one RequestVote RPC.</summary>
     public Sequence<RaftServer> RequestVote(Sequence<RaftServer> servers, int candidate, int voter)
     {
-        var (term, log) = (servers[candidate].Term, servers[candidate].Log);
+        var term = servers[candidate].Term;
+        var log = servers[candidate].Log;
         var request = new VoteRequest(term, log.LastTerm, log.LastIndex, IsTrial: false);
         servers = Deliver(servers, candidate, voter, request);
         return SentTo(candidate) is { } answer ? Deliver(servers, voter, candidate, answer) : servers;

@@ -61,7 +61,8 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
 
     private GuardedCommand<RaftGroup> Copy(RaftGroup group, int leader, int follower)
     {
-        var (from, to) = (Name(leader), Name(follower));
+        var from = Name(leader);
+        var to = Name(follower);
         var name = $"{from} copies its log to {to}";
         if ((group.IsUp(follower) ? WhyNotCopy(group, leader, follower) : $"{to} is down.") is { } refusal)
         {
@@ -70,15 +71,18 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
 
         var servers = Calls.Replicate(group.Servers, leader, follower);
         var log = servers[follower].Log;
-        return servers == group.Servers
-            ? Cannot(name, group, "It has the log and knows what is committed.")
-            : Can(name, group with { Servers = servers }, writer => writer.Call(leader, follower, (
-                $"{from} sends {to} what it lacks, with commit index {group.Servers[leader].Commit}.",
-                log.Equals(group.Servers[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.",
-                $"{to} answers {from}.",
-                servers[leader].Commit > group.Servers[leader].Commit
-                    ? $"{from} calls its log committed up to entry {servers[leader].Commit}."
-                    : $"{from} knows that {to} has its log.")));
+        if (servers == group.Servers)
+        {
+            return Cannot(name, group, "It has the log and knows what is committed.");
+        }
+
+        return Can(name, group with { Servers = servers }, writer => writer.Call(leader, follower, (
+            $"{from} sends {to} what it lacks, with commit index {group.Servers[leader].Commit}.",
+            log.Equals(group.Servers[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.",
+            $"{to} answers {from}.",
+            servers[leader].Commit > group.Servers[leader].Commit
+                ? $"{from} calls its log committed up to entry {servers[leader].Commit}."
+                : $"{from} knows that {to} has its log.")));
     }
 
     private GuardedCommand<RaftGroup> Stand(RaftGroup group, int server)
@@ -87,20 +91,25 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var name = $"{Name(server)} stands in term {term}";
         var refusal = WhyNotStand(group, server) ?? (term > lastTerm ? $"This model ends with term {lastTerm}."
             : term < lastTerm ? $"A majority has already voted in term {term}." : null);
-        return refusal is not null
-            ? Cannot(name, group, refusal)
-            : Can(
-                name,
-                group with { Servers = Calls.StartElection(group.Servers, server) },
-                server,
-                TraceEventKind.Timer);
+        if (refusal is not null)
+        {
+            return Cannot(name, group, refusal);
+        }
+
+        return Can(
+            name,
+            group with { Servers = Calls.StartElection(group.Servers, server) },
+            server,
+            TraceEventKind.Timer);
     }
 
     private GuardedCommand<RaftGroup> Ask(RaftGroup group, int candidate, int voter)
     {
-        var (from, to) = (Name(candidate), Name(voter));
+        var from = Name(candidate);
+        var to = Name(voter);
         var servers = Calls.RequestVote(group.Servers, candidate, voter);
-        var (term, log) = (servers[candidate].Term, group.Servers[voter].Log);
+        var term = servers[candidate].Term;
+        var log = group.Servers[voter].Log;
         var isGranted = servers[voter].VotedFor == candidate && servers[voter].Term == term;
         var name = isGranted ? $"{to} votes for {from}" : $"{to} refuses {from} its vote";
         var reason = servers[voter].VotedFor >= 0
@@ -108,14 +117,17 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             : $"its log, {log}, is newer";
         var refusal = !group.IsUp(voter) ? $"{to} is down."
             : servers == group.Servers ? $"{char.ToUpperInvariant(reason[0])}{reason[1..]}." : null;
-        return refusal is not null
-            ? Cannot(name, group, refusal)
-            : Can(name, group with { Servers = servers }, writer => writer.Call(candidate, voter, (
-                $"{from} asks {to} for its vote in term {term}.",
-                isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.",
-                $"{to} answers {from}.",
-                servers[candidate].Role == RaftRole.Leader
-                    ? $"{from} leads term {term}."
-                    : $"{from} waits for more.")));
+        if (refusal is not null)
+        {
+            return Cannot(name, group, refusal);
+        }
+
+        return Can(name, group with { Servers = servers }, writer => writer.Call(candidate, voter, (
+            $"{from} asks {to} for its vote in term {term}.",
+            isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.",
+            $"{to} answers {from}.",
+            servers[candidate].Role == RaftRole.Leader
+                ? $"{from} leads term {term}."
+                : $"{from} waits for more.")));
     }
 }

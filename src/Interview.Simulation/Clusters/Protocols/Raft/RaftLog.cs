@@ -62,10 +62,13 @@ public sealed class RaftLog : IEquatable<RaftLog>
     public RaftLog Append(RaftEntry entry)
     {
         var minTerm = Math.Max(1, LastTerm);
-        return entry.Term >= minTerm
-            ? new RaftLog(this, entry)
-            : throw new ArgumentOutOfRangeException(
-                nameof(entry), entry.Term, $"The term of the next entry must be at least {minTerm}.");
+        if (entry.Term >= minTerm)
+        {
+            return new RaftLog(this, entry);
+        }
+
+        throw new ArgumentOutOfRangeException(
+            nameof(entry), entry.Term, $"The term of the next entry must be at least {minTerm}.");
     }
 
     /// <summary>Returns the prefix of the log up to and including an index.</summary>
@@ -131,7 +134,8 @@ public sealed class RaftLog : IEquatable<RaftLog>
             return false;
         }
 
-        var (mine, theirs) = (this, other);
+        var mine = this;
+        var theirs = other;
         while (!ReferenceEquals(mine, theirs))
         {
             if (mine._last != theirs._last)
@@ -139,7 +143,8 @@ public sealed class RaftLog : IEquatable<RaftLog>
                 return false;
             }
 
-            (mine, theirs) = (mine._before!, theirs._before!);
+            mine = mine._before!;
+            theirs = theirs._before!;
         }
 
         return true;

@@ -47,7 +47,11 @@ internal sealed class RaftReplication(RaftOptions options)
 
             // Most followers are at the same index, so they share one message.
             var previous = leader.Leadership!.Progress[other].Next - 1;
-            last = last?.PreviousIndex == previous ? last : Request(leader, previous, at);
+            if (last?.PreviousIndex != previous)
+            {
+                last = Request(leader, previous, at);
+            }
+
             effects.Send(other, last);
         }
     }
@@ -88,7 +92,11 @@ internal sealed class RaftReplication(RaftOptions options)
             return server;
         }
 
-        server = ReferenceEquals(log, server.Log) ? server : server with { Log = log };
+        if (!ReferenceEquals(log, server.Log))
+        {
+            server = server with { Log = log };
+        }
+
         return Apply(server, Math.Min(request.Commit, reached));
     }
 
@@ -121,7 +129,11 @@ internal sealed class RaftReplication(RaftOptions options)
             step.Effects.Send(step.From, Request(leader, now.Next - 1, step.At));
         }
 
-        leader = match == known.Match ? leader : AdvanceCommit(step.Self, leader, step.Effects);
+        if (match != known.Match)
+        {
+            leader = AdvanceCommit(step.Self, leader, step.Effects);
+        }
+
         return RaftReads.Answer(options, step.Self, leader, step.Effects);
     }
 

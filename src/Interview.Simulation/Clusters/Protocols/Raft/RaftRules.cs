@@ -65,7 +65,8 @@ public static class RaftRules
             return ReachedByMajority(old.IsEmpty ? next : old);
         }
 
-        var (byOld, byNext) = (ReachedByMajority(old), ReachedByMajority(next));
+        var byOld = ReachedByMajority(old);
+        var byNext = ReachedByMajority(next);
         return byOld.CompareTo(byNext) < 0 ? byOld : byNext;
     }
 
@@ -80,10 +81,14 @@ public static class RaftRules
             throw new ArgumentException("There must be at least one server.", nameof(votes));
         }
 
-        var (yes, majority) = (votes.Count(true), Majority(votes.Length));
-        return yes >= majority
-            ? VoteResult.Won
-            : yes + votes.Count((bool?)null) >= majority ? VoteResult.Pending : VoteResult.Lost;
+        var yes = votes.Count(true);
+        var majority = Majority(votes.Length);
+        if (yes >= majority)
+        {
+            return VoteResult.Won;
+        }
+
+        return yes + votes.Count((bool?)null) >= majority ? VoteResult.Pending : VoteResult.Lost;
     }
 
     /// <summary>
@@ -100,10 +105,14 @@ public static class RaftRules
             return VoteOfMajority(old.IsEmpty ? next : old);
         }
 
-        var (byOld, byNext) = (VoteOfMajority(old), VoteOfMajority(next));
-        return byOld == byNext
-            ? byOld
-            : byOld == VoteResult.Lost || byNext == VoteResult.Lost ? VoteResult.Lost : VoteResult.Pending;
+        var byOld = VoteOfMajority(old);
+        var byNext = VoteOfMajority(next);
+        if (byOld == byNext)
+        {
+            return byOld;
+        }
+
+        return byOld == VoteResult.Lost || byNext == VoteResult.Lost ? VoteResult.Lost : VoteResult.Pending;
     }
 
     /// <summary>Returns a leader's new commit index.</summary>

@@ -39,9 +39,15 @@ internal sealed class RaftStory
     public RaftStory Restart(int server) => Take(new(ClusterActionKind.Restart, server));
 
     /// <summary>Delivers the first message that one process has sent to another and that has an effect.</summary>
-    public RaftStory Deliver(int from, int to) => TryDeliver(from, to)
-        ? this
-        : throw new InvalidOperationException($"Nothing is in flight from process {from} to process {to}.");
+    public RaftStory Deliver(int from, int to)
+    {
+        if (!TryDeliver(from, to))
+        {
+            throw new InvalidOperationException($"Nothing is in flight from process {from} to process {to}.");
+        }
+
+        return this;
+    }
 
     /// <summary>Like <see cref="Deliver"/>, but returns false if there's no such message.</summary>
     /// <param name="skipsVotes">Whether to leave an election's messages in flight.</param>

@@ -103,10 +103,14 @@ internal sealed class RaftText(RaftOptions options)
 
     private static string Entries(AppendRequest request)
     {
-        var (first, last) = (request.PreviousIndex + 1, request.PreviousIndex + request.Entries.Count);
-        return first == last
-            ? Text($"entry {first} of term {request.Entries[0].Term}")
-            : Text(
-                $"entries {first} to {last} of terms {string.Join(' ', request.Entries.Select(entry => entry.Term))}");
+        var first = request.PreviousIndex + 1;
+        var last = request.PreviousIndex + request.Entries.Count;
+        if (first == last)
+        {
+            return Text($"entry {first} of term {request.Entries[0].Term}");
+        }
+
+        return Text(
+            $"entries {first} to {last} of terms {string.Join(' ', request.Entries.Select(entry => entry.Term))}");
     }
 }

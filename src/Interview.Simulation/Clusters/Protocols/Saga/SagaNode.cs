@@ -95,11 +95,20 @@ public sealed class SagaNode(SagaOptions options)
         digest.Add((int)message.Kind).Add(message.Step).Add((int)message.Effect);
 
     /// <inheritdoc/>
-    public Lane Lane(int self) => self == 0
-        ? new("O", "orchestrator")
-        : self <= Options.Steps
-            ? new(string.Create(CultureInfo.InvariantCulture, $"T{self}"), "service")
-            : new("R", "reader");
+    public Lane Lane(int self)
+    {
+        if (self == 0)
+        {
+            return new("O", "orchestrator");
+        }
+
+        if (self <= Options.Steps)
+        {
+            return new(string.Create(CultureInfo.InvariantCulture, $"T{self}"), "service");
+        }
+
+        return new("R", "reader");
+    }
 
     /// <inheritdoc/>
     public string Describe(in SagaMessage message) => SagaText.DescribeMessage(message);

@@ -14,9 +14,14 @@ internal sealed class SagaOrchestration(SagaOptions options)
         state.Step);
 
     /// <summary>Returns the orchestrator's state after a reply, or null if the reply is unexpected.</summary>
-    public SagaOrchestrator? OnReply(SagaOrchestrator state, SagaMessage answer) => answer.Step != state.Step
-        ? null
-        : (state.Stage, answer.Kind) switch
+    public SagaOrchestrator? OnReply(SagaOrchestrator state, SagaMessage answer)
+    {
+        if (answer.Step != state.Step)
+        {
+            return null;
+        }
+
+        return (state.Stage, answer.Kind) switch
         {
             (SagaStage.Forward, SagaMessageKind.Done) when state.Step < options.Steps =>
                 state with { Step = state.Step + 1 },
@@ -31,6 +36,7 @@ internal sealed class SagaOrchestration(SagaOptions options)
             (SagaStage.Confirming, SagaMessageKind.Confirmed) => new(SagaStage.Done, 0),
             _ => null,
         };
+    }
 
     private static SagaOrchestrator Back(int step) =>
         step == 0 ? new(SagaStage.Compensated, 0) : new(SagaStage.Backward, step);

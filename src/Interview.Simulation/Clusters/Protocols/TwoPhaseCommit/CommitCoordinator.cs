@@ -219,10 +219,15 @@ internal sealed class CommitCoordinator(CommitOptions options)
         return ProposeIfJoined(self, heard, effects);
     }
 
-    private Coordinator ProposeIfJoined(int self, Coordinator state, Effects<CommitMessage> effects) =>
-        BitOperations.PopCount(state.Answers) < options.Majority
-            ? state
-            : Propose(self, state, state.FoundIn < 0 ? CommitDecision.Abort : state.Found, effects);
+    private Coordinator ProposeIfJoined(int self, Coordinator state, Effects<CommitMessage> effects)
+    {
+        if (BitOperations.PopCount(state.Answers) < options.Majority)
+        {
+            return state;
+        }
+
+        return Propose(self, state, state.FoundIn < 0 ? CommitDecision.Abort : state.Found, effects);
+    }
 
     private static Coordinator Log(
         Coordinator state, int from, in CommitMessage message, Effects<CommitMessage> effects)

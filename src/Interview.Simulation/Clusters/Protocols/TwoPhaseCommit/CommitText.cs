@@ -7,9 +7,15 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <summary>Trace text for two-phase commit.</summary>
 internal static class CommitText
 {
-    public static Lane Lane(int self, CommitOptions options) => self < options.Coordinators
-        ? new(options.Coordinators == 1 ? "C" : Text($"C{self + 1}"), "coordinator")
-        : new(Text($"P{self - options.Coordinators + 1}"), "participant");
+    public static Lane Lane(int self, CommitOptions options)
+    {
+        if (self < options.Coordinators)
+        {
+            return new(options.Coordinators == 1 ? "C" : Text($"C{self + 1}"), "coordinator");
+        }
+
+        return new(Text($"P{self - options.Coordinators + 1}"), "participant");
+    }
 
     public static string DescribeMessage(in CommitMessage message) => message.Kind switch
     {

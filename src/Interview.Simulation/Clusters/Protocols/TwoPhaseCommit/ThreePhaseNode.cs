@@ -99,11 +99,17 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         }
 
         var answers = state.Answers | 1UL << from;
-        return !isAwaited || message.Kind != ThreePhaseMessageKind.Entered
-            ? state
-            : answers == ((1UL << participants) - 1) << 1
-                ? Begin(state.Phase == ThreePhase.Working ? ThreePhase.PreCommitted : ThreePhase.Committed, effects)
-                : state with { Answers = answers };
+        if (!isAwaited || message.Kind != ThreePhaseMessageKind.Entered)
+        {
+            return state;
+        }
+
+        if (answers == ((1UL << participants) - 1) << 1)
+        {
+            return Begin(state.Phase == ThreePhase.Working ? ThreePhase.PreCommitted : ThreePhase.Committed, effects);
+        }
+
+        return state with { Answers = answers };
     }
 
     /// <summary>Stops waiting for replies: aborts if votes are missing, and commits otherwise.</summary>
@@ -172,8 +178,11 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         var seen = state.Seen | 1 << (int)state.Phase;
         var commits = Has(seen, ThreePhase.Committed)
             || (Has(seen, ThreePhase.PreCommitted) && !Has(seen, ThreePhase.Aborted));
-        return state.Phase >= ThreePhase.Committed
-            ? state
-            : state with { Phase = commits ? ThreePhase.Committed : ThreePhase.Aborted };
+        if (state.Phase >= ThreePhase.Committed)
+        {
+            return state;
+        }
+
+        return state with { Phase = commits ? ThreePhase.Committed : ThreePhase.Aborted };
     }
 }

@@ -48,10 +48,13 @@ internal sealed class PasswordBlocklist : IPasswordValidator<Account>
         }
 
         string[] words = [SiteName, email, email.Split('@')[0]];
-        return words.Any(
-            word => word.Length >= MinWordLength && GetRemainingLength(password, word) < MinRemainingLength)
-            ? GuessableWordError
-            : null;
+        if (words.Any(
+            word => word.Length >= MinWordLength && GetRemainingLength(password, word) < MinRemainingLength))
+        {
+            return GuessableWordError;
+        }
+
+        return null;
     }
 
     /// <summary>The password's length without a word, or its full length if it doesn't contain the word.</summary>

@@ -43,7 +43,12 @@ internal sealed record AshbyUpdate([property: JsonPropertyName("assessment_id")]
                     fact.Id, fact.Label, fact.Value is string ? "string" : "numeric_duration_minutes", fact.Value)),
             ],
         };
-        return result.Percent is not { } percent ? update : update with
+        if (result.Percent is not { } percent)
+        {
+            return update;
+        }
+
+        return update with
         {
             Report = new("report", "Report", "url", new Uri(site, result.Report).AbsoluteUri),
             Result = new("score", "Score (%)", "numeric_score", percent),

@@ -14,9 +14,12 @@ internal sealed record AshbyUrl(Uri Update)
     public static AshbyUrl Read(IConfiguration configuration)
     {
         var text = configuration[Setting] is { Length: > 0 } set ? set : DefaultUrl;
-        return Uri.TryCreate($"{text.TrimEnd('/')}/assessment.update", UriKind.Absolute, out var address)
-            && address.Scheme is "http" or "https"
-                ? new AshbyUrl(address)
-                : throw new SettingException($"{Setting} is \"{text}\"; it should look like {DefaultUrl}.");
+        if (Uri.TryCreate($"{text.TrimEnd('/')}/assessment.update", UriKind.Absolute, out var address)
+            && address.Scheme is "http" or "https")
+        {
+            return new AshbyUrl(address);
+        }
+
+        throw new SettingException($"{Setting} is \"{text}\"; it should look like {DefaultUrl}.");
     }
 }

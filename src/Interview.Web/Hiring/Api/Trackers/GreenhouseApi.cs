@@ -49,17 +49,22 @@ internal static partial class GreenhouseApi
         [FromQuery(Name = "partner_interview_id")] string? id,
         TrackedResults results,
         SiteUrl site,
-        HttpContext context) =>
-        Guid.TryParse(id, out var candidate)
-            && await results.Find(caller, candidate, context.RequestAborted) is { } result
-            ? TypedResults.Ok(new
+        HttpContext context)
+    {
+        if (Guid.TryParse(id, out var candidate)
+            && await results.Find(caller, candidate, context.RequestAborted) is { } result)
+        {
+            return TypedResults.Ok(new
             {
                 partner_status = result.Status.ToLowerInvariant(),
                 partner_profile_url = result.Percent is null ? null : site.ToAbsolute(result.Report, context.Request),
                 partner_score = result.Percent,
                 metadata = result.Facts.ToDictionary(fact => fact.Label, fact => fact.Value, StringComparer.Ordinal),
-            })
-            : ApiProblems.NotFound("candidate");
+            });
+        }
+
+        return ApiProblems.NotFound("candidate");
+    }
 
     /// <summary>Logs only the name of the call, because the rest may identify a candidate.</summary>
     private static Ok<object> LogRequestError(CallerIdentity caller, Complaint complaint, ILogger<Complaint> log)
@@ -79,11 +84,16 @@ internal static partial class GreenhouseApi
     }
 
     /// <summary>The application ID appears only in its URL.</summary>
-    private static string? ParseApplicationId(string? profile) =>
-        Uri.TryCreate(profile, UriKind.Absolute, out var link)
-        && QueryHelpers.ParseQuery(link.Query).GetValueOrDefault("application_id") is [{ Length: > 0 } id]
-            ? id
-            : null;
+    private static string? ParseApplicationId(string? profile)
+    {
+        if (Uri.TryCreate(profile, UriKind.Absolute, out var link)
+            && QueryHelpers.ParseQuery(link.Query).GetValueOrDefault("application_id") is [{ Length: > 0 } id])
+        {
+            return id;
+        }
+
+        return null;
+    }
 
     [LoggerMessage(LogLevel.Warning, "Greenhouse couldn't read the response to {Call} for the team {Team}.")]
     private static partial void LogComplaint(ILogger log, string call, Guid team);

@@ -41,7 +41,8 @@ internal sealed class TrackerClient(
 
     private async Task<DeliveryOutcome> NotifyAshby(TrackerCall call, Uri home, CancellationToken cancel)
     {
-        var (caller, now) = (new CallerIdentity(call.Caller.Key, call.Caller.Organization), time.GetUtcNow());
+        var caller = new CallerIdentity(call.Caller.Key, call.Caller.Organization);
+        var now = time.GetUtcNow();
         if (await results.Find(caller, call.Candidate, cancel) is not { } result)
         {
             return Gone;

@@ -92,9 +92,12 @@ internal sealed class SetFolders(
             {
                 TimeLimit = ParseTimeout,
             };
-            return await scanner.Scan(zip, ended.Token) is { } refusal
-                ? (null, [refusal])
-                : await scheduler.Run(new Requester(user), parse, ended.Token);
+            if (await scanner.Scan(zip, ended.Token) is { } refusal)
+            {
+                return (null, [refusal]);
+            }
+
+            return await scheduler.Run(new Requester(user), parse, ended.Token);
         }
         catch (QueueFullException full)
         {

@@ -34,10 +34,13 @@ internal sealed partial class SetMarkdownParser
             }
         }
 
-        return reader._title is { } title
-            ? (new SetMarkdown(
-                reader._id, title, new SetDefinition([.. reader._sections], [.. reader._exclusionGroups])), null)
-            : (null, $"{SetMarkdown.FileName}: The title is missing. Write it as “# Title”.");
+        if (reader._title is { } title)
+        {
+            return (new SetMarkdown(
+                reader._id, title, new SetDefinition([.. reader._sections], [.. reader._exclusionGroups])), null);
+        }
+
+        return (null, $"{SetMarkdown.FileName}: The title is missing. Write it as “# Title”.");
     }
 
     /// <summary>Parses a line and returns an error message, if any.</summary>
@@ -56,12 +59,22 @@ internal sealed partial class SetMarkdownParser
 
         // A heading without a title consists of only its # marker.
         var start = $"{line} ";
-        return start.StartsWith(SectionPrefix, StringComparison.Ordinal)
-            ? StartSection(UnescapeHeading(start[SectionPrefix.Length..]))
-            : start.StartsWith(HeadingPrefix, StringComparison.Ordinal)
-                ? ParseHeading(UnescapeHeading(start[HeadingPrefix.Length..]))
-            : line.StartsWith(ItemPrefix, StringComparison.Ordinal) ? ParseItem(line[ItemPrefix.Length..].Trim())
-            : ParseSectionSettings(line);
+        if (start.StartsWith(SectionPrefix, StringComparison.Ordinal))
+        {
+            return StartSection(UnescapeHeading(start[SectionPrefix.Length..]));
+        }
+
+        if (start.StartsWith(HeadingPrefix, StringComparison.Ordinal))
+        {
+            return ParseHeading(UnescapeHeading(start[HeadingPrefix.Length..]));
+        }
+
+        if (line.StartsWith(ItemPrefix, StringComparison.Ordinal))
+        {
+            return ParseItem(line[ItemPrefix.Length..].Trim());
+        }
+
+        return ParseSectionSettings(line);
     }
 
     private static string UnescapeHeading(string heading) => SetMarkdown.Unescape(heading.Trim());

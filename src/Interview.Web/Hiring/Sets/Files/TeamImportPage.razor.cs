@@ -68,10 +68,16 @@ public sealed partial class TeamImportPage
         var (added, updated) => $"{Numbers.Pluralize(added, "question")} imported, {updated} updated",
     };
 
-    private static string DescribeUndo(int retiredCount) => retiredCount == 0
-        ? "Your team's questions are as they were before it."
-        : $"{Numbers.Pluralize(retiredCount, "new question")} had already been used, so we retired "
+    private static string DescribeUndo(int retiredCount)
+    {
+        if (retiredCount == 0)
+        {
+            return "Your team's questions are as they were before it.";
+        }
+
+        return $"{Numbers.Pluralize(retiredCount, "new question")} had already been used, so we retired "
             + $"{(retiredCount == 1 ? "it" : "them")}. Your other questions are as they were before the import.";
+    }
 
     private async Task<bool> TryImportSet(byte[] file)
     {

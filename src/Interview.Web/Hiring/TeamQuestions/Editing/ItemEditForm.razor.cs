@@ -83,7 +83,11 @@ public sealed partial class ItemEditForm
     private async Task Save()
     {
         _text = Text ?? "";
-        _basis = Stored is not null && Basis is { Length: > 0 } ? Basis : _basis;
+        if (Stored is not null && Basis is { Length: > 0 })
+        {
+            _basis = Basis;
+        }
+
         if (ApplyFormFields() is { } problem)
         {
             _problem = $"Not saved. {problem}";

@@ -114,7 +114,10 @@ public sealed partial class ItemEditor
         {
             // A draft fills the text and then the fields. The render in between has overwritten them in the browser.
             _formVersion++;
-            _tab = _form is null ? MarkdownTab : _tab;
+            if (_form is null)
+            {
+                _tab = MarkdownTab;
+            }
         }
     }
 

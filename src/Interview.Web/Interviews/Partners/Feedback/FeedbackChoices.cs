@@ -48,15 +48,20 @@ internal sealed class FeedbackChoices
     };
 
     /// <summary>The feedback in a form, or null if it includes an option that isn't offered.</summary>
-    public PartnerFeedback? Parse(HireCall? hire, string[] strengths, string? change, string words) =>
-        hire is not null
-        && strengths.All(Strengths.Contains)
-        && Changes.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == change) is { } point
-            ? new PartnerFeedback(
-                hire.Value,
-                [.. strengths],
-                point.Text,
-                point.Read ?? StageIds.GetQuestionId(_round.Mock, _round.Mock.Stages[point.Stage]),
-                words)
-            : null;
+    public PartnerFeedback? Parse(HireCall? hire, string[] strengths, string? change, string words)
+    {
+        if (hire is not null
+            && strengths.All(Strengths.Contains)
+            && Changes.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == change) is { } point)
+        {
+            return new PartnerFeedback(
+            hire.Value,
+            [.. strengths],
+            point.Text,
+            point.Read ?? StageIds.GetQuestionId(_round.Mock, _round.Mock.Stages[point.Stage]),
+            words);
+        }
+
+        return null;
+    }
 }

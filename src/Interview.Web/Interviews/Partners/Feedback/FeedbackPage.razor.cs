@@ -59,7 +59,8 @@ public sealed partial class FeedbackPage
 
     private async Task Send()
     {
-        var (user, words) = (Context.User.GetVisitorId()!.Value, FormText.NormalizeLines(Words));
+        var user = Context.User.GetVisitorId()!.Value;
+        var words = FormText.NormalizeLines(Words);
         if (_choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words) is not { } feedback)
         {
             _problem = MatchRefusals.Describe(MatchOutcome.FeedbackIncomplete);

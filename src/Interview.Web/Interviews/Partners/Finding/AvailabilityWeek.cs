@@ -32,13 +32,18 @@ internal sealed class AvailabilityWeek
                 || Days.Any(day => this[day, hour].IsMarked)),
         ];
 
-        AvailabilityHour CreateHour(DateTime hour) => FreeTime.Of([hour], zone).Periods is [var time, ..]
-            && time.Start >= earliest
-            ? new AvailabilityHour(
-                MarkedHours.FormatHour(hour),
-                marked.Contains(time),
-                home.Others.Count(other => other.Any(free => free.Start <= time.Start && time.End <= free.End)))
-            : new AvailabilityHour(Name: null, IsMarked: false, Others: 0);
+        AvailabilityHour CreateHour(DateTime hour)
+        {
+            if (FreeTime.Of([hour], zone).Periods is [var time, ..] && time.Start >= earliest)
+            {
+                return new AvailabilityHour(
+                    MarkedHours.FormatHour(hour),
+                    marked.Contains(time),
+                    home.Others.Count(other => other.Any(free => free.Start <= time.Start && time.End <= free.End)));
+            }
+
+            return new AvailabilityHour(Name: null, IsMarked: false, Others: 0);
+        }
     }
 
     /// <summary>The name of its time zone.</summary>

@@ -11,11 +11,16 @@ namespace Interview.Web.Library.Answering.Drills;
 internal sealed class RaceDraft(RaceNarrator narrator)
 {
     /// <summary>Returns null unless the drill is answered with a run that the board can draw.</summary>
-    public static RaceDraft? Create(BreakDrill drill, RunWording? wording) =>
-        drill is RunDrill && RaceNarrator.Find(drill.Scenario, drill.Settings, wording) is { } narrator
-        && narrator.Replay([]) is not null
-            ? new RaceDraft(narrator)
-            : null;
+    public static RaceDraft? Create(BreakDrill drill, RunWording? wording)
+    {
+        if (drill is RunDrill && RaceNarrator.Find(drill.Scenario, drill.Settings, wording) is { } narrator
+            && narrator.Replay([]) is not null)
+        {
+            return new RaceDraft(narrator);
+        }
+
+        return null;
+    }
 
     public string RenderBoard(ImmutableArray<ushort> choices) =>
         Html.Render([new RaceBoardWriter(Run(choices)).Write()]);

@@ -17,7 +17,9 @@ public sealed class RunDraft
     private RunDraft(BreakDrill drill, DrillQuestion question, bool canBelieve)
     {
         Phrases = question.Phrases;
-        (Drill, CanBelieve, Settings) = (drill, canBelieve, drill.Settings);
+        Drill = drill;
+        CanBelieve = canBelieve;
+        Settings = drill.Settings;
         Playback = (drill as RunDrill)?.Start();
         Race = RaceDraft.Create(drill, question.Run is { } run ? new(run.Slots, HidesFix: false) : null);
     }

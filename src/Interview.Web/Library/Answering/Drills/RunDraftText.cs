@@ -25,10 +25,13 @@ internal static class RunDraftText
         }
 
         var steps = limits.Steps is { } max ? $"Steps: {run.Step} of at most {max}." : "";
-        return limits.Faults == FaultBudget.Any
-            ? steps
-            : $"Injected so far: {FaultCount.InWords(FaultCount.Of(run.Trace))}. Limit: "
-                + $"{FaultCount.InWords(limits.Faults)}. {steps}".TrimEnd();
+        if (limits.Faults == FaultBudget.Any)
+        {
+            return steps;
+        }
+
+        return $"Injected so far: {FaultCount.InWords(FaultCount.Of(run.Trace))}. Limit: "
+            + $"{FaultCount.InWords(limits.Faults)}. {steps}".TrimEnd();
     }
 
     private static string DescribeOutcome(RunDraft draft) => (draft.IsDone, draft.Playback) switch

@@ -35,7 +35,9 @@ public sealed partial class CodeTestPanel : IDisposable
             return;
         }
 
-        (_isJudging, _note, var gone) = (true, "Testing your code…", _disposal.Token);
+        _isJudging = true;
+        _note = "Testing your code…";
+        var gone = _disposal.Token;
         var code = _code = await Saved() ?? Exercise.Start;
         try
         {

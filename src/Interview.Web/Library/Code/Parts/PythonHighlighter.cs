@@ -14,7 +14,8 @@ internal static partial class PythonHighlighter
     /// <param name="highlightedLine">The line to highlight, or null.</param>
     public static MarkupString ToHtml(string code, int? highlightedLine)
     {
-        var (html, line) = (new StringBuilder(), 0);
+        var html = new StringBuilder();
+        var line = 0;
         OpenLine();
         foreach (var (text, kind) in Tokenize(code.TrimEnd()))
         {

@@ -20,7 +20,11 @@ public sealed class GridRow(Question question)
         get;
         set
         {
-            _kinds = field.ContentHash == value.ContentHash ? _kinds : null;
+            if (field.ContentHash != value.ContentHash)
+            {
+                _kinds = null;
+            }
+
             field = value;
         }
     } = question;

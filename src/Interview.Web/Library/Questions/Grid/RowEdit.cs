@@ -16,7 +16,11 @@ internal sealed record RowEdit(string? Kind = null, string? Topic = null, string
             source = QuestionSource.ChangeKind(source, Kind);
         }
 
-        source = Topic is null ? source : QuestionSource.SetField(source, "team-topic", Topic);
+        if (Topic is not null)
+        {
+            source = QuestionSource.SetField(source, "team-topic", Topic);
+        }
+
         return Points is null ? source : QuestionSource.SetField(source, "points", Points);
     }
 

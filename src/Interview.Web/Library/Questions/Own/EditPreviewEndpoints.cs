@@ -17,12 +17,17 @@ internal static class EditPreviewEndpoints
         [FromForm] string? answer,
         [FromForm] string? body,
         OwnQuestions own,
-        HttpContext context) =>
-        await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.Module}/{slug}") is { } question
-            ? new RazorComponentResult(typeof(QuestionEditPreview), new
+        HttpContext context)
+    {
+        if (await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.Module}/{slug}") is { } question)
+        {
+            return new RazorComponentResult(typeof(QuestionEditPreview), new
             {
                 Reading =
                     own.Parse(question.Id, EditableQuestion.Of(question, title, answer, body).ApplyTo(question.Source)),
-            })
-            : TypedResults.NotFound();
+            });
+        }
+
+        return TypedResults.NotFound();
+    }
 }

@@ -15,9 +15,12 @@ internal sealed class OwnQuestionExporter(OwnQuestions own, OwnPictures pictures
     {
         var questions = await own.ListForUser(learner, cancel);
         var shown = await pictures.ListForUser(learner, cancel);
-        return questions.IsEmpty
-            ? null
-            : await scheduler.Run(new Requester($"{learner}"), () => Write(format, questions, shown), cancel);
+        if (questions.IsEmpty)
+        {
+            return null;
+        }
+
+        return await scheduler.Run(new Requester($"{learner}"), () => Write(format, questions, shown), cancel);
     }
 
     private static ExportedQuestionFile Write(

@@ -71,9 +71,12 @@ internal sealed class OwnQuestionImporter(
         {
             var existing = await LoadExisting(file, ended.Token);
             var read = new Computation<ImportPreview>(stop => Read(file, existing, stop)) { TimeLimit = ParseTimeout };
-            return await scanner.Scan(file.Bytes, ended.Token) is { } refusal
-                ? ImportPreview.CreateFailed(file, refusal)
-                : await scheduler.Run(new Requester(visitor), read, ended.Token);
+            if (await scanner.Scan(file.Bytes, ended.Token) is { } refusal)
+            {
+                return ImportPreview.CreateFailed(file, refusal);
+            }
+
+            return await scheduler.Run(new Requester(visitor), read, ended.Token);
         }
         catch (QueueFullException full)
         {

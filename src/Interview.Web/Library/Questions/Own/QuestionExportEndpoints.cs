@@ -11,9 +11,12 @@ internal static class QuestionExportEndpoints
     private static async Task<IResult> Send(string format, OwnQuestionExporter exports, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        return FileFormats.All.FirstOrDefault(known => known.Name == format) is { } found
-            && await exports.Write(context.User.GetVisitorId(), found, context.RequestAborted) is { } written
-                ? TypedResults.File(written.Bytes, "application/octet-stream", $"questions{found.Extension}")
-                : TypedResults.NotFound();
+        if (FileFormats.All.FirstOrDefault(known => known.Name == format) is { } found
+            && await exports.Write(context.User.GetVisitorId(), found, context.RequestAborted) is { } written)
+        {
+            return TypedResults.File(written.Bytes, "application/octet-stream", $"questions{found.Extension}");
+        }
+
+        return TypedResults.NotFound();
     }
 }

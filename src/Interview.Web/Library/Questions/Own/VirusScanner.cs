@@ -31,10 +31,13 @@ internal sealed partial class VirusScanner(EndPoint? server, TimeProvider time, 
             return new UnixDomainSocketEndPoint(text);
         }
 
-        return new HostString(text) is { Host.Length: > 0, Port: > 0 and <= ushort.MaxValue } address
-            ? new DnsEndPoint(address.Host, address.Port.Value)
-            : throw new SettingException(
+        if (new HostString(text) is not { Host.Length: > 0, Port: > 0 and <= ushort.MaxValue } address)
+        {
+            throw new SettingException(
                 $"{Key} is \"{text}\"; it should be a host and a port, such as localhost:3310, or a Unix socket.");
+        }
+
+        return new DnsEndPoint(address.Host, address.Port.Value);
     }
 
     /// <summary>Returns why a file is rejected, or null if it's acceptable.</summary>

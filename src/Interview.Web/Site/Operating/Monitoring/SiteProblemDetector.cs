@@ -45,7 +45,8 @@ internal static class SiteProblemDetector
 
     private static IEnumerable<SiteProblem> CheckNode(SiteNodeStatus node)
     {
-        var (name, figures) = (node.Name, node.Metrics);
+        var name = node.Name;
+        var figures = node.Metrics;
         if (node.IsSilent)
         {
             var since =

@@ -22,10 +22,20 @@ internal static class UserActionLabels
     };
 
     /// <summary>Describes who performed an action on an account.</summary>
-    public static string DescribeActor(UserActEntry entry) =>
-        entry.Act == UserAct.Merge ? "its owner"
-        : entry.By is { } by ? entry.ByEmail ?? $"account {by}"
-        : "a command on the server";
+    public static string DescribeActor(UserActEntry entry)
+    {
+        if (entry.Act == UserAct.Merge)
+        {
+            return "its owner";
+        }
+
+        if (entry.By is { } by)
+        {
+            return entry.ByEmail ?? $"account {by}";
+        }
+
+        return "a command on the server";
+    }
 
     /// <summary>The confirmation for whoever just took the action.</summary>
     public static string DescribeOutcome(UserAct act, string name) => act switch

@@ -19,11 +19,16 @@ internal static class UserEndpoints
     public static string GetUrl(Guid account) => $"{ListUrl}/{account}";
 
     /// <summary>The action that a form names, or null if it has no button.</summary>
-    public static UserAct? ParseAction(string? name) =>
-        Enum.TryParse<UserAct>(name, out var act) && act is UserAct.MakeOperator or UserAct.RemoveOperator
-            or UserAct.Block or UserAct.Unblock or UserAct.SignOut or UserAct.Export or UserAct.Delete
-            ? act
-            : null;
+    public static UserAct? ParseAction(string? name)
+    {
+        if (Enum.TryParse<UserAct>(name, out var act) && act is UserAct.MakeOperator or UserAct.RemoveOperator
+            or UserAct.Block or UserAct.Unblock or UserAct.SignOut or UserAct.Export or UserAct.Delete)
+        {
+            return act;
+        }
+
+        return null;
+    }
 
     private static async Task<IResult> ApplyAction(
         Guid id,
