@@ -36,8 +36,14 @@ public sealed class HistoryCommandTests : IDisposable
     [Fact]
     public async Task Of_thousands_of_operations_three_are_printed()
     {
-        var lines = Enumerable.Range(1, 3_000).Select(i => $"{i % 3} {10 * i}..{(10 * i) + 5} "
-            + (i == 2_002 ? "read x -> 1971" : i % 4 == 1 && i > 1 ? $"cas x {i - 1} {i} -> yes" : $"write x {i}"));
+        static string GetOperation(int i) => i switch
+        {
+            2_002 => "read x -> 1971",
+            > 1 when i % 4 == 1 => $"cas x {i - 1} {i} -> yes",
+            _ => $"write x {i}",
+        };
+
+        var lines = Enumerable.Range(1, 3_000).Select(i => $"{i % 3} {10 * i}..{(10 * i) + 5} {GetOperation(i)}");
 
         var result = await Run(string.Join('\n', lines));
 

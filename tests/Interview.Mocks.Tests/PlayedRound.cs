@@ -58,10 +58,23 @@ internal sealed class PlayedRound
         foreach (var line in transcript.Select(line => line.Split(' ', 3)).Where(line => line[1] == "C"))
         {
             round.AdvanceTo(TimeSpan.ParseExact(line[0], @"m\:ss", CultureInfo.InvariantCulture));
-            _ = line[2] == "(goes on)" ? round.NextStage()
-                : line[2].StartsWith("(draws ", StringComparison.Ordinal) ? round.Draw(line[2][7..^1])
-                : line[2].StartsWith("(chooses ", StringComparison.Ordinal) ? round.Choose(line[2][9..^1])
-                : round.Say(line[2]);
+            var text = line[2];
+            if (text == "(goes on)")
+            {
+                round.NextStage();
+            }
+            else if (text.StartsWith("(draws ", StringComparison.Ordinal))
+            {
+                round.Draw(text[7..^1]);
+            }
+            else if (text.StartsWith("(chooses ", StringComparison.Ordinal))
+            {
+                round.Choose(text[9..^1]);
+            }
+            else
+            {
+                round.Say(text);
+            }
         }
 
         round.AdvanceTo(TimeSpan.FromMinutes(46));

@@ -30,14 +30,6 @@ internal sealed class RaftServers
     public static ImmutableArray<RaftServerView> ReadServers(Trace trace) =>
         [.. new RaftServers(trace)._servers.OrderBy(pair => pair.Key).Select(pair => pair.Value)];
 
-    /// <summary>The length of the longest log of any server in the trace; at least 1.</summary>
-    public static int GetMaxLogLength(Trace trace) => ReadServers(trace)
-        .Select(server => server.Log.Length)
-        .Concat(trace.Events.SelectMany(traceEvent => traceEvent.Changes).Where(change => change.Variable == "log")
-            .Select(change => ParseTerms(change.Value).Length))
-        .Append(1)
-        .Max();
-
     private static bool IsServer(Lane lane) => lane.Role.StartsWith(Server, StringComparison.Ordinal);
 
     private RaftServerView ApplyEvent(RaftServerView server, TraceEvent happened)

@@ -20,8 +20,6 @@ internal sealed partial record StatedNumber(double Value, string Written, string
     /// <remarks>"22 B" is billions or bytes, and "3 500 GB disks" has one number or two.</remarks>
     public IEnumerable<StatedNumber> Readings => Alternatives.Prepend(this);
 
-    public bool IsPercent => After.TrimStart().StartsWith('%');
-
     private ImmutableArray<StatedNumber> Alternatives { get; init; } = [];
 
     /// <summary>Finds the numbers in a text, in order.</summary>

@@ -26,9 +26,16 @@ internal static class DrawnHistory
             var (before, after) = (random.Below(longest), random.Below(longest));
             var name = key.ToString(CultureInfo.InvariantCulture);
             var value = hasAppends ? $"v{i};" : $"{i}";
-            var request = random.Below(2) == 0 ? Request.Read(name)
-                : hasAppends && random.Below(10) > 0 ? new Request(Verb.Append, name, value)
-                : Request.Write(name, value);
+            var request = Request.Write(name, value);
+            if (random.Below(2) == 0)
+            {
+                request = Request.Read(name);
+            }
+            else if (hasAppends && random.Below(10) > 0)
+            {
+                request = new Request(Verb.Append, name, value);
+            }
+
             values[key] = (request.Verb == Verb.Write ? "" : values[key]) + request.Value;
             var answer = request.Verb == Verb.Read ? values[key] : Request.Done;
             var client = (i % clients).ToString(CultureInfo.InvariantCulture);

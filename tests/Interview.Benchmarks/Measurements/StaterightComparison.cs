@@ -40,7 +40,8 @@ internal static class StaterightComparison
                 var rate = ours.Quantile(0.5);
                 var figures = $"{found.Generated:N0} states, {rate:N0} a second; Stateright: "
                     + (theirs.Count == 0 ? stateright.SkipReason : $"{theirs.Quantile(0.5):N0}");
-                var times = rate / (threads > 1 ? alone : theirs.Count > 0 ? theirs.Quantile(0.5) : double.NaN);
+                var theirRate = theirs.Count > 0 ? theirs.Quantile(0.5) : double.NaN;
+                var times = rate / (threads > 1 ? alone : theirRate);
                 var name = $"search: {model.Name}, threads: {threads}";
                 alone = rate;
                 yield return double.IsNaN(times)

@@ -109,10 +109,22 @@ internal sealed partial class Tour(IServiceProvider services)
     private IEnumerable<string> Fill(string route)
     {
         var start = route[..(route.LastIndexOf('}') + 1)];
-        return start.Length == 0 ? [route]
-            : _samples.TryGetValue(route, out var own) ? own
-            : _samples.TryGetValue(start, out var samples) ? samples.Select(sample => sample + route[start.Length..])
-            : throw new InvalidOperationException($"{nameof(Tour)} needs a sample for {route}.");
+        if (start.Length == 0)
+        {
+            return [route];
+        }
+
+        if (_samples.TryGetValue(route, out var own))
+        {
+            return own;
+        }
+
+        if (!_samples.TryGetValue(start, out var samples))
+        {
+            throw new InvalidOperationException($"{nameof(Tour)} needs a sample for {route}.");
+        }
+
+        return samples.Select(sample => sample + route[start.Length..]);
     }
 
     private async Task Practice()
@@ -203,7 +215,8 @@ internal sealed partial class Tour(IServiceProvider services)
         Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
         _assessment = (await GetService<Assessments>().Create(
             _owner, _team, set, 1, HiringTeam.Terms, Cancel)).Value;
-        var (marked, unmarked) = (await Answer(), await Answer());
+        var marked = await Answer();
+        var unmarked = await Answer();
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
@@ -248,7 +261,8 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task<Guid> Answer()
     {
-        var (seats, browser) = (GetService<AssessmentSeats>(), await GetService<VisitorAccounts>().Create(Cancel));
+        var seats = GetService<AssessmentSeats>();
+        var browser = await GetService<VisitorAccounts>().Create(Cancel);
         var candidate = (await seats.Start((await Invite()).Key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
         var answer = OpenQuestion.Submission("", "I'd use an outbox.");

@@ -112,8 +112,16 @@ internal sealed partial class ProgramGenerator(Random random)
         var rules = Rules[kind];
         var rule = rules[random.Next(depth > 0 || kind == 'k' ? rules.Length : 2)];
         var text = Hole.Replace(rule, hole => Expand(hole.Value[1], depth - random.Next(1, 3)));
-        return kind == 'B' ? "    " + text.Replace("\n", "\n    ", StringComparison.Ordinal)
-            : kind is 'k' or 'x' || rule.Length < 2 ? text
-            : $"({text})";
+        if (kind == 'B')
+        {
+            return "    " + text.Replace("\n", "\n    ", StringComparison.Ordinal);
+        }
+
+        if (kind is 'k' or 'x' || rule.Length < 2)
+        {
+            return text;
+        }
+
+        return $"({text})";
     }
 }

@@ -107,10 +107,23 @@ public sealed class ScriptClocksTests
     private static Causality Expected(
         EventScript script, HashSet<(string From, string To)> paths, (int I, int J) pair)
     {
-        var (one, other) = (script.Events[pair.I].Name, script.Events[pair.J].Name);
-        return one == other ? Causality.Equal
-            : paths.Contains((one, other)) ? Causality.Before
-            : paths.Contains((other, one)) ? Causality.After
-            : Causality.Concurrent;
+        var one = script.Events[pair.I].Name;
+        var other = script.Events[pair.J].Name;
+        if (one == other)
+        {
+            return Causality.Equal;
+        }
+
+        if (paths.Contains((one, other)))
+        {
+            return Causality.Before;
+        }
+
+        if (paths.Contains((other, one)))
+        {
+            return Causality.After;
+        }
+
+        return Causality.Concurrent;
     }
 }

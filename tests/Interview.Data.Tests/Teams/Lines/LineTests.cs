@@ -201,11 +201,20 @@ public abstract class LineTests(Database database)
 
         foreach (var (person, marks) in Round.Marks().Index())
         {
-            var attempt = await round.AddAttempt(marks.Select((
-                points, index) => Rubrics.ContainsKey(index) ? "By votes."
-                : points > 0 ? "0"
-                : index == Round.Doubted && Round.PickedOther.Contains(person) ? "1"
-                : "2"));
+            var attempt = await round.AddAttempt(marks.Select((points, index) =>
+            {
+                if (Rubrics.ContainsKey(index))
+                {
+                    return "By votes.";
+                }
+
+                if (points > 0)
+                {
+                    return "0";
+                }
+
+                return index == Round.Doubted && Round.PickedOther.Contains(person) ? "1" : "2";
+            }));
             foreach (var (index, rubric) in Rubrics)
             {
                 var halves = (int)Math.Round(marks[index] * rubric);

@@ -81,7 +81,7 @@ public sealed class RetryTests
             for (var retry = 0; retry < 200; retry++)
             {
                 delay = backoff.Delay(retry % 10, delay, random);
-                Assert.InRange(delay, jitter == Jitter.Full ? 0 : jitter == Jitter.Equal ? 1 : 2, 50);
+                Assert.InRange(delay, jitter switch { Jitter.Full => 0, Jitter.Equal => 1, _ => 2 }, 50);
             }
         }
     }

@@ -69,8 +69,14 @@ public sealed class DigestTests
 
     /// <summary>A binary tree of 65,535 numbers, in which some states can also change the missing field.</summary>
     private static SystemOf<Pair> Tree(Func<int, bool> changes) => new(new(1, 0), 3, (pair, action) =>
-        action == 2 ? changes(pair.A) ? pair with { B = 1 } : null
-        : pair.A < 1 << 15 ? pair with { A = (2 * pair.A) + action } : null)
+    {
+        if (action == 2)
+        {
+            return changes(pair.A) ? pair with { B = 1 } : null;
+        }
+
+        return pair.A < 1 << 15 ? pair with { A = (2 * pair.A) + action } : null;
+    })
     {
         Digest = pair => pair.A,
     };

@@ -68,9 +68,15 @@ public sealed class FailureTests
         Assert.Equal(Outcome.Holds, Search(Tree(), new()).Deadlocks().Outcome);
 
     private static SystemOf<Node> Tree(int throwsFor = 0, int endsAt = 0) => new(new(1), 2, (node, action) =>
-        (2 * node.Number) + action is var next && next == throwsFor ? throw new InvalidOperationException($"{next}")
-        : node.Number == endsAt || node.Number >= FirstLeaf ? null
-        : new(next))
+    {
+        var next = (2 * node.Number) + action;
+        if (next == throwsFor)
+        {
+            throw new InvalidOperationException($"{next}");
+        }
+
+        return node.Number == endsAt || node.Number >= FirstLeaf ? null : new(next);
+    })
     {
         Digest = node => node.Number,
         IsFinished = node => node.Number >= FirstLeaf,

@@ -20,7 +20,18 @@ public sealed class RandomGraphTests
             int[] ends = [.. traps.Where(state => system.After(state).All(next => next == state))];
             Assert.Equal(lost.Length == 0 ? Outcome.Holds : Outcome.Violated, verdict.Outcome);
             AssertNearest(system, naive, ends.Length > 0 ? ends : traps, verdict.Path);
-            _ = lost.Length == 0 ? holding++ : ends.Length > 0 ? dead++ : looping++;
+            if (lost.Length == 0)
+            {
+                holding++;
+            }
+            else if (ends.Length > 0)
+            {
+                dead++;
+            }
+            else
+            {
+                looping++;
+            }
         }
 
         Assert.All([holding, dead, looping], count => Assert.InRange(count, 50, 1_900));

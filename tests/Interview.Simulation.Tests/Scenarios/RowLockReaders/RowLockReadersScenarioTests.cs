@@ -55,11 +55,8 @@ public sealed class RowLockReadersScenarioTests
             var waits = statement != "select" && reader >= writer && reader < writer + 5 ? writer + 5 - reader : 0;
 
             Assert.Equal($"{waits}", run.Fact("waits"));
-            Assert.Equal(
-                waits > 0 && isRepeatable ? "error 40001"
-                    : waits > 0 || reader >= writer + 5 ? "new value"
-                    : "old value",
-                run.Fact("outcome"));
+            var value = waits > 0 || reader >= writer + 5 ? "new value" : "old value";
+            Assert.Equal(waits > 0 && isRepeatable ? "error 40001" : value, run.Fact("outcome"));
         }
     }
 

@@ -30,9 +30,12 @@ public sealed class ScanningServer : IDisposable
         {
             using var client = await _listener.AcceptTcpClientAsync();
             await using var stream = client.GetStream();
-            var answer = await Read(stream) is { } file
-                ? file.Contains(Virus, StringComparison.Ordinal) ? $"stream: {Virus} FOUND\0" : "stream: OK\0"
-                : "UNKNOWN COMMAND\0";
+            var answer = "UNKNOWN COMMAND\0";
+            if (await Read(stream) is { } file)
+            {
+                answer = file.Contains(Virus, StringComparison.Ordinal) ? $"stream: {Virus} FOUND\0" : "stream: OK\0";
+            }
+
             await stream.WriteAsync(Encoding.UTF8.GetBytes(answer));
         }
     }

@@ -68,10 +68,19 @@ internal sealed class Student(IServiceProvider services, Guid user)
             var session = await GetSession(address);
             var item = session.Items[^1];
             var isNew = session.Items.Count(other => other.Question.Id == item.Question.Id) == 1;
-            await (item.IsSettled ? Task.CompletedTask
-                : isNew && !Knows(item.Question)
-                    ? services.GetRequiredService<PracticeSessions>().Show(user, session.Id, item.Index, Cancel)
-                    : Answer(session, item, isRight: true));
+            if (item.IsSettled)
+            {
+                continue;
+            }
+
+            if (isNew && !Knows(item.Question))
+            {
+                await services.GetRequiredService<PracticeSessions>().Show(user, session.Id, item.Index, Cancel);
+            }
+            else
+            {
+                await Answer(session, item, isRight: true);
+            }
         }
         while (await picker.AskNext(user, await GetSession(address)));
 
