@@ -5,15 +5,23 @@ namespace Interview.Simulation.Formulas;
 /// <summary>Culture-invariant number formatting for derivations and trace text.</summary>
 internal static class Figure
 {
+    private const int SignificantDigits = 6;
+    private const int MaxDecimals = 10;
+
     /// <summary>
     /// Formats a number with up to six significant digits, such as <c>0.634</c>, <c>8420</c> or <c>1.01e-6</c>.
     /// </summary>
     public static string Format(double number)
     {
         var size = Math.Abs(number);
-        return size is 0 or (>= 1e-4 and < 1e9)
-            ? Format(Math.Round(number, Math.Clamp(5 - Exponent(size), 0, 10)), 10)
-            : number.ToString("0.####e0", CultureInfo.InvariantCulture);
+        var needsExponent = size is not (0 or (>= 1e-4 and < 1e9));
+        if (needsExponent)
+        {
+            return number.ToString("0.####e0", CultureInfo.InvariantCulture);
+        }
+
+        var decimals = Math.Clamp(SignificantDigits - 1 - Exponent(size), 0, MaxDecimals);
+        return Format(Math.Round(number, decimals), MaxDecimals);
     }
 
     /// <summary>Formats a fraction as a decimal with up to six significant digits.</summary>

@@ -40,8 +40,14 @@ internal static class ProseNumber
             }
         }
 
+        if (step == 0)
+        {
+            return Of(number, 1);
+        }
+
         // Rounding to a step moves a number by half of it at most, so never as far as the nearest limit.
-        return Of(number, step == 0 ? 1 : Math.Clamp((int)Math.Ceiling(-Math.Log10(step)), 1, MaxDecimals));
+        var decimals = (int)Math.Ceiling(-Math.Log10(step));
+        return Of(number, Math.Clamp(decimals, 1, MaxDecimals));
     }
 
     /// <summary>Formats a fraction as a percentage, without rounding it to 100% or onto the limit.</summary>
@@ -56,7 +62,7 @@ internal static class ProseNumber
     /// <summary>Appends a singular or plural noun to a number: <c>1 minute</c>, <c>0.5 minutes</c>.</summary>
     /// <param name="number">The formatted number.</param>
     /// <param name="noun">The noun in the singular; its plural ends in s.</param>
-    public static string Count(string number, string noun) => $"{number} {noun}{(number == "1" ? "" : "s")}";
+    public static string Count(string number, string noun) => number == "1" ? $"{number} {noun}" : $"{number} {noun}s";
 
     private static string Format(int digits) => $"#,0.{new string('#', digits)}";
 }

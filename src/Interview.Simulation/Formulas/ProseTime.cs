@@ -24,6 +24,6 @@ internal static class ProseTime
     {
         // Less than a day must not round up to 24 hours.
         var text = ProseNumber.Rounded(number, unit == "hour" ? 24 : 1);
-        return $"{text} {unit}{(text == "1" ? "" : "s")}";
+        return ProseNumber.Count(text, unit);
     }
 }

@@ -22,25 +22,26 @@ internal sealed class ClientOrder : IOrderRule
         where TState : IEquatable<TState>
         where TResult : IEquatable<TResult>
     {
-        var all = operations.Length;
-        if (all <= FewOperations)
+        var maxLag = operations.Length;
+        if (operations.Length <= FewOperations)
         {
             return new SequentialSearch<TState, TOperation, TResult>(
-                model, operations, budget, all, readsFirst: false).Run();
+                model, operations, budget, maxLag, readsFirst: false).Run();
         }
 
-        for (var lag = 0; lag < all; lag = (4 * lag) + FirstLag)
+        for (var lag = 0; lag < maxLag; lag = (4 * lag) + FirstLag)
         {
             // Use half the remaining budget, so that one expensive lag can't starve the larger ones.
             var search = new SequentialSearch<TState, TOperation, TResult>(
                 model, operations, budget.CreateChild(budget.Left / 2), lag);
             var found = search.Run();
-            if (found.Outcome == Outcome.Legal || (found.Outcome == Outcome.Illegal && !search.IsPartial))
+            var isProvenIllegal = found.Outcome == Outcome.Illegal && !search.IsPartial;
+            if (found.Outcome == Outcome.Legal || isProvenIllegal)
             {
                 return found;
             }
         }
 
-        return new SequentialSearch<TState, TOperation, TResult>(model, operations, budget, all).Run();
+        return new SequentialSearch<TState, TOperation, TResult>(model, operations, budget, maxLag).Run();
     }
 }

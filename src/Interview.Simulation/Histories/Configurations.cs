@@ -8,6 +8,9 @@ namespace Interview.Simulation.Histories;
 internal sealed class Configurations<TState>(int words)
     where TState : IEquatable<TState>
 {
+    /// <summary>
+    /// A hash table with linear probing, whose size is a power of two. A slot holds an index plus 1, or 0 if it's free.
+    /// </summary>
     private int[] _slots = new int[16];
     private ulong[] _keys = new ulong[8];
     private TState[] _states = new TState[8];
@@ -23,8 +26,8 @@ internal sealed class Configurations<TState>(int words)
             key = SplitMix64.Mix(key ^ word);
         }
 
-        var slot = (int)key & (_slots.Length - 1);
-        for (; _slots[slot] != 0; slot = (slot + 1) & (_slots.Length - 1))
+        var slot = Wrap((int)key);
+        for (; _slots[slot] != 0; slot = Wrap(slot + 1))
         {
             var known = _slots[slot] - 1;
             if (_keys[known] == key
@@ -41,9 +44,11 @@ internal sealed class Configurations<TState>(int words)
             slot = FreeSlot(key);
         }
 
-        (_keys[_count], _states[_count]) = (key, state);
+        _keys[_count] = key;
+        _states[_count] = state;
         done.CopyTo(_done.AsSpan(_count * words));
-        _slots[slot] = ++_count;
+        _slots[slot] = _count + 1;
+        _count++;
         return true;
     }
 
@@ -62,12 +67,14 @@ internal sealed class Configurations<TState>(int words)
 
     private int FreeSlot(ulong key)
     {
-        var slot = (int)key & (_slots.Length - 1);
+        var slot = Wrap((int)key);
         while (_slots[slot] != 0)
         {
-            slot = (slot + 1) & (_slots.Length - 1);
+            slot = Wrap(slot + 1);
         }
 
         return slot;
     }
+
+    private int Wrap(int slot) => slot & (_slots.Length - 1);
 }

@@ -105,13 +105,11 @@ public static class Consistency
         var history = new ListHistory(transactions);
         var direct = DirectAnomalies.Find(history).ToArray();
         var edges = Dependencies.Find(history, history.Keys.Where(history.HasOrder));
-        return new AnomalyReport(
-            [
-                .. direct.Concat(new CycleSearch(transactions, edges).Find())
-                    .GroupBy(anomaly => anomaly.Kind)
-                    .OrderBy(kind => kind.Key)
-                    .Select(kind => kind.First()),
-            ],
-            edges);
+        var cycles = new CycleSearch(transactions, edges).Find();
+        var firstOfEachKind = direct.Concat(cycles)
+            .GroupBy(anomaly => anomaly.Kind)
+            .OrderBy(kind => kind.Key)
+            .Select(kind => kind.First());
+        return new AnomalyReport([.. firstOfEachKind], edges);
     }
 }

@@ -34,12 +34,18 @@ internal sealed class DoneOperations
             if (isReturn)
             {
                 _returnOf[operation] = returns;
-                _byReturn[returns++] = operation;
+                _byReturn[returns] = operation;
+                returns++;
                 free.Push(_bitOf[operation]);
+            }
+            else if (free.Count > 0)
+            {
+                _bitOf[operation] = free.Pop();
             }
             else
             {
-                _bitOf[operation] = free.TryPop(out var bit) ? bit : bits++;
+                _bitOf[operation] = bits;
+                bits++;
             }
         }
 
@@ -49,29 +55,39 @@ internal sealed class DoneOperations
     /// <summary>The canonical encoding: the length of the linearized prefix of returns, then the bits.</summary>
     public ReadOnlySpan<ulong> Words => _words;
 
+    private int PrefixLength
+    {
+        get => (int)_words[0];
+        set => _words[0] = (ulong)value;
+    }
+
     public void Add(int operation)
     {
         Flip(operation);
-        while (_words[0] < (ulong)_byReturn.Length && Has(_byReturn[_words[0]]))
+        while (PrefixLength < _byReturn.Length && Has(_byReturn[PrefixLength]))
         {
-            Flip(_byReturn[_words[0]++]);
+            Flip(_byReturn[PrefixLength]);
+            PrefixLength++;
         }
     }
 
     /// <summary>Removes the operation that was added last.</summary>
     public void Remove(int operation)
     {
-        while (_words[0] > (ulong)_returnOf[operation])
+        while (PrefixLength > _returnOf[operation])
         {
-            Flip(_byReturn[--_words[0]]);
+            PrefixLength--;
+            Flip(_byReturn[PrefixLength]);
         }
 
         Flip(operation);
     }
 
-    private bool Has(int operation) =>
-        (_words[1 + (_bitOf[operation] / BitsInWord)] >> (_bitOf[operation] % BitsInWord) & 1) != 0;
+    private bool Has(int operation) => (_words[WordOf(operation)] & MaskOf(operation)) != 0;
 
-    private void Flip(int operation) =>
-        _words[1 + (_bitOf[operation] / BitsInWord)] ^= 1UL << (_bitOf[operation] % BitsInWord);
+    private void Flip(int operation) => _words[WordOf(operation)] ^= MaskOf(operation);
+
+    private int WordOf(int operation) => 1 + (_bitOf[operation] / BitsInWord);
+
+    private ulong MaskOf(int operation) => 1UL << (_bitOf[operation] % BitsInWord);
 }

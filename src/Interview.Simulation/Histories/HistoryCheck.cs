@@ -39,7 +39,8 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
             }
 
             int[] open = [.. Enumerable.Range(0, parts.Length).Where(part => !orders.ContainsKey(part))];
-            foreach (var (index, found) in open.Zip(Search([.. open.Select(value => parts[value])], budget, maxStates)))
+            var results = Search([.. open.Select(part => parts[part])], budget, maxStates);
+            foreach (var (index, found) in open.Zip(results))
             {
                 if (found.Outcome == Outcome.Illegal)
                 {
@@ -48,7 +49,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
 
                 if (found.Outcome == Outcome.Legal)
                 {
-                    orders.Add(index, [.. found.Order.Select(value => parts[index][value])]);
+                    orders.Add(index, [.. found.Order.Select(operation => parts[index][operation])]);
                 }
             }
 
@@ -69,7 +70,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         var searches = Array.ConvertAll(parts, part => new SpeculativeSearch(
             own => rule.Find(model, GetOperations(part), own), budget.CreateIndependent(maxStates)));
         Processors.RunParallel(searches.Length, processor => searches[processor].Run());
-        return searches.Select(searche => searche.Charge(budget));
+        return searches.Select(search => search.Charge(budget));
     }
 
     /// <summary>
@@ -80,32 +81,37 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         .GroupBy(item => objectOf(item.Item.Input), StringComparer.Ordinal)
         .Select(part => part.OrderBy(item => item.Item.Call).Select(item => item.Index).ToArray());
 
-    private Operation<TOperation, TResult>[] GetOperations(int[] part) => [.. part.Select(value => history[value])];
+    private Operation<TOperation, TResult>[] GetOperations(int[] part) => [.. part.Select(index => history[index])];
 
     private ConsistencyResult Illegal(int[] part, SearchResult found, long states, StateBudget budgetOfCore)
     {
         // The caller may change its list before it asks for the core.
         var operations = GetOperations(part);
-        return new ConsistencyResult(
+        var result = new ConsistencyResult(
             Outcome.Illegal,
-            [],
-            [.. found.Order.Select(value => part[value])],
-            found.Blocking is { } blocking ? part[blocking] : null,
+            Order: [],
+            LongestPrefix: [.. found.Order.Select(operation => part[operation])],
+            BlockingOperation: found.Blocking is { } blocking ? part[blocking] : null,
             Core: null,
-            states).With(() => Core(part, operations, found.Blocking, budgetOfCore));
+            states);
+        return result.With(() => Core(part, operations, found.Blocking, budgetOfCore));
     }
 
     private IllegalCore Core(
         int[] part, Operation<TOperation, TResult>[] operations, int? blocking, StateBudget budget)
     {
-        var near = operations.Length >= LongHistory && rule is RealTimeOrder && blocking is { } stuck
-            ? (model as IKnowsContradictions<TOperation, TResult>)?.CoreNear(operations, stuck, budget)
-            : null;
-        var core = near ?? new CoreSearch<TState, TOperation, TResult>(model, operations, rule, budget).Find();
+        IllegalCore? core = null;
+        var isLongRealTimeHistory = operations.Length >= LongHistory && rule is RealTimeOrder;
+        if (isLongRealTimeHistory && blocking is not null && model is IKnowsContradictions<TOperation, TResult> known)
+        {
+            core = known.CoreNear(operations, blocking.Value, budget);
+        }
+
+        core ??= new CoreSearch<TState, TOperation, TResult>(model, operations, rule, budget).Find();
         return core with
         {
             Operations = [.. core.Operations.Select(operation => part[operation])],
-            Context = [.. core.Context.Select(value => part[value])],
+            Context = [.. core.Context.Select(operation => part[operation])],
         };
     }
 
@@ -116,19 +122,22 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     /// </remarks>
     private ImmutableArray<int> Merge(List<int[]> orders)
     {
+        if (orders.Count == 1)
+        {
+            return [.. orders[0]];
+        }
+
         var moments = new List<(long Moment, int Operation)>();
         foreach (var order in orders)
         {
             var moment = long.MinValue;
-            foreach (var value in order)
+            foreach (var operation in order)
             {
-                moment = Math.Max(moment, history[value].Call);
-                moments.Add((moment, value));
+                moment = Math.Max(moment, history[operation].Call);
+                moments.Add((moment, operation));
             }
         }
 
-        return orders.Count == 1
-            ? [.. orders[0]]
-            : [.. moments.OrderBy(moment => moment.Moment).Select(moment => moment.Operation)];
+        return [.. moments.OrderBy(moment => moment.Moment).Select(moment => moment.Operation)];
     }
 }

@@ -57,12 +57,12 @@ public sealed partial record HistoryFile(
         var lines = Lines(text, times);
         try
         {
-            var usual = Get().IsMatch(text) ? InitialOf(lines) : "0";
-            return Of(lines, initial ?? usual) with { Notation = times.Notation };
+            var defaultInitial = GetVerb().IsMatch(text) ? InitialOf(lines) : "0";
+            return Of(lines, initial ?? defaultInitial) with { Notation = times.Notation };
         }
-        catch (FormatException refused)
+        catch (FormatException error)
         {
-            throw new FormatException($"Line {FindInvalidLine(text.Split('\n'))}: {refused.Message}", refused);
+            throw new FormatException($"Line {FindInvalidLine(text.Split('\n'))}: {error.Message}", error);
         }
     }
 
@@ -101,14 +101,17 @@ public sealed partial record HistoryFile(
         text.TrimStart() is ['{' or '[', ..] ? HistoryJson.Read(text, times) : HistoryText.Read(text, times);
 
     [GeneratedRegex(@"\bget\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, -1)]
-    private static partial Regex Get();
+    private static partial Regex GetVerb();
 
     /// <summary>Infers the initial value from reads of unwritten values, preferring 0.</summary>
     private static string InitialOf(ImmutableArray<Operation<Request, string>> operations) =>
-        Absent.Insert(0, "0").FirstOrDefault(
-            value => operations.Any(operation => operation.Input.Verb == Verb.Read && operation.Result == value)
-                && !operations.Any(operation => operation.Input.Value == value),
-            "0");
+        Absent.Insert(0, "0").FirstOrDefault(value => IsReadButNeverWritten(operations, value), "0");
+
+    private static bool IsReadButNeverWritten(ImmutableArray<Operation<Request, string>> operations, string value)
+    {
+        var isRead = operations.Any(operation => operation.Input.Verb == Verb.Read && operation.Result == value);
+        return isRead && !operations.Any(operation => operation.Input.Value == value);
+    }
 
     /// <summary>Returns the one-based number of the first line that makes the history invalid.</summary>
     private static int FindInvalidLine(string[] lines)
@@ -118,7 +121,14 @@ public sealed partial record HistoryFile(
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = IsInvalid(string.Join('\n', lines[..middle])) ? (low, middle) : (middle + 1, high);
+            if (IsInvalid(string.Join('\n', lines[..middle])))
+            {
+                high = middle;
+            }
+            else
+            {
+                low = middle + 1;
+            }
         }
 
         return low;
@@ -139,8 +149,9 @@ public sealed partial record HistoryFile(
 
     private static HistoryFile OfTexts(ImmutableArray<Operation<Request, string>> operations)
     {
-        if (operations.FirstOrDefault(
-            operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append)) is { } wrong)
+        var wrong = operations.FirstOrDefault(
+            operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append));
+        if (wrong is not null)
         {
             throw new FormatException($"A string supports read, write, and append, but not “{wrong.Input}”.");
         }
@@ -151,14 +162,18 @@ public sealed partial record HistoryFile(
     private static HistoryFile Of(ImmutableArray<Operation<Request, string>> operations, string initial)
     {
         var kind = ObjectKinds.Of(operations);
-        if (operations.FirstOrDefault(operation => operation.Input.Verb == Verb.Add && !long.TryParse(
-            operation.Input.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)) is { } wrong)
+        var wrong = operations.FirstOrDefault(
+            operation => operation.Input.Verb == Verb.Add && !IsWholeNumber(operation.Input.Value));
+        if (wrong is not null)
         {
             throw new FormatException($"A counter can only add whole numbers, but the history has “{wrong.Input}”.");
         }
 
         return new HistoryFile(operations, kind, initial);
     }
+
+    private static bool IsWholeNumber(string text) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _);
 
     private ConsistencyResult Check<TState>(
         ISequentialModel<TState, Request, string> model, long mostStates, CancellationToken cancel)

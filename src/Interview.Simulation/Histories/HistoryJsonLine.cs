@@ -31,22 +31,29 @@ internal sealed class HistoryJsonLine
         var request = ReadRequest();
         if (Failed())
         {
-            return Operation.Failed<Request, string>(
-                client, call, end ?? throw _fields.Missing("return"), request);
+            var failedAt = end ?? throw _fields.Missing("return");
+            return Operation.Failed<Request, string>(client, call, failedAt, request);
         }
 
         if (end is null)
         {
-            return RequireAbsent("result", "no result, since there is no return time",
-                Operation.Unknown<Request, string>(client, call, request));
+            RequireAbsent("result", "no result, since there is no return time");
+            return Operation.Unknown<Request, string>(client, call, request);
         }
 
         return Operation.Returned(client, call, end.Value, request, Result(request));
     }
 
-    private long? Time(string key) => _fields.Find(key) is { } text and not "null"
-        ? _times.Read(text, expected => _fields.Fault(key, expected))
-        : null;
+    private long? Time(string key)
+    {
+        var text = _fields.Find(key);
+        if (text is null or "null")
+        {
+            return null;
+        }
+
+        return _times.Read(text, expected => _fields.Fault(key, expected));
+    }
 
     private Request ReadRequest()
     {
@@ -62,38 +69,53 @@ internal sealed class HistoryJsonLine
                     hasExpected ? _fields.Text("expected") : string.Empty);
                 if (!hasValue)
                 {
-                    request = RequireAbsent("value", $"no value, since {word} takes none", request);
+                    RequireAbsent("value", $"no value, since {word} takes none");
                 }
 
-                return hasExpected
-                    ? request
-                    : RequireAbsent("expected", "no expected value, which only cas takes", request);
+                if (!hasExpected)
+                {
+                    RequireAbsent("expected", "no expected value, which only cas takes");
+                }
+
+                return request;
             }
         }
 
         throw _fields.Fault("do", HistoryText.KnownVerbs);
     }
 
-    private bool Failed() => _fields.Find("failed") switch
+    private bool Failed()
     {
-        null or "false" => false,
-        "true" => RequireAbsent("result", "no result, since it failed", value: true),
-        _ => throw _fields.Fault("failed", "true or false"),
-    };
+        var failed = _fields.Find("failed");
+        if (failed is null or "false")
+        {
+            return false;
+        }
 
-    private string Result(Request request) =>
-        _fields.Find("result") is null && HistoryText.IsPlain(request)
-            ? Request.Done
-            : HistoryText.AnswerTo(request, _fields.Text("result"));
+        if (failed != "true")
+        {
+            throw _fields.Fault("failed", "true or false");
+        }
 
-    /// <summary>Returns the value, or throws if a forbidden key is present.</summary>
-    private T RequireAbsent<T>(string key, string expected, T value)
+        RequireAbsent("result", "no result, since it failed");
+        return true;
+    }
+
+    private string Result(Request request)
+    {
+        if (_fields.Find("result") is null && HistoryText.IsPlain(request))
+        {
+            return Request.Done;
+        }
+
+        return HistoryText.AnswerTo(request, _fields.Text("result"));
+    }
+
+    private void RequireAbsent(string key, string expected)
     {
         if (_fields.Find(key) is not null)
         {
             throw _fields.Fault(key, expected);
         }
-
-        return value;
     }
 }

@@ -93,16 +93,26 @@ public static class HistoryText
     private static long ReadTime(TextCursor cursor, HistoryTimes times, string expected)
     {
         var place = cursor.Position;
-        var length = HistoryTimes.IsoLength(cursor.Rest);
-        var text = length > 0
-            ? cursor.Take(length)
-            : HistoryTimes.Write(cursor.ReadInteger(expected), TimeNotation.Whole);
-        if (length == 0 && cursor.Next is '-' or ':' or '/')
+        var text = ReadTimeText(cursor, expected);
+        return times.Read(text, wanted => cursor.FaultAt(place, wanted));
+    }
+
+    private static string ReadTimeText(TextCursor cursor, string expected)
+    {
+        var isoLength = HistoryTimes.IsoLength(cursor.Rest);
+        if (isoLength > 0)
+        {
+            return cursor.Take(isoLength);
+        }
+
+        var place = cursor.Position;
+        var number = cursor.ReadInteger(expected);
+        if (cursor.Next is '-' or ':' or '/')
         {
             throw cursor.FaultAt(place, HistoryTimes.Expected);
         }
 
-        return times.Read(text, wanted => cursor.FaultAt(place, wanted));
+        return HistoryTimes.Write(number, TimeNotation.Whole);
     }
 
     private static Operation<Request, string> ReadOperation(TextCursor cursor, HistoryTimes times)
@@ -144,7 +154,8 @@ public static class HistoryText
             {
                 var key = cursor.ReadWord("the name of an object");
                 var expected = hasExpected ? cursor.ReadWord("the expected value") : string.Empty;
-                return new Request(verb, key, hasValue ? cursor.ReadWord("a value") : string.Empty, expected);
+                var value = hasValue ? cursor.ReadWord("a value") : string.Empty;
+                return new Request(verb, key, value, expected);
             }
         }
 
@@ -155,10 +166,10 @@ public static class HistoryText
     private static string? ReadAnswer(TextCursor cursor, Request request, long? end)
     {
         cursor.SkipBlanks();
-        var isDone = cursor.IsAtEnd || cursor.Next is '\n' or ';' or '#';
+        var isAtOperationEnd = cursor.IsAtEnd || cursor.Next is '\n' or ';' or '#';
         if (end is null)
         {
-            if (isDone)
+            if (isAtOperationEnd)
             {
                 return null;
             }
@@ -166,7 +177,7 @@ public static class HistoryText
             throw cursor.Fault("no answer, since there is no return time");
         }
 
-        if (isDone && IsPlain(request))
+        if (isAtOperationEnd && IsPlain(request))
         {
             return Request.Done;
         }

@@ -47,10 +47,21 @@ internal sealed partial class HistoryTimes
 
         var (seconds, rest) = Math.DivRem(time, Billion);
         var fraction = rest.ToString("D9", CultureInfo.InvariantCulture);
+        var text = DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture);
+
+        // Round the number of digits up to 3, 6, or 9: milliseconds, microseconds, or nanoseconds.
         var digits = (fraction.TrimEnd('0').Length + 2) / 3 * 3;
-        return DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture)
-            + (digits == 0 ? string.Empty : $".{fraction[..digits]}")
-            + (notation == TimeNotation.Utc ? "Z" : string.Empty);
+        if (digits > 0)
+        {
+            text += $".{fraction[..digits]}";
+        }
+
+        if (notation == TimeNotation.Utc)
+        {
+            text += "Z";
+        }
+
+        return text;
     }
 
     /// <summary>Reads a time.</summary>
@@ -62,13 +73,17 @@ internal sealed partial class HistoryTimes
         if (!long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var time))
         {
             var match = IsoTime().Match(text);
+            if (!match.Success || match.Length != text.Length)
+            {
+                throw fault(Expected);
+            }
+
             form = match.Groups["zone"].Success ? Form.Zoned : Form.Local;
-            time = match.Success && match.Length == text.Length
-                ? Nanoseconds(match) ?? throw fault("a valid date and time, from 1970 to 2261")
-                : throw fault(Expected);
+            time = Nanoseconds(match) ?? throw fault("a valid date and time, from 1970 to 2261");
         }
 
-        if ((_form ??= form) != form)
+        _form ??= form;
+        if (_form != form)
         {
             throw fault(_form switch
             {
@@ -83,22 +98,33 @@ internal sealed partial class HistoryTimes
 
     private static long? Nanoseconds(Match match)
     {
-        int Number(string name) => match.Groups[name] is { Success: true } group
-            ? int.Parse(group.ValueSpan, CultureInfo.InvariantCulture)
-            : 0;
-
         var written = $"{match.Groups["date"].Value}T{match.Groups["time"].Value}";
-        if (!DateTime.TryParseExact(written, "s", CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment)
-            || Number("hours") > 14 || Number("minutes") > 59)
+        if (!DateTime.TryParseExact(written, "s", CultureInfo.InvariantCulture, DateTimeStyles.None, out var moment))
         {
             return null;
         }
 
-        var offset = ((Number("hours") * 60) + Number("minutes")) * (match.Groups["sign"].Value == "-" ? -60L : 60L);
-        var seconds = ((moment - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerSecond) - offset;
+        var offsetHours = NumberOrZero(match.Groups["hours"]);
+        var offsetMinutes = NumberOrZero(match.Groups["minutes"]);
+        if (offsetHours > 14 || offsetMinutes > 59)
+        {
+            return null;
+        }
+
+        var sign = match.Groups["sign"].Value == "-" ? -1 : 1;
+        var offsetSeconds = sign * ((offsetHours * 60) + offsetMinutes) * 60L;
+        var seconds = ((moment - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerSecond) - offsetSeconds;
+        if (moment.Year is < FirstYear or > LastYear || seconds < 0)
+        {
+            return null;
+        }
+
         var fraction = long.Parse(match.Groups["fraction"].Value.PadRight(9, '0'), CultureInfo.InvariantCulture);
-        return moment.Year is < FirstYear or > LastYear || seconds < 0 ? null : (seconds * Billion) + fraction;
+        return (seconds * Billion) + fraction;
     }
+
+    private static int NumberOrZero(Group group) =>
+        group.Success ? int.Parse(group.ValueSpan, CultureInfo.InvariantCulture) : 0;
 
     [GeneratedRegex(
         "^(?<date>[0-9]{4}-[0-9]{2}-[0-9]{2})[Tt ](?<time>[0-9]{2}:[0-9]{2}:[0-9]{2})([.,](?<fraction>[0-9]{1,9}))?"

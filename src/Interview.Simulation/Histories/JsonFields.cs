@@ -28,11 +28,12 @@ internal sealed class JsonFields
         {
             Read(ref json);
         }
-        catch (JsonException broken)
+        catch (JsonException error)
         {
-            var at = (int)(broken.BytePositionInLine ?? 0);
-            var isWhole = at < Encoding.UTF8.GetByteCount(line.TrimEnd());
-            throw Fault(at, $"a JSON object; {(isWhole ? Reason(broken) : DescribeTruncation(line.TrimEnd()))}");
+            var at = (int)(error.BytePositionInLine ?? 0);
+            var isTruncated = at >= Encoding.UTF8.GetByteCount(line.TrimEnd());
+            var reason = isTruncated ? DescribeTruncation(line.TrimEnd()) : Reason(error);
+            throw Fault(at, $"a JSON object; {reason}");
         }
         catch (InvalidOperationException)
         {
@@ -120,7 +121,7 @@ internal sealed class JsonFields
     private static string DescribeTruncation(string line)
     {
         var open = new Stack<char>();
-        var isText = false;
+        var isInString = false;
         for (var i = 0; i < line.Length; i++)
         {
             switch (line[i])
@@ -129,21 +130,25 @@ internal sealed class JsonFields
                     i++;
                     break;
                 case '"':
-                    isText = !isText;
+                    isInString = !isInString;
                     break;
-                case '{' or '[' when !isText:
+                case '{' or '[' when !isInString:
                     open.Push(line[i] == '{' ? '}' : ']');
                     break;
-                case '}' or ']' when !isText:
+                case '}' or ']' when !isInString:
                     open.TryPop(out _);
                     break;
             }
         }
 
+        if (isInString)
+        {
+            return "a string is missing its closing quotation mark";
+        }
+
         var end = open.TryPeek(out var bracket) ? bracket : '}';
         return line[^1] switch
         {
-            _ when isText => "a string is missing its closing quotation mark",
             ':' => "a value is missing after the colon",
             ',' => "the line ends after a comma",
             _ => $"the closing {end} is missing on this line",
@@ -151,9 +156,9 @@ internal sealed class JsonFields
     }
 
     /// <summary>Returns the JSON parser's message without its line and byte position.</summary>
-    private static string Reason(JsonException broken)
+    private static string Reason(JsonException error)
     {
-        var reason = broken.Message.Split(" LineNumber:")[0].TrimEnd('.');
+        var reason = error.Message.Split(" LineNumber:")[0].TrimEnd('.');
         return char.ToLowerInvariant(reason[0]) + reason[1..];
     }
 }

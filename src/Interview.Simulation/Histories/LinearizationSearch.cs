@@ -48,9 +48,14 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
         {
             _next[node] = node + 1 < _nodes.Length ? node + 1 : Head;
             _previous[_next[node]] = node;
-            if (node != Head)
+            var (operation, isReturn) = _nodes[node];
+            if (isReturn)
             {
-                (_nodes[node].IsReturn ? _returnNode : _callNode)[_nodes[node].Operation] = node;
+                _returnNode[operation] = node;
+            }
+            else if (node != Head)
+            {
+                _callNode[operation] = node;
             }
         }
 
@@ -82,18 +87,27 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     /// <remarks>The state must be a prefix of the next read's result, unless a write can intervene.</remarks>
     protected override bool IsHopeless(int operation, in TState after)
     {
-        var read = _appendOnly is null ? Head : NextReturnOfRead();
-        if (read == Head || _appendOnly!.CanGrowTo(after, _operations[_nodes[read].Operation].Result!))
+        if (_appendOnly is null)
+        {
+            return false;
+        }
+
+        var read = NextReturnOfRead();
+        if (read == Head)
         {
             return false;
         }
 
         var result = _operations[_nodes[read].Operation].Result!;
+        if (_appendOnly.CanGrowTo(after, result))
+        {
+            return false;
+        }
+
         for (var node = _next[Head]; node != read; node = _next[node])
         {
-            if (CalledAt(node) is not None and var other
-                && other != operation
-                && _appendOnly.StartsAnew(_operations[other].Input, result))
+            var other = CalledAt(node);
+            if (other != None && other != operation && _appendOnly.StartsAnew(_operations[other].Input, result))
             {
                 return false;
             }
@@ -140,7 +154,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
         }
 
         events.Sort();
-        return [(None, false), .. events.ConvertAll(other => (other.Operation, other.IsReturn))];
+        return [(None, false), .. events.ConvertAll(item => (item.Operation, item.IsReturn))];
     }
 
     /// <summary>Returns a call node's operation, or None for a return node, which later calls can't pass.</summary>
@@ -152,12 +166,17 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     private int NextReturnOfRead()
     {
         var node = _next[Head];
-        for (var seen = 0; node != Head && !(_nodes[node].IsReturn && IsRead(_nodes[node].Operation)); seen++)
+        for (var skipped = 0; skipped <= MaxLookahead && node != Head; skipped++)
         {
-            node = seen < MaxLookahead ? _next[node] : Head;
+            if (_nodes[node].IsReturn && IsRead(_nodes[node].Operation))
+            {
+                return node;
+            }
+
+            node = _next[node];
         }
 
-        return node;
+        return Head;
     }
 
     private void Unlink(int node)

@@ -19,7 +19,8 @@ internal sealed class NextOperations
         _calls = calls;
         _next = new int[calls.Length + 1];
         _previous = new int[calls.Length + 1];
-        (_next[Head], _previous[Head]) = (Head, Head);
+        _next[Head] = Head;
+        _previous[Head] = Head;
         foreach (var first in processes.All.Select(process => process[0]).Order(Comparer<int>.Create(Compare)))
         {
             Insert(first, _previous[Head]);
@@ -72,7 +73,8 @@ internal sealed class NextOperations
 
     private void Insert(int operation, int after)
     {
-        (_previous[operation], _next[operation]) = (after, _next[after]);
+        _previous[operation] = after;
+        _next[operation] = _next[after];
         Link(operation);
     }
 

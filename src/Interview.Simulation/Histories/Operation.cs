@@ -98,11 +98,11 @@ public static class Operation
 
     private static long NotBefore(long call, long end)
     {
-        if (end >= call)
+        if (end < call)
         {
-            return end;
+            throw new ArgumentOutOfRangeException(nameof(end), end, $"Must be at least {call}, the time of the call.");
         }
 
-        throw new ArgumentOutOfRangeException(nameof(end), end, $"Must be at least {call}, the time of the call.");
+        return end;
     }
 }

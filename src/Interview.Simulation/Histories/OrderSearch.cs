@@ -50,18 +50,13 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         {
             if (operation == None)
             {
-                if (_placed.TryNoteLongest() || _blocking is null)
-                {
-                    _blocking = Blocking();
-                }
-
+                RecordDeadEnd();
                 if (!TryBacktrack(out operation))
                 {
                     return new SearchResult(Outcome.Illegal, _placed.Longest, _blocking);
                 }
             }
-            else if (_isRead[operation] || !CanChange(operation) || !Fits(operation, out var after)
-                || IsHopeless(operation, after))
+            else if (!IsViableUpdate(operation, out var after))
             {
                 operation = After(operation);
             }
@@ -104,14 +99,36 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     /// <summary>Unmarks the most recently placed operation.</summary>
     protected abstract void Undo(int operation);
 
+    /// <summary>Remembers the longest order so far, and the operation that can't follow it.</summary>
+    private void RecordDeadEnd()
+    {
+        var isLongest = _placed.TryNoteLongest();
+        if (isLongest || _blocking is null)
+        {
+            _blocking = Blocking();
+        }
+    }
+
+    /// <summary>Whether an operation is an update that is worth placing at the current position.</summary>
+    private bool IsViableUpdate(int operation, out TState after)
+    {
+        if (_isRead[operation] || !CanChange(operation))
+        {
+            after = default!;
+            return false;
+        }
+
+        return Fits(operation, out after) && !IsHopeless(operation, after);
+    }
+
     /// <summary>
     /// Whether an operation produces its recorded result here or, if indeterminate, changes the state.
     /// </summary>
     private bool Fits(int operation, out TState after)
     {
-        var asked = operations[operation];
-        var result = model.Apply(_state, asked.Input, out after);
-        return asked.Return is null ? !after.Equals(_state) : result.Equals(asked.Result!);
+        var recorded = operations[operation];
+        var result = model.Apply(_state, recorded.Input, out after);
+        return recorded.Return is null ? !after.Equals(_state) : result.Equals(recorded.Result!);
     }
 
     /// <summary>Places an operation, or returns false if the budget is exhausted.</summary>

@@ -21,7 +21,8 @@ internal sealed class Placements<TState>(int operations)
 
     public void Push(int operation, in TState before)
     {
-        (_order[Count], _before[Count]) = (operation, before);
+        _order[Count] = operation;
+        _before[Count] = before;
         Count++;
     }
 
@@ -43,7 +44,8 @@ internal sealed class Placements<TState>(int operations)
         }
 
         _order.AsSpan(_shared, Count - _shared).CopyTo(_longest.AsSpan(_shared));
-        _longestCount = _shared = Count;
+        _longestCount = Count;
+        _shared = Count;
         return true;
     }
 }

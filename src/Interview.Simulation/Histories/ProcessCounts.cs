@@ -21,7 +21,12 @@ internal sealed class ProcessCounts
         for (var process = 0; process < maxCounts.Count; process++)
         {
             var bits = BitOperations.Log2((uint)maxCounts[process]) + 1;
-            (word, bit) = bit + bits > BitsInWord ? (word + 1, 0) : (word, bit);
+            if (bit + bits > BitsInWord)
+            {
+                word++;
+                bit = 0;
+            }
+
             _places[process] = (word, 1UL << bit);
             bit += bits;
         }

@@ -26,14 +26,15 @@ internal sealed class Processes
     public static Processes Of<TOperation, TResult>(Operation<TOperation, TResult>[] operations)
     {
         var processes = new Processes(operations.Length);
-        foreach (var client in Enumerable.Range(0, operations.Length)
-            .OrderBy(value => operations[value].Call)
-            .GroupBy(value => operations[value].Client, StringComparer.Ordinal))
+        var operationsByClient = Enumerable.Range(0, operations.Length)
+            .OrderBy(index => operations[index].Call)
+            .GroupBy(index => operations[index].Client, StringComparer.Ordinal);
+        foreach (var client in operationsByClient)
         {
-            var own = new List<List<int>>();
-            foreach (var value in client)
+            var clientProcesses = new List<List<int>>();
+            foreach (var index in client)
             {
-                processes.Add(value, own, earlier => operations[earlier].Return < operations[value].Call);
+                processes.Add(index, clientProcesses, earlier => operations[earlier].Return < operations[index].Call);
             }
         }
 
@@ -50,20 +51,20 @@ internal sealed class Processes
     public int[] Earlier(int operation) => _earlier[operation];
 
     /// <summary>Gives an operation to the first process of its client that is free by then.</summary>
-    private void Add(int operation, List<List<int>> own, Predicate<int> isEarlier)
+    private void Add(int operation, List<List<int>> clientProcesses, Predicate<int> isEarlier)
     {
-        var process = own.Find(item => isEarlier(item[^1]));
+        var process = clientProcesses.Find(item => isEarlier(item[^1]));
         _earlier[operation] =
         [
-            .. own.Where(other => other != process)
-                .Select(other => isEarlier(other[^1]) ? other[^1] : other.Count > 1 ? other[^2] : None)
+            .. clientProcesses.Where(other => other != process)
+                .Select(other => FindPredecessor(other, isEarlier))
                 .Where(earlier => earlier != None),
         ];
         _following[operation] = None;
         if (process is null)
         {
             process = [];
-            own.Add(process);
+            clientProcesses.Add(process);
             _processOf[operation] = _all.Count;
             _all.Add(process);
         }
@@ -74,5 +75,16 @@ internal sealed class Processes
         }
 
         process.Add(operation);
+    }
+
+    /// <summary>Returns a process's last operation if it is earlier; otherwise the one before that, or None.</summary>
+    private static int FindPredecessor(List<int> process, Predicate<int> isEarlier)
+    {
+        if (isEarlier(process[^1]))
+        {
+            return process[^1];
+        }
+
+        return process.Count > 1 ? process[^2] : None;
     }
 }

@@ -21,10 +21,13 @@ public static class Recorded
         .. operations.Select(operation =>
         {
             var client = string.Create(CultureInfo.InvariantCulture, $"c{operation.Client}");
-            var asked = input(operation.Operation);
-            return operation is { Return: { } end, Result: { } answer }
-                ? Operation.Returned(client, operation.Call, end, asked, result(operation.Operation, answer))
-                : Operation.Unknown<TOperation, TResult>(client, operation.Call, asked);
+            var request = input(operation.Operation);
+            if (operation is { Return: { } end, Result: { } answer })
+            {
+                return Operation.Returned(client, operation.Call, end, request, result(operation.Operation, answer));
+            }
+
+            return Operation.Unknown<TOperation, TResult>(client, operation.Call, request);
         }),
     ];
 }

@@ -76,9 +76,14 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     /// <inheritdoc/>
     protected override bool CanChange(int operation)
     {
-        var isInTime = _operations[operation].Call <= (_latestHere ??= LatestHere());
-        IsPartial |= !isInTime;
-        return isInTime;
+        _latestHere ??= LatestHere();
+        if (_operations[operation].Call > _latestHere)
+        {
+            IsPartial = true;
+            return false;
+        }
+
+        return true;
     }
 
     /// <inheritdoc/>
@@ -108,8 +113,15 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         Array.Sort(calls);
         return Array.ConvertAll(operations, operation =>
         {
-            var place = operation.Return is { } end ? Array.BinarySearch(calls, end) : calls.Length;
-            var last = (place >= 0 ? place : ~place - 1) + (long)lag;
+            if (operation.Return is not { } end)
+            {
+                return long.MaxValue;
+            }
+
+            // If no call has that time, the search returns the complement of the next call's index.
+            var place = Array.BinarySearch(calls, end);
+            var callAtReturn = place >= 0 ? place : ~place - 1;
+            var last = callAtReturn + (long)lag;
             return last < calls.Length ? calls[last] : long.MaxValue;
         });
     }

@@ -19,12 +19,18 @@ internal sealed class StateBudget(long limit, CancellationToken cancel, StateBud
     /// <summary>Consumes one state, or returns false if the budget is exhausted.</summary>
     public bool TryTake()
     {
-        if (Used >= limit || parent?.TryTake() == false)
+        if (Used >= limit)
         {
             return false;
         }
 
-        if (++Used % CancelCheckInterval == 0)
+        if (parent is not null && !parent.TryTake())
+        {
+            return false;
+        }
+
+        Used++;
+        if (Used % CancelCheckInterval == 0)
         {
             cancel.ThrowIfCancellationRequested();
         }

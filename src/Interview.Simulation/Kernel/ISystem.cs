@@ -54,7 +54,14 @@ public interface ISystem<TState, TAction>
     /// Large objects shared with the initial state are excluded. Override this if states share other objects, or for
     /// speed.
     /// </remarks>
-    int BytesOf(in TState state) => RuntimeHelpers.IsReferenceOrContainsReferences<TState>()
-        ? Unsafe.SizeOf<TState>() + Math.Max(256, ObjectSize.Measure(state, this, static system => system.Initial))
-        : Unsafe.SizeOf<TState>();
+    int BytesOf(in TState state)
+    {
+        if (!RuntimeHelpers.IsReferenceOrContainsReferences<TState>())
+        {
+            return Unsafe.SizeOf<TState>();
+        }
+
+        var objectBytes = ObjectSize.Measure(state, this, static system => system.Initial);
+        return Unsafe.SizeOf<TState>() + Math.Max(256, objectBytes);
+    }
 }

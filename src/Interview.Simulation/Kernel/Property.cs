@@ -20,8 +20,15 @@ public sealed record Property<TState>(string Name, PropertyKind Kind, Func<TStat
     public Fairness Fairness { get; init; }
 
     /// <summary>Whether a single state is enough to violate or satisfy the property.</summary>
-    internal bool IsDecidedBy(TState state) =>
-        Kind != PropertyKind.AlwaysReachable && Whenever is null && Holds(state) != (Kind == PropertyKind.Always);
+    internal bool IsDecidedBy(TState state)
+    {
+        if (Kind == PropertyKind.AlwaysReachable || Whenever is not null)
+        {
+            return false;
+        }
+
+        return Kind == PropertyKind.Always ? !Holds(state) : Holds(state);
+    }
 }
 
 /// <summary>Specifies when a property's predicate must be true.</summary>

@@ -29,8 +29,9 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
     private double Step => Math.Exp(Math.Min(700, 1 / Scale));
 
     /// <summary>The number of other requests that arrive during one recomputation.</summary>
-    private int Window =>
-        (int)(Stampede.Misses(Rate, Math.Max(1, (int)Math.Round(Rule.ComputeSeconds * 1000))).Value - 1);
+    private int Window => (int)(Stampede.Misses(Rate, ComputeMs).Value - 1);
+
+    private int ComputeMs => Math.Max(1, (int)Math.Round(Rule.ComputeSeconds * 1000));
 
     /// <summary>The first request to consider, counting back from expiration.</summary>
     private int Earliest
@@ -53,30 +54,31 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
         {
             var step = Step;
             var window = Window;
-            var (left, none, weightedChance) = SkipBlocks(Negligible);
+            var (left, noRefreshChance, weightedChance) = SkipBlocks(Negligible);
             var chance = Math.Exp(-left / Scale);
 
             // These recomputations finish before expiration, so every overlapping request is also early.
             var sumOfAll = step * (Math.Pow(step, window) - 1) / (step - 1);
-            var mean = left == Earliest ? 0 : 1 - none + (weightedChance * sumOfAll);
-            for (; left > window && none > Negligible; left--)
+            var mean = left == Earliest ? 0 : 1 - noRefreshChance + (weightedChance * sumOfAll);
+            for (; left > window && noRefreshChance > Negligible; left--)
             {
-                mean += none * chance * (1 + (chance * sumOfAll));
-                none *= 1 - chance;
+                mean += noRefreshChance * chance * (1 + (chance * sumOfAll));
+                noRefreshChance *= 1 - chance;
                 chance *= step;
             }
 
-            for (; left > 0 && none > Negligible; left--)
+            for (; left > 0 && noRefreshChance > Negligible; left--)
             {
                 var early = (1 - (chance * step)) / (step - 1);
                 var late = window - (left - 1);
-                mean += none * chance * (1 + early + late);
-                none *= 1 - chance;
+                mean += noRefreshChance * chance * (1 + early + late);
+                noRefreshChance *= 1 - chance;
                 chance *= step;
             }
 
             // If the loops stopped early, the negligible rest is still refreshed long before it could cause a stampede.
-            return (mean + (none * (left > window ? 1 : window + 1)), 1 - none);
+            var remainingRefreshes = left > window ? 1 : window + 1;
+            return (mean + (noRefreshChance * remainingRefreshes), 1 - noRefreshChance);
         }
     }
 
@@ -91,59 +93,66 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
     {
         var step = Step;
         var drawn = 1 - random.NextDouble();
-        var (left, none, _) = SkipBlocks(drawn);
+        var (left, noRefreshChance, _) = SkipBlocks(drawn);
         var chance = Math.Exp(-left / Scale);
 
         // Find the first refresh by inverse transform sampling, which needs only one random number.
-        for (; left > 0 && (none *= 1 - chance) >= drawn; left--)
+        for (; left > 0; left--)
         {
+            noRefreshChance *= 1 - chance;
+            if (noRefreshChance < drawn)
+            {
+                break;
+            }
+
             chance *= step;
         }
 
         var last = left - Window;
-        var all = new List<double> { (double)left / Rate };
+        var starts = new List<double> { (double)left / Rate };
         for (left--; left >= last; left--)
         {
             chance *= step;
             if (left <= 0 || random.Happens(chance))
             {
-                all.Add((double)left / Rate);
+                starts.Add((double)left / Rate);
             }
         }
 
-        return [.. all];
+        return [.. starts];
     }
 
     /// <summary>
     /// Passes over a hot key's millions of early requests in blocks, within which the chance varies by only 0.1%.
     /// </summary>
     /// <returns>
-    /// The next request; the probability of no refresh so far, which stays above <paramref name="minNone"/>; and the
-    /// sum of each skipped request's chance, weighted by the probability that it refreshes first.
+    /// The next request; the probability of no refresh so far, which stays above <paramref name="minNoRefreshChance"/>;
+    /// and the sum of each skipped request's chance, weighted by the probability that it refreshes first.
     /// </returns>
-    private (int Left, double None, double WeightedChance) SkipBlocks(double minNone)
+    private (int Left, double NoRefreshChance, double WeightedChance) SkipBlocks(double minNoRefreshChance)
     {
         var size = (int)(Scale / 1000);
         var growth = Math.Exp(size / Scale);
         var last = Window + size;
         var left = Earliest;
         var chance = Math.Exp((((size - 1) / 2.0) - left) / Scale);
-        var none = 1.0;
+        var noRefreshChance = 1.0;
         var weightedChance = 0.0;
         for (; size > 1 && left > last && size * chance < 0.02; left -= size)
         {
             // The first three terms of 1 - (1 - chance)^size.
-            var first = none * size * chance * (1 - ((size - 1) * chance / 2 * (1 - ((size - 2) * chance / 3))));
-            if (none - first <= minNone)
+            var correction = 1 - ((size - 1) * chance / 2 * (1 - ((size - 2) * chance / 3)));
+            var first = noRefreshChance * size * chance * correction;
+            if (noRefreshChance - first <= minNoRefreshChance)
             {
                 break;
             }
 
             weightedChance += first * chance;
-            none -= first;
+            noRefreshChance -= first;
             chance *= growth;
         }
 
-        return (left, none, weightedChance);
+        return (left, noRefreshChance, weightedChance);
     }
 }

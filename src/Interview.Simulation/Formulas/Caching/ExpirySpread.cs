@@ -54,9 +54,11 @@ public sealed record ExpirySpread
             var seconds = Seconds;
             if (seconds.Value == 0)
             {
-                return new(
-                null,
-                [.. seconds.Steps, new("Without jitter, all keys expire at the same time.", $"{Keys} at once")]);
+                return new(null,
+                [
+                    .. seconds.Steps,
+                    new("Without jitter, all keys expire at the same time.", $"{Keys} at once"),
+                ]);
             }
 
             return new(Keys / seconds.Value,
@@ -69,8 +71,9 @@ public sealed record ExpirySpread
     }
 
     /// <summary>Estimates by simulation the fraction of keys that expire in the middle tenth of the spread.</summary>
-    public Estimate SampleMiddleTenth(Xoshiro256 random) => Draw.Share(
-        Keys,
-        () => Math.Abs(random.Between(LifeSeconds * (1 - Jitter), LifeSeconds * (1 + Jitter)) - LifeSeconds)
-            < Seconds.Value / 20);
+    public Estimate SampleMiddleTenth(Xoshiro256 random) => Draw.Share(Keys, () =>
+    {
+        var expiry = random.Between(LifeSeconds * (1 - Jitter), LifeSeconds * (1 + Jitter));
+        return Math.Abs(expiry - LifeSeconds) < Seconds.Value / 20;
+    });
 }

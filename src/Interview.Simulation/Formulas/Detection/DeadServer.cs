@@ -26,7 +26,9 @@ public static class DeadServer
         }
 
         return new(Fraction.Of(1, servers),
-        [new("Every server gets the same share.", $"1 / n = 1 / {servers} = {Fraction.Of(1, servers)}")]);
+        [
+            new("Every server gets the same share.", $"1 / n = 1 / {servers} = {Fraction.Of(1, servers)}"),
+        ]);
     }
 
     /// <summary>Estimates by simulation the fraction of requests that go to the dead server.</summary>

@@ -64,9 +64,9 @@ public sealed record Gossip
         var rounds = ImmutableArray.CreateBuilder<ImmutableArray<Learning>>();
         while (known < Nodes && rounds.Count < mostRounds)
         {
-            var learnt = Round(knows, random);
-            known += learnt.Length;
-            rounds.Add(learnt);
+            var transfers = Round(knows, random);
+            known += transfers.Length;
+            rounds.Add(transfers);
         }
 
         return rounds.ToImmutable();
@@ -86,7 +86,7 @@ public sealed record Gossip
     {
         var knewAtStart = (bool[])knows.Clone();
         var order = Enumerable.Range(0, Nodes).ToArray();
-        var learnt = ImmutableArray.CreateBuilder<Learning>();
+        var transfers = ImmutableArray.CreateBuilder<Learning>();
         for (var node = 0; node < Nodes; node++)
         {
             if (!knewAtStart[node] && !Pulls)
@@ -102,15 +102,16 @@ public sealed record Gossip
                 var drawn = i + random.Below(Nodes - 1 - i);
                 (order[i], order[drawn]) = (order[drawn], order[i]);
                 var (from, to) = knewAtStart[node] ? (node, order[i]) : (order[i], node);
-                if (!random.Happens(Loss) && knewAtStart[from] && !knows[to])
+                var isLost = random.Happens(Loss);
+                if (!isLost && knewAtStart[from] && !knows[to])
                 {
                     knows[to] = true;
-                    learnt.Add(new Learning(from, to, IsPull: to == node));
+                    transfers.Add(new Learning(from, to, IsPull: to == node));
                 }
             }
         }
 
-        return learnt.ToImmutable();
+        return transfers.ToImmutable();
     }
 }
 

@@ -23,16 +23,16 @@ public sealed class GossipRounds
         get
         {
             var mean = new double[_group.Nodes + 1];
-            for (var knowing = _group.Nodes - 1; knowing >= 1; knowing--)
+            for (var informed = _group.Nodes - 1; informed >= 1; informed--)
             {
-                var row = _rows[knowing];
+                var row = _rows[informed];
                 var later = 0.0;
-                for (var news = 1; news < row.Length; news++)
+                for (var newlyInformed = 1; newlyInformed < row.Length; newlyInformed++)
                 {
-                    later += row[news] * mean[knowing + news];
+                    later += row[newlyInformed] * mean[informed + newlyInformed];
                 }
 
-                mean[knowing] = (1 + later) / (1 - row[0]);
+                mean[informed] = (1 + later) / (1 - row[0]);
             }
 
             return new(mean[1],
@@ -70,9 +70,10 @@ public sealed class GossipRounds
         Required.Within(chance, 0, 0.999999);
         var chances = Start();
         var rounds = 0;
-        for (; chances[^1] < chance; rounds++)
+        while (chances[^1] < chance)
         {
             chances = Next(chances);
+            rounds++;
         }
 
         return rounds;
@@ -86,15 +87,19 @@ public sealed class GossipRounds
     {
         Required.Within(rounds, 0, 100_000);
         var means = ImmutableArray.CreateBuilder<double>(rounds + 1);
-        for (var chances = Start(); ; chances = Next(chances))
+        var chances = Start();
+        means.Add(MeanInformed(chances));
+        for (var round = 0; round < rounds; round++)
         {
-            means.Add(chances.Select((chance, knowing) => chance * knowing).Sum());
-            if (means.Count > rounds)
-            {
-                return means.MoveToImmutable();
-            }
+            chances = Next(chances);
+            means.Add(MeanInformed(chances));
         }
+
+        return means.MoveToImmutable();
     }
+
+    private static double MeanInformed(double[] chances) =>
+        chances.Select((chance, informed) => chance * informed).Sum();
 
     private double[] Start()
     {
@@ -107,11 +112,12 @@ public sealed class GossipRounds
     {
         var next = new double[chances.Length];
         next[^1] = chances[^1];
-        for (var knowing = 1; knowing < _group.Nodes; knowing++)
+        for (var informed = 1; informed < _group.Nodes; informed++)
         {
-            for (var news = 0; chances[knowing] > 0 && news < _rows[knowing].Length; news++)
+            var row = _rows[informed];
+            for (var newlyInformed = 0; chances[informed] > 0 && newlyInformed < row.Length; newlyInformed++)
             {
-                next[knowing + news] += chances[knowing] * _rows[knowing][news];
+                next[informed + newlyInformed] += chances[informed] * row[newlyInformed];
             }
         }
 

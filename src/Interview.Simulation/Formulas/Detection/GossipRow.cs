@@ -43,9 +43,9 @@ internal sealed class GossipRow
         for (var learned = 0; learned <= Math.Min(max, uninformed); learned++)
         {
             var reached = _reached[uninformed - learned];
-            for (var news = 0; news < reached.Length; news++)
+            for (var newlyInformed = 0; newlyInformed < reached.Length; newlyInformed++)
             {
-                next[learned + news] += row[learned] * reached[news];
+                next[learned + newlyInformed] += row[learned] * reached[newlyInformed];
             }
         }
 
@@ -59,9 +59,9 @@ internal sealed class GossipRow
         double[] answered = [1];
         for (var learned = row.Length - 1; learned >= 0; learned--)
         {
-            for (var news = 0; news < answered.Length; news++)
+            for (var newlyInformed = 0; newlyInformed < answered.Length; newlyInformed++)
             {
-                next[learned + news] += row[learned] * answered[news];
+                next[learned + newlyInformed] += row[learned] * answered[newlyInformed];
             }
 
             answered = WithOneMore(answered, chance);
@@ -92,9 +92,9 @@ internal sealed class GossipRow
         for (var met = 0; met <= max; met++)
         {
             var meets = Hypergeometric(_group.Nodes - 1, uninformed, met);
-            for (var news = 0; news <= met; news++)
+            for (var newlyInformed = 0; newlyInformed <= met; newlyInformed++)
             {
-                reached[news] += meets * arrived[news];
+                reached[newlyInformed] += meets * arrived[newlyInformed];
             }
 
             arrived = WithOneMore(arrived, 1 - _group.Loss);

@@ -91,7 +91,14 @@ public sealed record PhiAccrualDetector
 
     /// <summary>Returns the suspicion level at a given time, or 0 before the first heartbeat.</summary>
     /// <param name="atMs">The time, in milliseconds.</param>
-    public double Phi(long atMs) => _lastMs is not { } last
-        ? 0
-        : PhiAccrual.Normal(atMs - last, MeanMs + AcceptablePauseMs, Math.Max(DeviationMs, LeastDeviationMs)).Value;
+    public double Phi(long atMs)
+    {
+        if (_lastMs is not { } lastMs)
+        {
+            return 0;
+        }
+
+        var deviationMs = Math.Max(DeviationMs, LeastDeviationMs);
+        return PhiAccrual.Normal(atMs - lastMs, MeanMs + AcceptablePauseMs, deviationMs).Value;
+    }
 }

@@ -47,7 +47,11 @@ public static class Swim
                 for (var member = 1; member < members; member++)
                 {
                     // Every live member has n - 1 peers; number 0 stands for the dead one.
-                    pinged |= random.Below(members - 1) == 0;
+                    var target = random.Below(members - 1);
+                    if (target == 0)
+                    {
+                        pinged = true;
+                    }
                 }
 
                 if (pinged)

@@ -148,7 +148,11 @@ public sealed record ElectionTimeouts
     public Estimate SampleChanceWithin(double delayMs, int trials, Xoshiro256 random)
     {
         Required.NotNegative(delayMs);
-        return Draw.Share(trials, () => Earliest(random) is var (first, second) && second - first < delayMs);
+        return Draw.Share(trials, () =>
+        {
+            var (first, second) = Earliest(random);
+            return second - first < delayMs;
+        });
     }
 
     /// <summary>Estimates by simulation the mean of the earliest timeout, in milliseconds.</summary>
@@ -168,7 +172,15 @@ public sealed record ElectionTimeouts
         for (var i = 0; i < Servers; i++)
         {
             var timeout = ShortestMs + random.Between(0, WindowMs);
-            (first, second) = timeout < first ? (timeout, first) : (first, Math.Min(second, timeout));
+            if (timeout < first)
+            {
+                second = first;
+                first = timeout;
+            }
+            else
+            {
+                second = Math.Min(second, timeout);
+            }
         }
 
         return (first, second);

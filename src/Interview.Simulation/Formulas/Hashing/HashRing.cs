@@ -30,9 +30,10 @@ public sealed class HashRing
     {
         Required.Within(nodes.Length, 1, int.MaxValue);
         Required.Within(pointsPerNode, 1, 10_000);
-        if (nodes.GroupBy(node => node, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any()) is { } twice)
+        var duplicate = nodes.GroupBy(node => node, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any());
+        if (duplicate is not null)
         {
-            throw new ArgumentException($"The node \"{twice.Key}\" is listed twice.", nameof(nodes));
+            throw new ArgumentException($"The node \"{duplicate.Key}\" is listed twice.", nameof(nodes));
         }
 
         Nodes = nodes;
@@ -96,12 +97,15 @@ public sealed class HashRing
         Required.Within(slack, 0, 1000);
         var room = (int)Math.Min(positions.Length, Math.Ceiling((1 + slack) * positions.Length / Nodes.Length));
         var loads = new int[Nodes.Length];
-        return [.. positions.Select(position =>
+        var owners = ImmutableArray.CreateBuilder<int>(positions.Length);
+        foreach (var position in positions)
         {
             var owner = OwnersFrom(position).First(node => loads[node] < room);
             loads[owner]++;
-            return owner;
-        })];
+            owners.Add(owner);
+        }
+
+        return owners.MoveToImmutable();
     }
 
     /// <summary>The share of the ring that each node owns, from 0 to 1, in the order of the nodes.</summary>
@@ -113,7 +117,8 @@ public sealed class HashRing
             for (var i = 0; i < _positions.Length; i++)
             {
                 // The subtraction wraps at the first point, as the ring does; a lone point owns all of it.
-                var arc = unchecked(_positions[i] - _positions[i == 0 ? ^1 : i - 1]);
+                var previous = i == 0 ? _positions[^1] : _positions[i - 1];
+                var arc = unchecked(_positions[i] - previous);
                 shares[_owners[i]] += _positions.Length == 1 ? 1 : (double)arc / Math.Pow(2, 128);
             }
 
@@ -135,7 +140,14 @@ public sealed class HashRing
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = _positions[middle] < position ? (middle + 1, high) : (low, middle);
+            if (_positions[middle] < position)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return low % _positions.Length;

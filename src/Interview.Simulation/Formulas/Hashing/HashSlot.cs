@@ -23,7 +23,12 @@ public static class HashSlot
     public static string Hashed(string key)
     {
         var open = key.IndexOf('{', StringComparison.Ordinal);
-        var close = open < 0 ? -1 : key.IndexOf('}', open);
+        if (open < 0)
+        {
+            return key;
+        }
+
+        var close = key.IndexOf('}', open);
         return close > open + 1 ? key[(open + 1)..close] : key;
     }
 
@@ -32,12 +37,17 @@ public static class HashSlot
     {
         const int Polynomial = 0x1021;
         var remainder = 0;
-        foreach (var other in bytes)
+        foreach (var nextByte in bytes)
         {
-            remainder ^= other << 8;
+            remainder ^= nextByte << 8;
             for (var bit = 0; bit < 8; bit++)
             {
-                remainder = (remainder << 1) ^ ((remainder & 0x8000) == 0 ? 0 : Polynomial);
+                var isTopBitSet = (remainder & 0x8000) != 0;
+                remainder <<= 1;
+                if (isTopBitSet)
+                {
+                    remainder ^= Polynomial;
+                }
             }
 
             remainder &= 0xFFFF;

@@ -47,14 +47,10 @@ public static class HashingExpectation
         var few = Math.Min(from, to);
         var many = Math.Max(from, to);
         var moved = Fraction.Of(many - few, many);
-        return new(moved,
-        [
-            new(
-                from <= to
-                    ? "Only the keys that the new nodes take over move: their fair share."
-                    : "Only the removed nodes' keys move: their fair share.",
-                $"({many} - {few}) / {many} = {moved}"),
-        ]);
+        var explanation = from <= to
+            ? "Only the keys that the new nodes take over move: their fair share."
+            : "Only the removed nodes' keys move: their fair share.";
+        return new(moved, [new(explanation, $"({many} - {few}) / {many} = {moved}")]);
     }
 
     /// <summary>Returns the expected largest share of a ring with one random point per node: H_N / N.</summary>
@@ -152,6 +148,13 @@ public static class HashingExpectation
         }
 
         Array.Sort(places);
-        return [.. places.Select((place, i) => (i == points - 1 ? 1 : places[i + 1]) - place)];
+        var arcs = new double[points];
+        for (var i = 0; i < points; i++)
+        {
+            var end = i == points - 1 ? 1 : places[i + 1];
+            arcs[i] = end - places[i];
+        }
+
+        return arcs;
     }
 }

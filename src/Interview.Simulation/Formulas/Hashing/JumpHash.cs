@@ -7,6 +7,9 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// </remarks>
 public static class JumpHash
 {
+    /// <summary>The multiplier of the paper's linear congruential generator, which the key seeds.</summary>
+    private const ulong Multiplier = 2862933555777941757;
+
     /// <summary>Returns a key's bucket, from 0 to <paramref name="buckets"/> - 1.</summary>
     /// <param name="key">The hash of a key; any value.</param>
     /// <param name="buckets">The number of buckets; at least 1.</param>
@@ -19,7 +22,7 @@ public static class JumpHash
         while (next < buckets)
         {
             bucket = next;
-            key = unchecked((key * 2862933555777941757) + 1);
+            key = unchecked((key * Multiplier) + 1);
 
             // The upper 31 bits, as a number in (0, 1], determine the next bucket that the key jumps to.
             next = (long)((bucket + 1) * ((1L << 31) / (double)((key >> 33) + 1)));

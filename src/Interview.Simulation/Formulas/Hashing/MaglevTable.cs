@@ -9,6 +9,8 @@ namespace Interview.Simulation.Formulas.Hashing;
 /// </remarks>
 public static class MaglevTable
 {
+    private const int FreeSlot = -1;
+
     /// <summary>Returns a backend's slot preference order: <c>(offset + j * skip) mod size</c>.</summary>
     /// <param name="offset">The first slot; from 0 to <paramref name="size"/> - 1.</param>
     /// <param name="skip">The stride; from 1 to <paramref name="size"/> - 1.</param>
@@ -35,7 +37,7 @@ public static class MaglevTable
     public static ImmutableArray<int> Preferences(ulong first, ulong second, int size)
     {
         Required.Within(size, 2, 65_537);
-        return Permutation((int)(first % (uint)size), (int)(second % (uint)(size - 1)) + 1, size);
+        return Permutation(OffsetOf(first, size), SkipOf(second, size), size);
     }
 
     /// <summary>Fills the table: in turn, each backend takes the free slot that it prefers.</summary>
@@ -47,14 +49,14 @@ public static class MaglevTable
         Required.Within(permutations.Length, 1, int.MaxValue);
         var size = permutations[0].Length;
         var table = new int[size];
-        Array.Fill(table, -1);
+        Array.Fill(table, FreeSlot);
         var next = new int[permutations.Length];
         for (var filled = 0; filled < size; filled++)
         {
             var backend = filled % permutations.Length;
             var preferences = permutations[backend];
             Required.Within(preferences.Length, size, size);
-            while (table[preferences[next[backend]]] >= 0)
+            while (table[preferences[next[backend]]] != FreeSlot)
             {
                 next[backend]++;
             }
@@ -72,14 +74,14 @@ public static class MaglevTable
     internal static ImmutableArray<int> PopulateFromHashes((ulong First, ulong Second)[] backends, int size)
     {
         Required.Within(backends.Length, 1, int.MaxValue);
-        var preferred = Array.ConvertAll(backends, hashes => (int)(hashes.First % (uint)size));
-        var skips = Array.ConvertAll(backends, hashes => (int)(hashes.Second % (uint)(size - 1)) + 1);
+        var preferred = Array.ConvertAll(backends, hashes => OffsetOf(hashes.First, size));
+        var skips = Array.ConvertAll(backends, hashes => SkipOf(hashes.Second, size));
         var table = new int[size];
-        Array.Fill(table, -1);
+        Array.Fill(table, FreeSlot);
         for (var filled = 0; filled < size; filled++)
         {
             var backend = filled % backends.Length;
-            while (table[preferred[backend]] >= 0)
+            while (table[preferred[backend]] != FreeSlot)
             {
                 preferred[backend] = (preferred[backend] + skips[backend]) % size;
             }
@@ -89,6 +91,10 @@ public static class MaglevTable
 
         return [.. table];
     }
+
+    private static int OffsetOf(ulong hash, int size) => (int)(hash % (uint)size);
+
+    private static int SkipOf(ulong hash, int size) => (int)(hash % (uint)(size - 1)) + 1;
 
     private static bool IsPrime(int number)
     {

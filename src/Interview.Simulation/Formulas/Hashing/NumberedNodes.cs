@@ -9,6 +9,9 @@ public static class NumberedNodes
     /// <summary>A prime that allows about 100 entries per node, as section 3.4 of the Maglev paper advises.</summary>
     private const int MaglevEntries = 10_007;
 
+    private const ulong FnvOffsetBasis = 0xCBF29CE484222325;
+    private const ulong FnvPrime = 0x100000001B3;
+
     /// <summary>Returns a function that maps keys to nodes with <see cref="JumpHash"/>.</summary>
     /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByJump(int nodes) => key => JumpHash.BucketOf(HashOf(key), nodes);
@@ -53,10 +56,10 @@ public static class NumberedNodes
     /// <summary>FNV-1a, then mixed. Rendezvous hashing needs millions of hashes, which is too many for MD5.</summary>
     private static ulong HashOf(string text)
     {
-        var hash = 0xCBF29CE484222325;
+        var hash = FnvOffsetBasis;
         foreach (var letter in text)
         {
-            hash = unchecked((hash ^ letter) * 0x100000001B3);
+            hash = unchecked((hash ^ letter) * FnvPrime);
         }
 
         return SplitMix64.Mix(hash);

@@ -21,7 +21,11 @@ public sealed record RendezvousHash(ImmutableArray<string> Nodes, Func<string, s
         for (var node = 0; node < Nodes.Length; node++)
         {
             var score = Score(Nodes[node], key);
-            (owner, highest) = score > highest ? (node, score) : (owner, highest);
+            if (score > highest)
+            {
+                owner = node;
+                highest = score;
+            }
         }
 
         return owner;

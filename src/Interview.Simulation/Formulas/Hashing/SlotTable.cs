@@ -42,15 +42,27 @@ public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
     public SlotTable WithNode()
     {
         var sizes = Sizes.ToArray();
-        var gives = new int[Nodes];
+        var slotsToGive = new int[Nodes];
         for (var taken = 0; taken < Owners.Length / (Nodes + 1); taken++)
         {
             var fullest = Array.IndexOf(sizes, sizes.Max());
             sizes[fullest]--;
-            gives[fullest]++;
+            slotsToGive[fullest]++;
         }
 
-        return new([.. Owners.Select(owner => gives[owner]-- > 0 ? Nodes : owner)], Nodes + 1);
+        var newNode = Nodes;
+        var owners = Owners.ToArray();
+        for (var slot = 0; slot < owners.Length; slot++)
+        {
+            var owner = owners[slot];
+            if (slotsToGive[owner] > 0)
+            {
+                slotsToGive[owner]--;
+                owners[slot] = newNode;
+            }
+        }
+
+        return new([.. owners], Nodes + 1);
     }
 
     /// <summary>Returns a table without the last node, moving each of its slots to the emptiest node.</summary>
@@ -63,13 +75,18 @@ public sealed record SlotTable(ImmutableArray<int> Owners, int Nodes)
         }
 
         var sizes = Sizes[..^1].ToArray();
-        return new([.. Owners.Select(owner => owner == Nodes - 1 ? Emptiest(sizes) : owner)], Nodes - 1);
-    }
+        var lastNode = Nodes - 1;
+        var owners = Owners.ToArray();
+        for (var slot = 0; slot < owners.Length; slot++)
+        {
+            if (owners[slot] == lastNode)
+            {
+                var emptiest = Array.IndexOf(sizes, sizes.Min());
+                sizes[emptiest]++;
+                owners[slot] = emptiest;
+            }
+        }
 
-    private static int Emptiest(int[] sizes)
-    {
-        var emptiest = Array.IndexOf(sizes, sizes.Min());
-        sizes[emptiest]++;
-        return emptiest;
+        return new([.. owners], Nodes - 1);
     }
 }

@@ -19,7 +19,7 @@ public sealed record FencedStorage(string? Value, long? HighestToken, bool Compa
     public static FencedStorage Open { get; } = new(null, null, Compares: false);
 
     /// <summary>Determines whether a request with the given fencing token would be accepted.</summary>
-    public bool Accepts(long token) => !Compares || HighestToken is not { } highest || token >= highest;
+    public bool Accepts(long token) => !Compares || HighestToken is null || token >= HighestToken;
 
     /// <summary>
     /// Returns the store after it sees a token without a write, or unchanged if the token is rejected.

@@ -22,7 +22,10 @@ public sealed record FluidBacklog
         Capacity = Required.Within(capacity, 1, MaxRate);
         BurstSeconds = Required.Within(burstSeconds, 0, MaxRate);
         LaterRate = Required.Within(laterRate, 0, MaxRate);
-        Bound = bound is { } max ? Required.Within(max, 0, int.MaxValue, nameof(bound)) : null;
+        if (bound is { } max)
+        {
+            Bound = Required.Within(max, 0, int.MaxValue, nameof(bound));
+        }
     }
 
     /// <summary>The arrival rate during the burst, in messages per second.</summary>
@@ -102,8 +105,10 @@ public sealed record FluidBacklog
             var queued = AfterBurst;
             var over = excess.Value - queued.Value;
             return new(over,
-                [.. queued.Steps, new(
-                    "The messages that don't fit in the queue.", $"{excess.Value} - {queued.Value} = {over}")]);
+            [
+                .. queued.Steps,
+                new("The messages that don't fit in the queue.", $"{excess.Value} - {queued.Value} = {over}"),
+            ]);
         }
     }
 
@@ -142,8 +147,11 @@ public sealed record FluidBacklog
 
         if (spare <= 0)
         {
-            return new(null, [.. backlog.Steps, new("No capacity is left to drain it.", $"{Capacity} - {LaterRate} = "
-                + $"{spare}")]);
+            return new(null,
+            [
+                .. backlog.Steps,
+                new("No capacity is left to drain it.", $"{Capacity} - {LaterRate} = {spare}"),
+            ]);
         }
 
         var time = Fraction.Of(backlog.Value, spare);

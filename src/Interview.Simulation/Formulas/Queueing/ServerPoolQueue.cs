@@ -112,7 +112,7 @@ public sealed record ServerPoolQueue
     public MeanEstimate SampleWait(int batches, int customers, Xoshiro256 random)
     {
         Required.Within(customers, 1, MaxCustomers);
-        return MeanEstimate.Of(batches, () => OneRun(customers, random));
+        return MeanEstimate.Of(batches, () => SimulateMeanWait(customers, random));
     }
 
     /// <summary>Computes Erlang B by recurrence, which avoids overflow and loss of precision.</summary>
@@ -127,7 +127,7 @@ public sealed record ServerPoolQueue
         return blocked;
     }
 
-    private double OneRun(int customers, Xoshiro256 random)
+    private double SimulateMeanWait(int customers, Xoshiro256 random)
     {
         var free = new PriorityQueue<int, double>(Enumerable.Range(0, Servers).Select(server => (server, 0.0)));
         var now = 0.0;
@@ -135,9 +135,14 @@ public sealed record ServerPoolQueue
         for (var i = -customers; i < customers; i++)
         {
             now += random.Exponential(1 / ArrivalRate);
-            free.TryDequeue(out var server, out var from);
-            var begins = Math.Max(now, from);
-            sum += i < 0 ? 0 : begins - now;
+            free.TryDequeue(out var server, out var freeFrom);
+            var begins = Math.Max(now, freeFrom);
+            var isWarmUp = i < 0;
+            if (!isWarmUp)
+            {
+                sum += begins - now;
+            }
+
             free.Enqueue(server, begins + random.Exponential(1 / ServiceRate));
         }
 

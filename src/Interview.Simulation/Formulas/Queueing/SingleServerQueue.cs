@@ -115,7 +115,7 @@ public sealed record SingleServerQueue
     /// <remarks>
     /// D. V. Lindley, "The Theory of Queues with a Single Server", 1952: the recursion of waiting times.
     /// </remarks>
-    private MeanEstimate Sample(int batches, int customers, Func<double, double> counts, Xoshiro256 random)
+    private MeanEstimate Sample(int batches, int customers, Func<double, double> measure, Xoshiro256 random)
     {
         Required.Within(customers, 1, MaxCustomers);
         return MeanEstimate.Of(batches, () =>
@@ -125,7 +125,12 @@ public sealed record SingleServerQueue
             for (var i = -customers; i < customers; i++)
             {
                 var time = wait + random.Exponential(1 / ServiceRate);
-                sum += i < 0 ? 0 : counts(time);
+                var isWarmUp = i < 0;
+                if (!isWarmUp)
+                {
+                    sum += measure(time);
+                }
+
                 wait = Math.Max(0, time - random.Exponential(1 / ArrivalRate));
             }
 

@@ -81,6 +81,6 @@ public static class QuorumLoad
         Required.Within(replicas, 1, QuorumSystem.MostReplicas);
         Required.Within(quorum, 1, replicas);
         Required.Within(up, 0, 1);
-        return Draw.Share(trials, () => Enumerable.Range(0, replicas).Count(_ => random.Happens(up)) >= quorum);
+        return Draw.Share(trials, () => random.Hits(replicas, up) >= quorum);
     }
 }

@@ -44,10 +44,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
         [
             new(
                 "The chance that a replica that didn't acknowledge the write has received it by now.",
-                MeanDelayMs == 0
-                    ? "immediately: 1"
-                    : $"1 - exp(-{Figure.Format(readMs, 3)} / {Figure.Format(MeanDelayMs, 3)}) "
-                        + $"= {Figure.Format(reached, 6)}"),
+                FormatReached(readMs, reached)),
             .. Terms(others, reached),
             new(
                 "The sum over all numbers of replicas reached.",
@@ -73,14 +70,32 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
         Required.Within(versions, 1, QuorumStaleness.MostVersions);
         var reached = ReachedBy(readMs);
         var draw = new SetDraw(System.Replicas, random);
-        return Draw.Share(trials, () => Enumerable.Range(0, versions).All(_ => Misses(draw, reached)));
+        return Draw.Share(trials, () => MissesAll(versions, draw, reached));
     }
 
-    private bool Misses(SetDraw draw, double reached)
+    private bool MissesAll(int versions, SetDraw draw, double reached)
     {
-        draw.Mark(System.WriteQuorum);
-        draw.Spread(reached);
-        return !draw.MeetsMarked(System.ReadQuorum);
+        for (var version = 0; version < versions; version++)
+        {
+            draw.Mark(System.WriteQuorum);
+            draw.Spread(reached);
+            if (draw.MeetsMarked(System.ReadQuorum))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private string FormatReached(double readMs, double reached)
+    {
+        if (MeanDelayMs == 0)
+        {
+            return "immediately: 1";
+        }
+
+        return $"1 - exp(-{Figure.Format(readMs, 3)} / {Figure.Format(MeanDelayMs, 3)}) = {Figure.Format(reached, 6)}";
     }
 
     private ImmutableArray<FormulaStep> Terms(int others, double reached) =>

@@ -47,7 +47,15 @@ public static class QuorumStaleness
         return Draw.Share(trials, () =>
         {
             draw.Mark(system.ReadQuorum);
-            return Enumerable.Range(0, versions).Any(_ => draw.MeetsMarked(system.WriteQuorum));
+            for (var version = 0; version < versions; version++)
+            {
+                if (draw.MeetsMarked(system.WriteQuorum))
+                {
+                    return true;
+                }
+            }
+
+            return false;
         });
     }
 
@@ -106,6 +114,9 @@ public static class QuorumStaleness
     }
 
     /// <summary>Formats a fraction exactly if it is short, or as a decimal otherwise.</summary>
-    private static string Short(Fraction share) =>
-        share.ToString() is { Length: <= 15 } text ? text : Figure.Format(share.ToDouble(), 6);
+    private static string Short(Fraction share)
+    {
+        var exact = share.ToString();
+        return exact.Length <= 15 ? exact : Figure.Format(share.ToDouble(), 6);
+    }
 }

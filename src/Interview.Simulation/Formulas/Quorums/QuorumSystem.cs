@@ -58,8 +58,9 @@ public sealed record QuorumSystem
     {
         get
         {
-            var sign = 2 * WriteQuorum > Replicas ? ">" : "<=";
-            return new(2 * WriteQuorum > Replicas,
+            var intersect = 2 * WriteQuorum > Replicas;
+            var sign = intersect ? ">" : "<=";
+            return new(intersect,
             [
                 new(
                     "Two write sets must share a replica when together they are larger than N.",

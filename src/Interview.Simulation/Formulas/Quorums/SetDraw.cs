@@ -37,7 +37,10 @@ internal sealed class SetDraw(int replicas, Xoshiro256 random)
     {
         for (var i = 0; i < replicas; i++)
         {
-            _marked[i] |= random.NextDouble() < chance;
+            if (random.Happens(chance))
+            {
+                _marked[i] = true;
+            }
         }
     }
 

@@ -54,12 +54,18 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
 
     private void DrawInto(Latency there, Latency back, double[] arrival, double[] total, Xoshiro256 random)
     {
-        var near = Delays.FarMicroseconds > 0 ? random.Below(arrival.Length) : -1;
+        int? localReplica = null;
+        if (Delays.FarMicroseconds > 0)
+        {
+            localReplica = random.Below(arrival.Length);
+        }
+
         for (var i = 0; i < arrival.Length; i++)
         {
-            var far = near < 0 || i == near ? 0 : Delays.FarMicroseconds;
-            arrival[i] = (there.Draw(random) + far) / 1000.0;
-            total[i] = arrival[i] + ((back.Draw(random) + far) / 1000.0);
+            var isRemote = localReplica is not null && i != localReplica;
+            var extraMicroseconds = isRemote ? Delays.FarMicroseconds : 0;
+            arrival[i] = (there.Draw(random) + extraMicroseconds) / 1000.0;
+            total[i] = arrival[i] + ((back.Draw(random) + extraMicroseconds) / 1000.0);
         }
     }
 
@@ -95,8 +101,9 @@ public sealed class WarsSample
     public Estimate ConsistentAfter(double afterMs)
     {
         Required.Within(afterMs, 0, double.MaxValue);
-        var after = Array.FindIndex(_waits, wait => wait > afterMs);
-        return new Estimate(after < 0 ? _waits.Length : after, _waits.Length);
+        var firstStale = Array.FindIndex(_waits, wait => wait > afterMs);
+        var consistentReads = firstStale < 0 ? _waits.Length : firstStale;
+        return new Estimate(consistentReads, _waits.Length);
     }
 
     /// <summary>Returns the milliseconds until a given fraction of reads see a write (t-visibility).</summary>
@@ -117,6 +124,7 @@ public sealed class WarsSample
     private static double Quantile(double[] sorted, double share)
     {
         Required.Within(share, 0, 1);
-        return sorted[Math.Clamp((int)Math.Ceiling(share * sorted.Length) - 1, 0, sorted.Length - 1)];
+        var rank = (int)Math.Ceiling(share * sorted.Length);
+        return sorted[Math.Clamp(rank - 1, 0, sorted.Length - 1)];
     }
 }

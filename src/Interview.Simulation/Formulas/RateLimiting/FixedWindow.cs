@@ -46,9 +46,16 @@ public sealed record FixedWindow : IRateLimiter
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
         var window = atMs / WindowMs;
         var count = window == _window ? _count : 0;
-        var passes = requests <= Limit - count;
-        var next = this with { _window = window, _count = passes ? count + requests : count };
-        long? retry = passes ? 0 : requests > Limit ? null : ((window + 1) * WindowMs) - atMs;
-        return new(next, passes, Limit - next._count, retry);
+        var remaining = Limit - count;
+        if (requests <= remaining)
+        {
+            var admitted = this with { _window = window, _count = count + requests };
+            return new(admitted, Passes: true, remaining - requests, RetryAfterMs: 0);
+        }
+
+        var rejected = this with { _window = window, _count = count };
+        var nextWindowAtMs = (window + 1) * WindowMs;
+        long? retryAfterMs = requests > Limit ? null : nextWindowAtMs - atMs;
+        return new(rejected, Passes: false, remaining, retryAfterMs);
     }
 }

@@ -27,6 +27,9 @@ public sealed record Gcra : IRateLimiter
     /// <summary>The number of simultaneous requests allowed beyond the first.</summary>
     public int Burst { get; }
 
+    /// <summary>How far the theoretical arrival time may be ahead of the current time, in milliseconds.</summary>
+    private long MaxAheadMs => (Burst + 1L) * IntervalMs;
+
     /// <summary>Returns the milliseconds until the limiter fully resets, assuming no more requests.</summary>
     /// <param name="atMs">The time, in milliseconds.</param>
     public long ResetAfterMs(long atMs) => Math.Max(0, _theoreticalMs - atMs);
@@ -36,13 +39,23 @@ public sealed record Gcra : IRateLimiter
     {
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
-        var ahead = (Burst + 1L) * IntervalMs;
-        var theoretical = Math.Max(_theoreticalMs, atMs);
-        var asked = theoretical + ((long)requests * IntervalMs);
-        var passes = asked - ahead <= atMs;
-        var kept = passes ? asked : theoretical;
-        var remaining = (ahead - (kept - atMs)) / IntervalMs;
-        long? retry = passes ? 0 : requests > Burst + 1L ? null : asked - ahead - atMs;
-        return new(this with { _theoreticalMs = kept }, passes, (int)Math.Max(0, remaining), retry);
+        var theoreticalMs = Math.Max(_theoreticalMs, atMs);
+        var theoreticalIfAdmittedMs = theoreticalMs + ((long)requests * IntervalMs);
+        var allowedAtMs = theoreticalIfAdmittedMs - MaxAheadMs;
+        if (allowedAtMs <= atMs)
+        {
+            var admitted = this with { _theoreticalMs = theoreticalIfAdmittedMs };
+            return new(admitted, Passes: true, admitted.RemainingAt(atMs), RetryAfterMs: 0);
+        }
+
+        var rejected = this with { _theoreticalMs = theoreticalMs };
+        long? retryAfterMs = requests > Burst + 1L ? null : allowedAtMs - atMs;
+        return new(rejected, Passes: false, rejected.RemainingAt(atMs), retryAfterMs);
+    }
+
+    private int RemainingAt(long atMs)
+    {
+        var aheadMs = _theoreticalMs - atMs;
+        return (int)Math.Max(0, (MaxAheadMs - aheadMs) / IntervalMs);
     }
 }

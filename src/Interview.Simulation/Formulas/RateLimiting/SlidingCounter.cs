@@ -35,29 +35,47 @@ public sealed record SlidingCounter : IRateLimiter
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
         var window = atMs / WindowMs;
-        var since = atMs % WindowMs;
-        var before = window == _window ? _before : window == _window + 1 ? _count : 0;
+        var elapsedMs = atMs % WindowMs;
+        var before = CountBefore(window);
         var count = window == _window ? _count : 0;
 
         // Weighted counts are scaled by the window length to avoid rounding.
-        var free = ((long)(Limit - count) * WindowMs) - (before * (WindowMs - since));
-        var passes = (long)requests * WindowMs <= free;
-        var next = this with { _window = window, _before = before, _count = passes ? count + requests : count };
-        var remaining = (free - (passes ? (long)requests * WindowMs : 0)) / WindowMs;
-        long? retry = passes ? 0 : requests > Limit ? null : Wait(before, count, since, requests);
-        return new(next, passes, (int)Math.Max(0, remaining), retry);
+        var free = ((long)(Limit - count) * WindowMs) - (before * (WindowMs - elapsedMs));
+        var cost = (long)requests * WindowMs;
+        if (cost <= free)
+        {
+            var admitted = this with { _window = window, _before = before, _count = count + requests };
+            return new(admitted, Passes: true, ToRequests(free - cost), RetryAfterMs: 0);
+        }
+
+        var rejected = this with { _window = window, _before = before, _count = count };
+        long? retryAfterMs = requests > Limit ? null : Wait(before, count, elapsedMs, requests);
+        return new(rejected, Passes: false, ToRequests(free), retryAfterMs);
     }
 
+    /// <summary>Returns the number of requests admitted in the window before the given one.</summary>
+    private int CountBefore(long window)
+    {
+        if (window == _window)
+        {
+            return _before;
+        }
+
+        return window == _window + 1 ? _count : 0;
+    }
+
+    private int ToRequests(long scaledCount) => (int)Math.Max(0, scaledCount / WindowMs);
+
     /// <summary>Returns the milliseconds until the requests fit, which may be in the next window.</summary>
-    private long Wait(int before, int count, long since, int requests)
+    private long Wait(int before, int count, long elapsedMs, int requests)
     {
         if (count + requests <= Limit)
         {
             // before x (window - t) <= (limit - count - requests) x window, for the earliest whole t.
-            return WindowMs - ((long)(Limit - count - requests) * WindowMs / before) - since;
+            return WindowMs - ((long)(Limit - count - requests) * WindowMs / before) - elapsedMs;
         }
 
         var inNext = count == 0 ? 0 : WindowMs - ((long)(Limit - requests) * WindowMs / count);
-        return WindowMs - since + Math.Max(0, inNext);
+        return WindowMs - elapsedMs + Math.Max(0, inNext);
     }
 }

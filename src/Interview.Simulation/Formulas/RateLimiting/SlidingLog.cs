@@ -53,15 +53,19 @@ public sealed record SlidingLog : IRateLimiter
             count -= old.Requests;
         }
 
-        var passes = requests <= Limit - count;
-        long? retry = passes ? 0 : requests > Limit ? null : RoomAfter(log, count + requests - Limit, atMs);
-        if (passes && requests > 0)
+        if (requests > Limit - count)
         {
-            log = log.Enqueue(new Passed(atMs, requests));
-            count = count + requests;
+            long? retryAfterMs = requests > Limit ? null : RoomAfter(log, count + requests - Limit, atMs);
+            return new(this with { _log = log, _count = count }, Passes: false, Limit - count, retryAfterMs);
         }
 
-        return new(this with { _log = log, _count = count }, passes, Limit - count, retry);
+        if (requests > 0)
+        {
+            log = log.Enqueue(new Passed(atMs, requests));
+            count += requests;
+        }
+
+        return new(this with { _log = log, _count = count }, Passes: true, Limit - count, RetryAfterMs: 0);
     }
 
     /// <summary>Returns the milliseconds until the given number of logged requests have expired.</summary>

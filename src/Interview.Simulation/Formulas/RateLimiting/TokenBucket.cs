@@ -36,6 +36,8 @@ public sealed record TokenBucket : IRateLimiter
 
     private long Full => (long)Burst * PeriodMs;
 
+    private int WholeTokens => (int)(_parts / PeriodMs);
+
     /// <summary>Returns the maximum requests admitted in any interval of a given length, including both ends.</summary>
     /// <param name="spanMs">The length in milliseconds; from 0 to 1,000,000,000,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">The length is outside its range.</exception>
@@ -56,13 +58,31 @@ public sealed record TokenBucket : IRateLimiter
         ArgumentOutOfRangeException.ThrowIfNegative(atMs);
         ArgumentOutOfRangeException.ThrowIfNegative(requests);
         var now = Math.Max(atMs, _filledAtMs);
-        // Check for a full refill first, because the multiplication could overflow.
-        var missing = Full - _parts;
-        var parts = now - _filledAtMs > missing / Permits ? Full : _parts + ((now - _filledAtMs) * Permits);
+        var parts = PartsAt(now);
         var cost = (long)requests * PeriodMs;
-        var passes = cost <= parts;
-        var left = passes ? parts - cost : parts;
-        long? retry = passes ? 0 : requests > Burst ? null : (cost - parts + Permits - 1) / Permits;
-        return new(this with { _parts = left, _filledAtMs = now }, passes, (int)(left / PeriodMs), retry);
+        if (cost <= parts)
+        {
+            var admitted = this with { _parts = parts - cost, _filledAtMs = now };
+            return new(admitted, Passes: true, admitted.WholeTokens, RetryAfterMs: 0);
+        }
+
+        var rejected = this with { _parts = parts, _filledAtMs = now };
+        var refillMs = (cost - parts + Permits - 1) / Permits;
+        long? retryAfterMs = requests > Burst ? null : refillMs;
+        return new(rejected, Passes: false, rejected.WholeTokens, retryAfterMs);
+    }
+
+    private long PartsAt(long nowMs)
+    {
+        var elapsedMs = nowMs - _filledAtMs;
+        var missing = Full - _parts;
+
+        // Check for a full refill first, because the multiplication could overflow.
+        if (elapsedMs > missing / Permits)
+        {
+            return Full;
+        }
+
+        return _parts + (elapsedMs * Permits);
     }
 }

@@ -15,10 +15,12 @@ public sealed record ErrorBudget
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public ErrorBudget(Fraction objective, int windowDays)
     {
-        Objective = objective.Numerator.Sign >= 0 && objective.Numerator < objective.Denominator
-            ? objective
-            : throw new ArgumentOutOfRangeException(
-                nameof(objective), objective, "Must be at least 0 and less than 1.");
+        if (objective.Numerator.Sign < 0 || objective.Numerator >= objective.Denominator)
+        {
+            throw new ArgumentOutOfRangeException(nameof(objective), objective, "Must be at least 0 and less than 1.");
+        }
+
+        Objective = objective;
         WindowDays = Required.Within(windowDays, 1, 3660);
     }
 

@@ -64,20 +64,13 @@ public sealed record Backoff
     public Explained<double> MeanDelay(int retry)
     {
         var ceiling = Ceiling(retry);
-        var share = Jitter switch { Jitter.None => 1, Jitter.Full => 0.5, Jitter.Equal => 0.75, _ => 0 };
-        if (share > 0)
+        return Jitter switch
         {
-            return new(share * ceiling,
-            [
-                new("The exponential delay, up to the cap.",
-                    $"min(cap, base x 2^i) = min({Figure.Format(Cap)}, {Figure.Format(Start)} x 2^{retry}) = "
-                    + $"{Figure.Format(ceiling)}"),
-                new("The mean delay with jitter.", $"{Figure.Format(share)} x {Figure.Format(ceiling)} = "
-                    + $"{Figure.Format(share * ceiling)}"),
-            ]);
-        }
-
-        return Decorrelated(retry);
+            Jitter.None => MeanAsShareOfCeiling(retry, ceiling, 1),
+            Jitter.Full => MeanAsShareOfCeiling(retry, ceiling, 0.5),
+            Jitter.Equal => MeanAsShareOfCeiling(retry, ceiling, 0.75),
+            _ => DecorrelatedMean(retry),
+        };
     }
 
     /// <summary>Estimates the mean delay before a retry by simulation.</summary>
@@ -99,7 +92,16 @@ public sealed record Backoff
         });
     }
 
-    private Explained<double> Decorrelated(int retry)
+    private Explained<double> MeanAsShareOfCeiling(int retry, double ceiling, double share) => new(share * ceiling,
+    [
+        new("The exponential delay, up to the cap.",
+            $"min(cap, base x 2^i) = min({Figure.Format(Cap)}, {Figure.Format(Start)} x 2^{retry}) = "
+            + $"{Figure.Format(ceiling)}"),
+        new("The mean delay with jitter.",
+            $"{Figure.Format(share)} x {Figure.Format(ceiling)} = {Figure.Format(share * ceiling)}"),
+    ]);
+
+    private Explained<double> DecorrelatedMean(int retry)
     {
         if (Start * Math.Pow(3, retry + 1) > Cap)
         {

@@ -26,9 +26,9 @@ public static class Retries
             mean = (mean * failure) + 1;
         }
 
+        var f = Figure.Format(failure);
         var formula = failure < 1
-            ? $"(1 - f^n) / (1 - f) = (1 - {Figure.Format(failure)}^{attempts}) / (1 - {Figure.Format(failure)}) = "
-                + $"{Figure.Format(mean)}"
+            ? $"(1 - f^n) / (1 - f) = (1 - {f}^{attempts}) / (1 - {f}) = {Figure.Format(mean)}"
             : $"1 x {attempts} = {attempts}";
         return new(mean, [new("Attempt i + 1 is made when the first i failed: 1 + f + f^2 + ...", formula)]);
     }

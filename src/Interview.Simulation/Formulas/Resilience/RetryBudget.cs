@@ -8,9 +8,7 @@ namespace Interview.Simulation.Formulas.Resilience;
 public sealed record RetryBudget(decimal Ratio)
 {
     /// <summary>Retries allowed for each request.</summary>
-    public decimal Ratio { get; } = Ratio >= 0
-        ? Ratio
-        : throw new ArgumentOutOfRangeException(nameof(Ratio), Ratio, "Must be at least 0.");
+    public decimal Ratio { get; } = RequireNotNegative(Ratio, nameof(Ratio));
 
     /// <summary>Returns the factor by which retries multiply the load when every call fails.</summary>
     /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
@@ -43,5 +41,15 @@ public sealed record RetryBudget(decimal Ratio)
         }
 
         return requests + retries;
+    }
+
+    private static decimal RequireNotNegative(decimal value, string name)
+    {
+        if (value < 0)
+        {
+            throw new ArgumentOutOfRangeException(name, value, "Must be at least 0.");
+        }
+
+        return value;
     }
 }

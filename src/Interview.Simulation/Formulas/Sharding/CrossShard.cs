@@ -21,13 +21,12 @@ public static class CrossShard
         Required.Within(twoShardShare, 0, 1);
         var share = shards == 1 ? 0 : twoShardShare;
         var capacity = shards / (1 + share);
+        var explanation = shards == 1
+            ? "With one shard, there are no cross-shard transactions."
+            : "The slots that a transaction takes, on average.";
         return new(capacity,
         [
-            new(
-                shards == 1
-                    ? "With one shard, there are no cross-shard transactions."
-                    : "The slots that a transaction takes, on average.",
-                $"1 + {Figure.Format(share, 6)} = {Figure.Format(1 + share, 6)}"),
+            new(explanation, $"1 + {Figure.Format(share, 6)} = {Figure.Format(1 + share, 6)}"),
             new(
                 "The total throughput, as a multiple of one shard's.",
                 $"{shards} / {Figure.Format(1 + share, 6)} = {Figure.Format(capacity, 4)}"),
@@ -45,6 +44,10 @@ public static class CrossShard
     {
         Required.Within(shards, 1, MostShards);
         Required.Within(twoShardShare, 0, 1);
-        return MeanEstimate.Of(trials, () => shards > 1 && random.Happens(twoShardShare) ? 2 : 1);
+        return MeanEstimate.Of(trials, () =>
+        {
+            var isCrossShard = shards > 1 && random.Happens(twoShardShare);
+            return isCrossShard ? 2 : 1;
+        });
     }
 }

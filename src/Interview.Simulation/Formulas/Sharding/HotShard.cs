@@ -34,13 +34,22 @@ public sealed record HotShard(double TopShare, int Shards)
         Required.Within(absorbed, 0, 1);
         var hot = TopShare * (1 - absorbed) * PartsOnOne(parts) / parts;
         var rest = (1 - TopShare) / Shards;
-        var through = absorbed == 0 ? string.Empty : $" * (1 - {Figure.Format(absorbed, 6)})";
-        var split = parts == 1 ? string.Empty : $" * {PartsOnOne(parts)} / {parts}";
+        var hotFormula = Figure.Percent(TopShare, 4);
+        if (absorbed != 0)
+        {
+            hotFormula += $" * (1 - {Figure.Format(absorbed, 6)})";
+        }
+
+        if (parts != 1)
+        {
+            hotFormula += $" * {PartsOnOne(parts)} / {parts}";
+        }
+
         return new(hot + rest,
         [
             new(
                 "The busiest shard's traffic from the most popular key.",
-                $"{Figure.Percent(TopShare, 4)}{through}{split} = {Figure.Percent(hot, 4)}"),
+                $"{hotFormula} = {Figure.Percent(hot, 4)}"),
             new(
                 "Its even share of all other keys.",
                 $"(1 - {Figure.Format(TopShare, 6)}) / {Shards} = {Figure.Percent(rest, 4)}"),
@@ -69,9 +78,22 @@ public sealed record HotShard(double TopShare, int Shards)
         Required.Within(absorbed, 0, 1);
 
         // Subkey i is on shard i mod S, so no shard has more than shard 0.
-        return Draw.Share(trials, () => law.Draw(random) > 1
-            ? random.Below(shards) == 0
-            : !random.Happens(absorbed) && random.Below(parts) % shards == 0);
+        return Draw.Share(trials, () =>
+        {
+            var rank = law.Draw(random);
+            if (rank > 1)
+            {
+                return random.Below(shards) == 0;
+            }
+
+            if (random.Happens(absorbed))
+            {
+                return false;
+            }
+
+            var subkey = random.Below(parts);
+            return subkey % shards == 0;
+        });
     }
 
     /// <summary>Returns the number of subkeys on the fullest shard.</summary>

@@ -40,13 +40,7 @@ public sealed record FanOut
         get
         {
             var chance = Math.Clamp(1 - AtMostSpareSlow(), 0, 1);
-            return new(chance, [Spare == 0
-                ? new("The request is fast only if every call is.",
-                    $"1 - (1 - p)^n = 1 - (1 - {Figure.Format(Slow)})^{Calls} = {Figure.Format(chance)}")
-                : new($"The request is fast if at most {Spare} of its calls {(Spare == 1 ? "is" : "are")} slow.",
-                    $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = "
-                    + $"{Figure.Format(chance)} "
-                    + $"with p = {Figure.Format(Slow)}")]);
+            return new(chance, [ExplainSlowRequest(chance)]);
         }
     }
 
@@ -95,6 +89,21 @@ public sealed record FanOut
 
         return slow > Spare;
     });
+
+    private FormulaStep ExplainSlowRequest(double chance)
+    {
+        if (Spare == 0)
+        {
+            return new(
+                "The request is fast only if every call is.",
+                $"1 - (1 - p)^n = 1 - (1 - {Figure.Format(Slow)})^{Calls} = {Figure.Format(chance)}");
+        }
+
+        return new(
+            $"The request is fast if at most {Spare} of its calls {(Spare == 1 ? "is" : "are")} slow.",
+            $"1 - sum for i = 0 to {Spare} of C({Calls}, i) p^i (1 - p)^({Calls} - i) = {Figure.Format(chance)} "
+            + $"with p = {Figure.Format(Slow)}");
+    }
 
     /// <summary>Computes the binomial lower tail in log space to avoid underflow.</summary>
     private double AtMostSpareSlow()

@@ -12,8 +12,9 @@ internal static class AppendCore
     public static IllegalCore? FindNear(
         Operation<Request, string>[] operations, int blocking, Func<string, string> textOf)
     {
-        var stuck = operations[blocking].Return;
-        var reads = operations.Index().Where(item => item.Item.Input.Verb == Verb.Read && item.Item.Return >= stuck);
+        var blockingReturn = operations[blocking].Return;
+        var reads = operations.Index()
+            .Where(item => item.Item.Input.Verb == Verb.Read && item.Item.Return >= blockingReturn);
         foreach (var (later, read) in reads.OrderBy(read => read.Item.Return).Take(MaxReads))
         {
             // A write can explain missing data only if its value is a prefix of the result.
@@ -22,23 +23,26 @@ internal static class AppendCore
                 .Where(operation =>
                     operation.Input.Verb == Verb.Write && operation.Call <= read.Return && Survives(operation, seen))
                 .Max(operation => (long?)(operation.Return ?? long.MaxValue));
-            var lost = operations.Index().Where(item =>
-                item.Item.Return < read.Call && !(item.Item.Call <= replacedUntil) && !Survives(item.Item, seen));
-
-            // Prefer an append, because it identifies the missing value.
-            if (lost.OrderBy(item => item.Item.Input.Verb == Verb.Append).LastOrDefault() is (var earlier, not null))
+            var lost = operations.Index()
+                .Where(item => item.Item.Return < read.Call)
+                .Where(item => replacedUntil is null || item.Item.Call > replacedUntil)
+                .Where(item => !Survives(item.Item, seen))
+                .ToList();
+            if (lost.Count > 0)
             {
+                // Prefer an append, because it identifies the missing value.
+                var earlier = lost.LastOrDefault(item => item.Item.Input.Verb == Verb.Append, lost[^1]).Index;
                 return new([earlier, later], [], IsMinimal: false);
             }
         }
 
         return null;
 
-        bool Survives(Operation<Request, string> one, string seen) => one.Input.Verb switch
+        bool Survives(Operation<Request, string> operation, string seen) => operation.Input.Verb switch
         {
-            Verb.Append => seen.Contains(textOf(one.Input.Value), StringComparison.Ordinal),
-            Verb.Write => seen.StartsWith(textOf(one.Input.Value), StringComparison.Ordinal),
-            _ => seen.StartsWith(textOf(one.Result!), StringComparison.Ordinal),
+            Verb.Append => seen.Contains(textOf(operation.Input.Value), StringComparison.Ordinal),
+            Verb.Write => seen.StartsWith(textOf(operation.Input.Value), StringComparison.Ordinal),
+            _ => seen.StartsWith(textOf(operation.Result!), StringComparison.Ordinal),
         };
     }
 }

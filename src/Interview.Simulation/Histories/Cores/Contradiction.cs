@@ -31,18 +31,20 @@ internal sealed class Contradiction
 
     public string Explain()
     {
-        var hasPattern = _file.Kind == ObjectKind.Register && _core.Length <= MaxOperations;
-        var sentence = (hasPattern ? ExplainUnwrittenValue() ?? ExplainStaleValue() ?? ExplainExcessSwaps() : null)
-            ?? Last();
-        return sentence.StartsWith($"{_file.ClientWord} ", StringComparison.Ordinal)
-            ? $"{char.ToUpperInvariant(sentence[0])}{sentence[1..]}"
-            : sentence;
+        var sentence = ExplainRegisterPattern() ?? ExplainLastOperation();
+        if (sentence.StartsWith($"{_file.ClientWord} ", StringComparison.Ordinal))
+        {
+            return $"{char.ToUpperInvariant(sentence[0])}{sentence[1..]}";
+        }
+
+        return sentence;
     }
 
     private static (string Past, string Participle, string Target) Words(Operation<Request, string> operation) =>
         operation.Input.Verb switch
         {
-            Verb.Read => ("read", "read", operation.Result is { Length: > 0 } value ? Truncate(value) : "nothing"),
+            Verb.Read when string.IsNullOrEmpty(operation.Result) => ("read", "read", "nothing"),
+            Verb.Read => ("read", "read", Truncate(operation.Result)),
             Verb.Write => ("wrote", "written", operation.Input.Value),
             Verb.CompareAndSet when operation.Result == "no" => ("did not find", "not found", operation.Input.Expected),
             Verb.CompareAndSet => ("replaced", "replaced", $"{operation.Input.Expected} with {operation.Input.Value}"),
@@ -66,16 +68,30 @@ internal sealed class Contradiction
     private string DescribeEarlier(Operation<Request, string> operation) =>
         $"{ClientName(operation)} had {Words(operation).Participle} {Words(operation).Target}";
 
+    private string? ExplainRegisterPattern()
+    {
+        if (_file.Kind != ObjectKind.Register || _core.Length > MaxOperations)
+        {
+            return null;
+        }
+
+        return ExplainUnwrittenValue() ?? ExplainStaleValue() ?? ExplainExcessSwaps();
+    }
+
     private string? ExplainUnwrittenValue()
     {
         foreach (var later in _core)
         {
-            if (Needs(later) is { } value && value != _file.Initial && !CanBeStored(value, later, long.MinValue))
+            var value = Needs(later);
+            if (value is null || value == _file.Initial || CanBeStored(value, later, long.MinValue))
             {
-                return Array.Exists(_same, operation => Stores(operation) == value && operation != later)
-                    ? $"{DescribePast(later)} before anything had written {value}."
-                    : $"{DescribePast(later)}, and nothing ever wrote {value}.";
+                continue;
             }
+
+            var isEverWritten = Array.Exists(_same, operation => Stores(operation) == value && operation != later);
+            return isEverWritten
+                ? $"{DescribePast(later)} before anything had written {value}."
+                : $"{DescribePast(later)}, and nothing ever wrote {value}.";
         }
 
         return null;
@@ -85,11 +101,19 @@ internal sealed class Contradiction
     {
         foreach (var later in _core)
         {
-            foreach (var earlier in _core.Where(operation => operation.Return < later.Call)
-                .OrderByDescending(operation => operation.Return))
+            var value = Needs(later);
+            if (value is null)
             {
-                if (Needs(later) is { } value && Leaves(earlier) is { } other && other != value
-                    && !CanBeStored(value, later, earlier.Call))
+                continue;
+            }
+
+            var predecessors = _core
+                .Where(operation => operation.Return < later.Call)
+                .OrderByDescending(operation => operation.Return);
+            foreach (var earlier in predecessors)
+            {
+                var valueLeft = Leaves(earlier);
+                if (valueLeft is not null && valueLeft != value && !CanBeStored(value, later, earlier.Call))
                 {
                     return $"{DescribePast(later)} after {DescribeEarlier(earlier)}, and nothing wrote "
                         + $"{value} in between.";
@@ -105,16 +129,21 @@ internal sealed class Contradiction
     /// </summary>
     private string? ExplainExcessSwaps()
     {
-        foreach (var value in _core.Where(operation => operation.Input.Verb == Verb.CompareAndSet).Select(Needs)
-            .OfType<string>())
+        var swaps = _core.Where(operation => operation.Input.Verb == Verb.CompareAndSet);
+        foreach (var value in swaps.Select(Needs).OfType<string>())
         {
             var replaced = _same.Count(operation =>
                 operation.Input.Verb == Verb.CompareAndSet && Needs(operation) == value
                 && operation.Input.Value != value);
-            var there = _same.Count(operation => Stores(operation) == value) + (value == _file.Initial ? 1 : 0);
-            if (replaced > there)
+            var stored = _same.Count(operation => Stores(operation) == value);
+            if (value == _file.Initial)
             {
-                var times = there == 1 ? "once" : string.Create(CultureInfo.InvariantCulture, $"{there} times");
+                stored++;
+            }
+
+            if (replaced > stored)
+            {
+                var times = stored == 1 ? "once" : string.Create(CultureInfo.InvariantCulture, $"{stored} times");
                 return string.Create(
                     CultureInfo.InvariantCulture,
                     $"{value} was replaced {replaced} times, but was there only {times}.");
@@ -124,7 +153,7 @@ internal sealed class Contradiction
         return null;
     }
 
-    private string Last()
+    private string ExplainLastOperation()
     {
         var last = Array.FindLast(_core, operation => operation.End == OperationEnd.Returned) ?? _core[^1];
         var first = _core[0];
@@ -141,6 +170,10 @@ internal sealed class Contradiction
 
     /// <summary>Whether another operation could have written a value between a time and an operation.</summary>
     private bool CanBeStored(string value, Operation<Request, string> before, long since) =>
-        Array.Exists(_same, operation => operation != before && Stores(operation) == value
-            && operation.Call <= before.Return && (operation.Return is null || operation.Return >= since));
+        Array.Exists(_same, operation =>
+        {
+            var isOtherWrite = operation != before && Stores(operation) == value;
+            var isInTime = operation.Call <= before.Return && (operation.Return is null || operation.Return >= since);
+            return isOtherWrite && isInTime;
+        });
 }

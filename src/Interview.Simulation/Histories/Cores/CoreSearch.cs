@@ -38,9 +38,9 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         var core = _table is { IsComplete: true } ? FindSmallest() : Shrink(_all);
         var context = FindContext(core, _all.Except(core));
         var isMinimal = IsMinimal(core, context);
-        foreach (var value in context.ToArray())
+        foreach (var index in context.ToArray())
         {
-            var others = context.Where(other => other != value).ToArray();
+            var others = context.Where(other => other != index).ToArray();
             if (isMinimal && IsMinimal(core, others))
             {
                 context = others;
@@ -56,18 +56,23 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
         int[][] orders =
         [
             _all,
-            [.. _all.OrderBy(value => operations[value].Return ?? long.MaxValue)],
-            [.. _all.OrderBy(value => (operations[value].Return ?? long.MaxValue) - (double)operations[value].Call)],
+            [.. _all.OrderBy(EndOf)],
+            [.. _all.OrderBy(DurationOf)],
         ];
-        return [.. orders.Select(Shrink).MinBy(core => core.Length)!.Order()];
+        var smallest = orders.Select(Shrink).MinBy(core => core.Length)!;
+        return [.. smallest.Order()];
     }
+
+    private long EndOf(int index) => operations[index].Return ?? long.MaxValue;
+
+    private double DurationOf(int index) => EndOf(index) - (double)operations[index].Call;
 
     private int[] Shrink(int[] kept) => Shrinking.Shrink(
         kept, fewer => budget.IsSpent ? Outcome.Unknown : OutcomeOf(fewer, _all.Except(fewer)));
 
     /// <summary>Whether removing any one operation makes the core legal, given the context.</summary>
-    private bool IsMinimal(int[] core, int[] context) => Array.TrueForAll(core, value =>
-        OutcomeOf([.. core.Where(other => other != value)], [.. context, value]) == Outcome.Legal);
+    private bool IsMinimal(int[] core, int[] context) => Array.TrueForAll(core, index =>
+        OutcomeOf([.. core.Where(other => other != index)], [.. context, index]) == Outcome.Legal);
 
     private Outcome OutcomeOf(int[] kept, IEnumerable<int> others)
     {
@@ -81,8 +86,8 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
 
         Operation<TOperation, TResult>[] known =
         [
-            .. kept.Select(value => operations[value]),
-            .. FindContext(kept, others).Select(value => operations[value].AsUnrecorded(value)),
+            .. kept.Select(index => operations[index]),
+            .. FindContext(kept, others).Select(index => operations[index].AsUnrecorded(index)),
         ];
         return rule.Find(model, known, part).Outcome;
     }
@@ -90,19 +95,19 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     /// <summary>Converts an operation to the indexed form that <see cref="PossibleStates"/> uses.</summary>
     private Operation<int, bool> ToIndexed(int index)
     {
-        var asked = operations[index];
-        return new Operation<int, bool>(asked.Client, asked.Call, asked.Return, index, asked.End, result: true);
+        var recorded = operations[index];
+        return new(recorded.Client, recorded.Call, recorded.Return, index, recorded.End, result: true);
     }
 
     /// <summary>The operations that may be needed to explain the kept ones, directly or through each other.</summary>
     private int[] FindContext(int[] kept, IEnumerable<int> others)
     {
         var waiting = others.ToList();
-        var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(value => operations[value]));
+        var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(index => operations[index]));
         var explaining = ImmutableSortedSet.CreateBuilder<int>();
-        while (seen.TryDequeue(out var index))
+        while (seen.TryDequeue(out var explained))
         {
-            foreach (var other in waiting.FindAll(other => model.Explains(operations[other].Input, index)))
+            foreach (var other in waiting.FindAll(other => model.Explains(operations[other].Input, explained)))
             {
                 waiting.Remove(other);
                 explaining.Add(other);

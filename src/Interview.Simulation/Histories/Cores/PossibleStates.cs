@@ -24,13 +24,15 @@ internal sealed class PossibleStates : ISequentialModel<UInt128, int, bool>
     /// <param name="repeated">The operations that happen at any time.</param>
     public PossibleStates(int states, int[][] next, UInt128[] fitting, int[] repeated)
     {
-        (_next, _fitting, _reached) = (next, fitting, new UInt128[states]);
+        _next = next;
+        _fitting = fitting;
+        _reached = new UInt128[states];
         for (var from = 0; from < states; from++)
         {
             _reached[from] = UInt128.One << from;
-            foreach (var value in repeated)
+            foreach (var operation in repeated)
             {
-                _reached[from] |= UInt128.One << next[value][from];
+                _reached[from] |= UInt128.One << next[operation][from];
             }
         }
 
@@ -51,9 +53,14 @@ internal sealed class PossibleStates : ISequentialModel<UInt128, int, bool>
     public bool Apply(in UInt128 state, in int operation, out UInt128 next)
     {
         next = UInt128.Zero;
-        for (var rest = state & _fitting[operation]; rest != UInt128.Zero; rest &= rest - UInt128.One)
+        var remaining = state & _fitting[operation];
+        while (remaining != UInt128.Zero)
         {
-            next |= _reached[_next[operation][(int)UInt128.TrailingZeroCount(rest)]];
+            var from = (int)UInt128.TrailingZeroCount(remaining);
+            next |= _reached[_next[operation][from]];
+
+            // Clear the lowest set bit.
+            remaining &= remaining - UInt128.One;
         }
 
         return next != UInt128.Zero;

@@ -45,8 +45,14 @@ internal sealed class RegisterCore
     {
         // A shorter order may have passed that operation and failed at one that overlaps it.
         var first = new RegisterCore(initial, operations, blocking, budget);
-        var last = first._before.Where(value => operations[value].Return is not null).MaxBy(first.EndOf);
-        return first.Find() ?? (last == blocking ? null : new RegisterCore(initial, operations, last, budget).Find());
+        var last = first._before.Where(index => operations[index].Return is not null).MaxBy(first.EndOf);
+        var core = first.Find();
+        if (core is not null || last == blocking)
+        {
+            return core;
+        }
+
+        return new RegisterCore(initial, operations, last, budget).Find();
     }
 
     private IllegalCore? Find()
@@ -59,14 +65,21 @@ internal sealed class RegisterCore
         }
 
         var core = Shrinking.Shrink(suspects, fewer => OutcomeOf(fewer, []));
-        var isMinimal = Array.TrueForAll(core, value => OutcomeOf([.. core.Except([value])], []) == Outcome.Legal);
+        var isMinimal = Array.TrueForAll(core, index => OutcomeOf([.. core.Except([index])], []) == Outcome.Legal);
 
         // The write of a value that's seen belongs to the contradiction if its time matters, as for a stale read.
         var timed = new List<int>(core);
         var anyTime = new List<int>();
-        foreach (var write in core.Select(value => SourceOf(value, core)).OfType<int>().Distinct())
+        foreach (var write in core.Select(index => SourceOf(index, core)).OfType<int>().Distinct())
         {
-            (OutcomeOf(core, [.. anyTime, write]) == Outcome.Illegal ? anyTime : timed).Add(write);
+            if (OutcomeOf(core, [.. anyTime, write]) == Outcome.Illegal)
+            {
+                anyTime.Add(write);
+            }
+            else
+            {
+                timed.Add(write);
+            }
         }
 
         return new([.. timed.Order()], [.. anyTime.Order()], isMinimal);
@@ -75,15 +88,16 @@ internal sealed class RegisterCore
     /// <summary>Yields increasingly large candidate sets from before the blocking operation's return.</summary>
     private IEnumerable<int[]> Suspects()
     {
-        var stuck = _operations[_blocking].Return;
+        var blockingReturn = _operations[_blocking].Return;
         foreach (var count in (int[])[16, 32, 64, 256])
         {
             var start = _operations[_before[Math.Max(0, _before.Length - count)]].Call;
             int[] recent = [.. _before.Where(index => EndOf(index) >= start).TakeLast(2 * count)];
-            var touching = recent.Reverse().SelectMany(index => ValuesOf(index).Select(value => (value, index)))
+            var touching = recent.Reverse()
+                .SelectMany(index => ValuesOf(index).Select(value => (value, index)))
                 .ToLookup(touch => touch.value, touch => touch.index, StringComparer.Ordinal);
-            int[] pending = [.. recent.Where(value => _operations[value].Return >= stuck).OrderBy(EndOf)];
-            foreach (var pair in pending.SelectMany(value => PairsWith(value, recent)))
+            int[] pending = [.. recent.Where(index => _operations[index].Return >= blockingReturn).OrderBy(EndOf)];
+            foreach (var pair in pending.SelectMany(index => PairsWith(index, recent)))
             {
                 yield return pair;
             }
@@ -96,14 +110,14 @@ internal sealed class RegisterCore
                 }
             }
 
-            yield return [.. recent.Where(value => _operations[value].Return is not null)];
+            yield return [.. recent.Where(index => _operations[index].Return is not null)];
         }
     }
 
     /// <summary>Yields an operation alone, then paired with each earlier operation, latest first.</summary>
     private IEnumerable<int[]> PairsWith(int later, int[] recent) => recent.Reverse()
-        .Where(value => _operations[value].Return < _operations[later].Call)
-        .Select(value => (int[])[value, later])
+        .Where(earlier => _operations[earlier].Return < _operations[later].Call)
+        .Select(earlier => (int[])[earlier, later])
         .Prepend([later]);
 
     /// <summary>Checks a subset of the operations for linearizability.</summary>
@@ -113,13 +127,22 @@ internal sealed class RegisterCore
         var accesses = Array.ConvertAll(kept, index =>
         {
             var operation = _operations[index];
-            var until = Array.Exists(anyTime, write => Stores(_operations[write]) == Needs(operation))
-                ? long.MaxValue
-                : FindSupportingWrite(index, kept) is { } write ? EndOf(write) : (long?)null;
+            var until = FindHelpedUntil(index, kept, anyTime);
             return new Operation<SharedRegister.Access, bool>(
                 operation.Client, operation.Call, operation.Return, new(operation, until), operation.End, result: true);
         });
         return new RealTimeOrder().Find(_register, accesses, _budget.CreateChild(MaxStatesPerCheck)).Outcome;
+    }
+
+    /// <summary>Returns the latest time at which an omitted write can supply an operation's value, or null.</summary>
+    private long? FindHelpedUntil(int index, int[] kept, int[] anyTime)
+    {
+        if (Array.Exists(anyTime, write => Stores(_operations[write]) == Needs(_operations[index])))
+        {
+            return long.MaxValue;
+        }
+
+        return FindSupportingWrite(index, kept) is { } supporting ? EndOf(supporting) : null;
     }
 
     /// <summary>Returns the last-returning omitted write that could explain an operation's result, or null.</summary>
@@ -134,14 +157,22 @@ internal sealed class RegisterCore
                 _writes.Where(write => _operations[write].Input.Value != operation.Input.Expected),
             _ => _writesOf[operation.Input.Expected],
         };
-        return writes.Cast<int?>()
-            .FirstOrDefault(write => _operations[write!.Value].Call <= EndOf(index) && !kept.Contains(write.Value));
+        foreach (var write in writes)
+        {
+            if (_operations[write].Call <= EndOf(index) && !kept.Contains(write))
+            {
+                return write;
+            }
+        }
+
+        return null;
     }
 
     /// <summary>The nearest write of the value that an operation saw, unless a kept one writes it.</summary>
     private int? SourceOf(int index, int[] kept)
     {
-        if (Needs(_operations[index]) is not { } value || kept.Any(item => Stores(_operations[item]) == value))
+        var value = Needs(_operations[index]);
+        if (value is null || kept.Any(item => Stores(_operations[item]) == value))
         {
             return null;
         }

@@ -24,10 +24,17 @@ internal sealed class SharedRegister(string initial)
         }
 
         var isRead = call.Input.Verb == Verb.Read;
-        var fits =
-            call.Input.Verb == Verb.Write || isHelped || state.Value == (isRead ? call.Result : call.Input.Expected);
-        next = fits ? new(isRead ? call.Result! : call.Input.Value, Math.Max(state.Since, call.Call)) : state;
-        return fits;
+        var requiredValue = isRead ? call.Result : call.Input.Expected;
+        var fits = call.Input.Verb == Verb.Write || isHelped || state.Value == requiredValue;
+        if (!fits)
+        {
+            next = state;
+            return false;
+        }
+
+        var valueAfter = isRead ? call.Result! : call.Input.Value;
+        next = new(valueAfter, Math.Max(state.Since, call.Call));
+        return true;
     }
 
     public ulong Fingerprint(in Known state) =>

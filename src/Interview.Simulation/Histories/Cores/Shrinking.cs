@@ -6,10 +6,11 @@ internal static class Shrinking
     /// <summary>Removes as many operations as possible, starting from the end.</summary>
     public static int[] Shrink(int[] kept, Func<int[], Outcome> check)
     {
-        for (var size = (kept.Length + 1) / 2; size >= 1; size = size == 1 ? 0 : (size + 1) / 2)
+        for (var size = (kept.Length + 1) / 2; size >= 1; size = NextChunkSize(size))
         {
             // Remove the latest operations first, because those after the contradiction are irrelevant.
-            for (var start = (kept.Length - 1) / size * size; start >= 0; start -= size)
+            var lastChunkStart = (kept.Length - 1) / size * size;
+            for (var start = lastChunkStart; start >= 0; start -= size)
             {
                 int[] fewer = [.. kept[..start], .. kept[Math.Min(start + size, kept.Length)..]];
                 if (check(fewer) == Outcome.Illegal)
@@ -21,4 +22,7 @@ internal static class Shrinking
 
         return kept;
     }
+
+    /// <summary>Halves a chunk size, rounding up, or returns 0 after chunks of one.</summary>
+    private static int NextChunkSize(int size) => size == 1 ? 0 : (size + 1) / 2;
 }

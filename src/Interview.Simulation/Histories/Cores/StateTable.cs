@@ -22,8 +22,8 @@ internal sealed class StateTable<TState, TOperation, TResult>
         {
             for (var index = 0; index < operations.Length; index++)
             {
-                var asked = operations[index];
-                var result = model.Apply(_states[from].State, asked.Input, out var after);
+                var recorded = operations[index];
+                var result = model.Apply(_states[from].State, recorded.Input, out var after);
                 var place = GetOrAdd(model.Fingerprint(after), after);
                 if (place == MaxStates)
                 {
@@ -31,9 +31,10 @@ internal sealed class StateTable<TState, TOperation, TResult>
                 }
 
                 _next[index][from] = place;
-                _fitting[index] |= asked.Return is null || result.Equals(asked.Result!)
-                    ? UInt128.One << from
-                    : UInt128.Zero;
+                if (recorded.Return is null || result.Equals(recorded.Result!))
+                {
+                    _fitting[index] |= UInt128.One << from;
+                }
             }
         }
 
@@ -46,12 +47,18 @@ internal sealed class StateTable<TState, TOperation, TResult>
     /// <summary>Returns a model in which the given operations can occur at any time, any number of times.</summary>
     public PossibleStates With(IEnumerable<int> repeated) => new(_states.Count, _next, _fitting, [.. repeated]);
 
+    /// <summary>Returns a state's index, or <see cref="MaxStates"/> if it is new and the table is full.</summary>
     private int GetOrAdd(ulong fingerprint, TState state)
     {
         var place = _states.FindIndex(known => known.Fingerprint == fingerprint && known.State.Equals(state));
-        if (place >= 0 || _states.Count == MaxStates)
+        if (place >= 0)
         {
-            return place >= 0 ? place : MaxStates;
+            return place;
+        }
+
+        if (_states.Count == MaxStates)
+        {
+            return MaxStates;
         }
 
         _states.Add((fingerprint, state));

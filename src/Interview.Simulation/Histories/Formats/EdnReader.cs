@@ -28,22 +28,26 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
             throw _cursor.Fault($"at most {MaxDepth} levels of nested brackets");
         }
 
-        switch (_cursor.Next)
+        return _cursor.Next switch
         {
-            case '{':
-                return new EdnValue(EdnKind.Map, string.Empty, ReadItems('}', depth), at);
-            case '[':
-                return new EdnValue(EdnKind.List, string.Empty, ReadItems(']', depth), at);
-            case '(':
-                return new EdnValue(EdnKind.List, string.Empty, ReadItems(')', depth), at);
-            case '"':
-                return new EdnValue(EdnKind.Text, ReadQuoted(), [], at);
-            case '#':
-                return ReadTagged(depth);
-            default:
-                var word = _cursor.TakeWhile(IsWordCharacter);
-                return word.Length > 0 ? new EdnValue(EdnKind.Word, word, [], at) : throw _cursor.Fault("a value");
+            '{' => new EdnValue(EdnKind.Map, string.Empty, ReadItems('}', depth), at),
+            '[' => new EdnValue(EdnKind.List, string.Empty, ReadItems(']', depth), at),
+            '(' => new EdnValue(EdnKind.List, string.Empty, ReadItems(')', depth), at),
+            '"' => new EdnValue(EdnKind.Text, ReadQuoted(), [], at),
+            '#' => ReadTagged(depth),
+            _ => new EdnValue(EdnKind.Word, ReadWord(), [], at),
+        };
+    }
+
+    private string ReadWord()
+    {
+        var word = _cursor.TakeWhile(IsWordCharacter);
+        if (word.Length == 0)
+        {
+            throw _cursor.Fault("a value");
         }
+
+        return word;
     }
 
     /// <summary>A set, or a value after a tag such as <c>#jepsen.history.Op</c>.</summary>

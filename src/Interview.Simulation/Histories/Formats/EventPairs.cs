@@ -25,9 +25,9 @@ internal sealed class EventPairs
     {
         _text = text;
         _events = [.. events];
-        HasTexts = Array.Exists(_events, other => other.Function is ":get" or ":put");
+        HasTexts = Array.Exists(_events, entry => entry.Function is ":get" or ":put");
         _hasKeys = Array.Exists(_events, HasKey);
-        _hasAdds = Array.Exists(_events, other => other.Function == ":add");
+        _hasAdds = Array.Exists(_events, entry => entry.Function == ":add");
     }
 
     /// <summary>Whether the objects are strings, as in Porcupine's key-value histories.</summary>
@@ -105,8 +105,7 @@ internal sealed class EventPairs
             _ => throw _text.Fault(
                 entry.At,
                 $"\"{entry.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, "
-                + ":dequeue, :get, :put "
-                + "and :append."),
+                + ":dequeue, :get, :put and :append."),
         };
     }
 
@@ -125,8 +124,13 @@ internal sealed class EventPairs
         };
     }
 
-    private (string Key, EdnValue Value) ReadKeyAndValue(HistoryEvent entry) =>
-        _hasKeys && entry.Value is { Kind: EdnKind.List, Items: [var key, var value] }
-            ? (key.ToString(), value)
-            : (entry.Key ?? OnlyKey, entry.Value);
+    private (string Key, EdnValue Value) ReadKeyAndValue(HistoryEvent entry)
+    {
+        if (_hasKeys && entry.Value is { Kind: EdnKind.List, Items: [var key, var value] })
+        {
+            return (key.ToString(), value);
+        }
+
+        return (entry.Key ?? OnlyKey, entry.Value);
+    }
 }

@@ -23,8 +23,8 @@ internal sealed class EventText(string text)
             bare = end < 0 ? default : bare[end..].TrimStart(Opening);
         }
 
-        return bare.StartsWith("#jepsen", StringComparison.Ordinal)
-            || (bare is ['{', .. var inside] && inside.TrimStart() is [':', ..]);
+        var startsWithKeywordMap = bare is ['{', .. var inside] && inside.TrimStart() is [':', ..];
+        return startsWithKeywordMap || bare.StartsWith("#jepsen", StringComparison.Ordinal);
     }
 
     /// <summary>Whether a text is a log that has events of a history in it.</summary>
@@ -36,15 +36,16 @@ internal sealed class EventText(string text)
         var reader = new EdnReader(text);
         while (reader.ReadNext() is { } value)
         {
-            foreach (var other in value.Kind == EdnKind.List ? value.Items : [value])
+            var maps = value.Kind == EdnKind.List ? value.Items : [value];
+            foreach (var map in maps)
             {
                 yield return new HistoryEvent(
-                    GetRequired(other, ":process"),
-                    ValidateType(GetRequired(other, ":type"), other.At),
-                    GetRequired(other, ":f"),
-                    other.Find(":key")?.ToString(),
-                    other.Find(":value") ?? Nil,
-                    other.At);
+                    GetRequired(map, ":process"),
+                    ValidateType(GetRequired(map, ":type"), map.At),
+                    GetRequired(map, ":f"),
+                    map.Find(":key")?.ToString(),
+                    map.Find(":value") ?? Nil,
+                    map.At);
             }
         }
     }
@@ -60,9 +61,9 @@ internal sealed class EventText(string text)
             {
                 yield return ParseLine(line, index + 1, place, at);
             }
-            else if (SplitWords(line) is [var process, [':', ..] type, ..] && process.All(char.IsAsciiDigit))
+            else
             {
-                ValidateType(type, at);
+                RejectUnknownType(line, at);
             }
 
             at += line.Length + 1;
@@ -102,9 +103,26 @@ internal sealed class EventText(string text)
         return -1;
     }
 
-    private string GetRequired(EdnValue map, string key) =>
-        (map.Kind == EdnKind.Map ? map.Find(key) : throw Fault(map.At, $"expected an event such as {Example}."))
-            ?.ToString() ?? throw Fault(map.At, $"the event has no {key}, as in {Example}.");
+    private string GetRequired(EdnValue map, string key)
+    {
+        if (map.Kind != EdnKind.Map)
+        {
+            throw Fault(map.At, $"expected an event such as {Example}.");
+        }
+
+        var value = map.Find(key) ?? throw Fault(map.At, $"the event has no {key}, as in {Example}.");
+        return value.ToString();
+    }
+
+    /// <summary>Throws if a line starts like an event, with a process and a keyword, but the type is unknown.</summary>
+    private void RejectUnknownType(string line, int at)
+    {
+        var words = SplitWords(line);
+        if (words.Length >= 2 && words[0].All(char.IsAsciiDigit) && words[1].StartsWith(':'))
+        {
+            ValidateType(words[1], at);
+        }
+    }
 
     private string ValidateType(string type, int at)
     {

@@ -12,14 +12,27 @@ internal static partial class JepsenJson
         && Invocation().IsMatch(text);
 
     /// <summary>Rewrites names as keywords and null as nil. The rest is already EDN, and lines stay in place.</summary>
-    public static string ToEdn(string json) => Token().Replace(json, token => token switch
+    public static string ToEdn(string json) => Token().Replace(json, ConvertToken);
+
+    private static string ConvertToken(Match token)
     {
-        { Value: "null" } => "nil",
-        _ when token.Groups["keyword"].Success => token.Result(":${name} ${space}:${keyword}"),
-        _ when token.Groups["name"].Success => token.Result(":${name} "),
-        { Value: [.. var name, ':'] } => name,
-        _ => token.Value,
-    });
+        if (token.Value == "null")
+        {
+            return "nil";
+        }
+
+        if (token.Groups["keyword"].Success)
+        {
+            return token.Result(":${name} ${space}:${keyword}");
+        }
+
+        if (token.Groups["name"].Success)
+        {
+            return token.Result(":${name} ");
+        }
+
+        return token.Value.EndsWith(':') ? token.Value[..^1] : token.Value;
+    }
 
     [GeneratedRegex(@"""type""\s*:\s*"":?invoke""", Options)]
     private static partial Regex Invocation();

@@ -54,5 +54,9 @@ public sealed class ListModel
         AppendCore.FindNear(operations, blocking, Spaced);
 
     /// <summary>Pads values with spaces, so that substring searches match only whole values.</summary>
-    private static string Spaced(string values) => values.Trim('[', ']') is { Length: > 0 } some ? $" {some} " : " ";
+    private static string Spaced(string values)
+    {
+        var items = values.Trim('[', ']');
+        return items.Length > 0 ? $" {items} " : " ";
+    }
 }

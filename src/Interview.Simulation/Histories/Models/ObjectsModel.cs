@@ -74,7 +74,14 @@ public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, 
                 return middle;
             }
 
-            (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
+            if (order < 0)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle - 1;
+            }
         }
 
         return ~low;

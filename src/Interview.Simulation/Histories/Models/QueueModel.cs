@@ -33,8 +33,15 @@ public sealed class QueueModel : ISequentialModel<ValueList, Request, string>
     public ulong Fingerprint(in ValueList state) => state.Fingerprint;
 
     /// <inheritdoc/>
-    public bool Explains(in Request operation, Operation<Request, string> seen) =>
-        seen.Input.Verb == Verb.Dequeue
-        && (operation.Verb == Verb.Dequeue || seen.End == OperationEnd.Unknown
-            || string.Equals(seen.Result, operation.Value, StringComparison.Ordinal));
+    public bool Explains(in Request operation, Operation<Request, string> seen)
+    {
+        if (seen.Input.Verb != Verb.Dequeue)
+        {
+            return false;
+        }
+
+        return operation.Verb == Verb.Dequeue
+            || seen.End == OperationEnd.Unknown
+            || string.Equals(seen.Result, operation.Value, StringComparison.Ordinal);
+    }
 }

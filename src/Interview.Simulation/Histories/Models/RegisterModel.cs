@@ -22,10 +22,11 @@ public sealed class RegisterModel(string initial = "0")
             case Verb.Write:
                 next = operation.Value;
                 return Request.Done;
+            case Verb.CompareAndSet when string.Equals(state, operation.Expected, StringComparison.Ordinal):
+                next = operation.Value;
+                return "yes";
             case Verb.CompareAndSet:
-                var isThere = string.Equals(state, operation.Expected, StringComparison.Ordinal);
-                next = isThere ? operation.Value : state;
-                return isThere ? "yes" : "no";
+                return "no";
             default:
                 throw Request.Unsupported("register", operation, "read, write, cas");
         }

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Histories.Sessions;
 /// </param>
 internal sealed class SessionConstraints(Operation<Request, string>[] operations, int[] sources)
 {
-    private const int First = -1;
+    private const int InitialValue = -1;
 
     /// <summary>Describes the shortest cycle of constraints, or returns empty if there is none.</summary>
     public ImmutableArray<string> FindCycle(SessionGuarantee guarantee)
@@ -20,10 +20,10 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
         var shortest = ImmutableArray<Demand>.Empty;
         foreach (var demand in demands)
         {
-            var way = demand.After == First ? [demand] : ShortestCycleFrom(demand, leaving);
-            if (shortest.IsEmpty || (way.Length > 0 && way.Length < shortest.Length))
+            var cycle = demand.After == InitialValue ? [demand] : ShortestCycleFrom(demand, leaving);
+            if (shortest.IsEmpty || (cycle.Length > 0 && cycle.Length < shortest.Length))
             {
-                shortest = way;
+                shortest = cycle;
             }
         }
 
@@ -42,29 +42,34 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
             let other = operations[later]
             where operation.Client == other.Client && operation.Return < other.Call
             where laterIsWrite || operation.Input.Key == other.Input.Key
-            where sources[earlier] != First && (sources[earlier] != sources[later] || laterIsWrite)
+            where sources[earlier] != InitialValue && (sources[earlier] != sources[later] || laterIsWrite)
             select new Demand(sources[earlier], sources[later], earlier, later);
     }
 
-    private bool IsAnswered(int operation, bool isWrite) =>
-        operations[operation].End == OperationEnd.Returned
-        && operations[operation].Input.Verb == (isWrite ? Verb.Write : Verb.Read);
+    private bool IsAnswered(int operation, bool isWrite)
+    {
+        var verb = isWrite ? Verb.Write : Verb.Read;
+        return operations[operation].End == OperationEnd.Returned && operations[operation].Input.Verb == verb;
+    }
 
     /// <summary>Returns the shortest cycle that starts with a given constraint.</summary>
     private static ImmutableArray<Demand> ShortestCycleFrom(Demand start, ILookup<int, Demand> leaving)
     {
-        var ways = new Queue<ImmutableArray<Demand>>([[start]]);
+        var paths = new Queue<ImmutableArray<Demand>>([[start]]);
         var seen = new HashSet<int> { start.After };
-        while (ways.TryDequeue(out var way))
+        while (paths.TryDequeue(out var path))
         {
-            if (way[^1].After == start.Before)
+            if (path[^1].After == start.Before)
             {
-                return way;
+                return path;
             }
 
-            foreach (var next in leaving[way[^1].After].Where(next => seen.Add(next.After)))
+            foreach (var next in leaving[path[^1].After])
             {
-                ways.Enqueue(way.Add(next));
+                if (seen.Add(next.After))
+                {
+                    paths.Enqueue(path.Add(next));
+                }
             }
         }
 
@@ -75,7 +80,7 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
     {
         var earlier = operations[demand.Earlier];
         var later = operations[demand.Later];
-        if (demand.After == First)
+        if (demand.After == InitialValue)
         {
             return $"{Describe(earlier)} and later read {later.Input.Key} as it was before any write.";
         }

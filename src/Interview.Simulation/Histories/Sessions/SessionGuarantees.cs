@@ -30,19 +30,25 @@ public static class SessionGuarantees
         var breaches = ImmutableArray.CreateBuilder<SessionBreach>();
         foreach (var (later, operation) in operations.Index().Where(item => item.Item.IsWrite == laterIsWrite))
         {
-            var forgotten = operations.Index().Take(later)
-                .Where(item => item.Item.IsWrite == earlierIsWrite && item.Item.Position > operation.Position
-                    && string.Equals(item.Item.Client, operation.Client, StringComparison.Ordinal)
-                    && (laterIsWrite || string.Equals(item.Item.Key, operation.Key, StringComparison.Ordinal)))
+            var conflicts = operations.Index().Take(later)
+                .Where(item => item.Item.IsWrite == earlierIsWrite && IsOutOfOrder(item.Item, operation))
                 .ToArray();
-            if (forgotten is [_, ..])
+            if (conflicts.Length > 0)
             {
-                var (earlier, before) = forgotten.MaxBy(item => item.Item.Position);
+                var (earlier, before) = conflicts.MaxBy(item => item.Item.Position);
                 breaches.Add(new SessionBreach(earlier, later, Sentence(guarantee, before, operation)));
             }
         }
 
         return new SessionVerdict(guarantee, breaches.ToImmutable());
+    }
+
+    /// <summary>Whether the store's write order contradicts the order of two operations in one session.</summary>
+    private static bool IsOutOfOrder(SessionOperation earlier, SessionOperation later)
+    {
+        var isSameSession = string.Equals(earlier.Client, later.Client, StringComparison.Ordinal);
+        var isComparable = later.IsWrite || string.Equals(earlier.Key, later.Key, StringComparison.Ordinal);
+        return isSameSession && isComparable && earlier.Position > later.Position;
     }
 
     private static (bool EarlierIsWrite, bool LaterIsWrite) Kinds(SessionGuarantee guarantee) => guarantee switch

@@ -34,23 +34,28 @@ public sealed record SessionOperation(string Client, bool IsWrite, string Key, l
         IEnumerable<Operation<Request, string>> history, IEnumerable<Request> order)
     {
         var positions = order.Index().ToDictionary(item => item.Item, item => item.Index + 1L);
-        return
-        [
-            .. history.Where(operation => operation.End == OperationEnd.Returned)
-                .OrderBy(operation => operation.Call).Select(operation =>
+        var completed = history
+            .Where(operation => operation.End == OperationEnd.Returned)
+            .OrderBy(operation => operation.Call);
+        var operations = ImmutableArray.CreateBuilder<SessionOperation>();
+        foreach (var operation in completed)
+        {
+            var request = operation.Input;
+            if (request.Verb == Verb.Read)
             {
-                var write = operation.Input.Verb == Verb.Write
-                    ? operation.Input
-                    : Request.Write(operation.Input.Key, operation.Result!);
-                var isKnown = positions.TryGetValue(write, out var position);
-                return operation.Input.Verb switch
-                {
-                    Verb.Read => Read(operation.Client, write.Key, position),
-                    Verb.Write when isKnown => Write(operation.Client, write.Key, position),
-                    _ => throw new ArgumentException(
-                        $"\"{operation.Input}\" has no place in the order.", nameof(history)),
-                };
-            }),
-        ];
+                var writeSeen = Request.Write(request.Key, operation.Result!);
+                operations.Add(Read(operation.Client, request.Key, positions.GetValueOrDefault(writeSeen)));
+            }
+            else if (request.Verb == Verb.Write && positions.TryGetValue(request, out var position))
+            {
+                operations.Add(Write(operation.Client, request.Key, position));
+            }
+            else
+            {
+                throw new ArgumentException($"\"{request}\" has no place in the order.", nameof(history));
+            }
+        }
+
+        return operations.ToImmutable();
     }
 }

@@ -25,13 +25,10 @@ public static class SessionOrders
 
         var sources =
             done.Select(operation => Array.FindIndex(done, other => other.Input == WriteSeen(operation))).ToArray();
-        var demands = new SessionConstraints(done, sources);
-        return new SessionOrderReport(
-            null,
-            [
-                .. Enum.GetValues<SessionGuarantee>().Select(guarantee =>
-                    new SessionOrderVerdict(guarantee, demands.FindCycle(guarantee))),
-            ]);
+        var constraints = new SessionConstraints(done, sources);
+        var verdicts = Enum.GetValues<SessionGuarantee>()
+            .Select(guarantee => new SessionOrderVerdict(guarantee, constraints.FindCycle(guarantee)));
+        return new SessionOrderReport(null, [.. verdicts]);
     }
 
     /// <summary>Returns the write that an operation performs or reads from.</summary>
@@ -42,9 +39,10 @@ public static class SessionOrders
 
     private static string? Refusal(Operation<Request, string>[] done, string initial)
     {
-        if (Array.Find(done, operation => operation.Input.Verb is not (Verb.Read or Verb.Write)) is { } other)
+        var unsupported = Array.Find(done, operation => operation.Input.Verb is not (Verb.Read or Verb.Write));
+        if (unsupported is not null)
         {
-            return $"Only reads and writes can be checked, but the history has \"{other.Input}\".";
+            return $"Only reads and writes can be checked, but the history has \"{unsupported.Input}\".";
         }
 
         var writes =
@@ -56,15 +54,20 @@ public static class SessionOrders
             return $"\"{twice}\" appears twice, so there's no way to tell which one a read saw.";
         }
 
-        if (Array.Find(writes, write => write.Value == initial) is { Value: not null } first)
+        var rewrite = Array.FindIndex(writes, write => write.Value == initial);
+        if (rewrite >= 0)
         {
-            return $"\"{first}\" writes the initial value again, so there's no way to tell which one a read saw.";
+            return $"\"{writes[rewrite]}\" writes the initial value again, so there's no way to tell which one a "
+                + "read saw.";
         }
 
-        if (Array.Find(done, operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned }
-            && operation.Result != initial && !known.Contains(WriteSeen(operation))) is { } unexplained)
+        var unexplained = done
+            .Where(operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned })
+            .FirstOrDefault(read => read.Result != initial && !known.Contains(WriteSeen(read)));
+        if (unexplained is not null)
         {
-            return $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, which no client wrote.";
+            return $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, "
+                + "which no client wrote.";
         }
 
         return null;

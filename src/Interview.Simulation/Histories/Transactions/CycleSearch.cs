@@ -6,6 +6,10 @@ namespace Interview.Simulation.Histories.Transactions;
 /// <summary>Finds a shortest cycle of each kind among the dependencies.</summary>
 internal sealed class CycleSearch
 {
+    private static readonly DependencyKind[] WritesOnly = [DependencyKind.WriteWrite];
+    private static readonly DependencyKind[] WritesAndReads = [.. WritesOnly, DependencyKind.WriteRead];
+    private static readonly DependencyKind[] AllKinds = [.. WritesAndReads, DependencyKind.ReadWrite];
+
     private readonly Dependency[][] _from;
     private readonly Dependency[] _edges;
     private readonly IReadOnlyList<Transaction> _transactions;
@@ -41,20 +45,20 @@ internal sealed class CycleSearch
     /// <summary>Returns the simplest kind of cycle that an edge's kind can define, or null.</summary>
     private (AnomalyKind Kind, Dependency[] Edges)? FindCycleThrough(Dependency edge)
     {
-        (AnomalyKind Kind, DependencyKind Most, bool MayRepeat)[] kinds = edge.Kind switch
+        (AnomalyKind Kind, DependencyKind[] Allowed, bool MayRepeat)[] kinds = edge.Kind switch
         {
-            DependencyKind.WriteWrite => [(AnomalyKind.G0, DependencyKind.WriteWrite, true)],
-            DependencyKind.WriteRead => [(AnomalyKind.G1c, DependencyKind.WriteRead, true)],
+            DependencyKind.WriteWrite => [(AnomalyKind.G0, WritesOnly, MayRepeat: true)],
+            DependencyKind.WriteRead => [(AnomalyKind.G1c, WritesAndReads, MayRepeat: true)],
             _ =>
             [
-                (AnomalyKind.GSingle, DependencyKind.WriteRead, true),
-                (AnomalyKind.GNonadjacent, DependencyKind.ReadWrite, false),
-                (AnomalyKind.G2Item, DependencyKind.ReadWrite, true),
+                (AnomalyKind.GSingle, WritesAndReads, MayRepeat: true),
+                (AnomalyKind.GNonadjacent, AllKinds, MayRepeat: false),
+                (AnomalyKind.G2Item, AllKinds, MayRepeat: true),
             ],
         };
-        foreach (var (kind, maxKind, mayRepeat) in kinds)
+        foreach (var (kind, allowed, mayRepeat) in kinds)
         {
-            if (FindPathBack(edge, maxKind, mayRepeat) is { } back)
+            if (FindPathBack(edge, allowed, mayRepeat) is { } back)
             {
                 return (kind, [edge, .. back]);
             }
@@ -64,30 +68,34 @@ internal sealed class CycleSearch
     }
 
     /// <summary>Returns a shortest path from an edge's target back to its source, or null.</summary>
-    /// <param name="maxKind">The highest dependency kind that the path can use.</param>
+    /// <param name="allowed">The kinds of dependency that the path can use.</param>
     /// <param name="mayRepeat">Whether the cycle can have adjacent read-write edges.</param>
-    private List<Dependency>? FindPathBack(Dependency edge, DependencyKind maxKind, bool mayRepeat)
+    private List<Dependency>? FindPathBack(Dependency edge, DependencyKind[] allowed, bool mayRepeat)
     {
         var start = (Node: edge.To, IsAfterReadWrite: IsReadWrite(edge));
         var cameBy = new Dictionary<(int Node, bool IsAfterReadWrite), ((int, bool) Before, Dependency Edge)>();
         var waiting = new Queue<(int Node, bool IsAfterReadWrite)>([start]);
         while (waiting.TryDequeue(out var at))
         {
-            if (at.Node == edge.From && (mayRepeat || !at.IsAfterReadWrite))
+            var mayTakeReadWrite = mayRepeat || !at.IsAfterReadWrite;
+            if (at.Node == edge.From && mayTakeReadWrite)
             {
-                var way = new List<Dependency>();
+                var path = new List<Dependency>();
                 for (var step = at; step != start; step = cameBy[step].Before)
                 {
-                    way.Insert(0, cameBy[step].Edge);
+                    path.Insert(0, cameBy[step].Edge);
                 }
 
-                return way;
+                return path;
             }
 
-            var open = _from[at.Node].Where(
-                leaving => leaving.Kind <= maxKind && (mayRepeat || !at.IsAfterReadWrite || !IsReadWrite(leaving)));
-            foreach (var leaving in open)
+            foreach (var leaving in _from[at.Node])
             {
+                if (!allowed.Contains(leaving.Kind) || (IsReadWrite(leaving) && !mayTakeReadWrite))
+                {
+                    continue;
+                }
+
                 var to = (leaving.To, IsReadWrite(leaving));
                 if (to != start && cameBy.TryAdd(to, (at, leaving)))
                 {

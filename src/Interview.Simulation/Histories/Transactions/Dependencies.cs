@@ -17,13 +17,18 @@ internal static class Dependencies
 
     private static IEnumerable<Dependency> WriteWrite(ListHistory history, string key)
     {
-        var order = Kept(history, key, 0).ToArray();
+        var order = UnabortedValues(history, key, 0).ToArray();
+        if (order.Length == 0)
+        {
+            yield break;
+        }
+
         foreach (var (earlier, later) in order.Zip(order.Skip(1)))
         {
             yield return AppendAfter(history, key, earlier, later);
         }
 
-        foreach (var unread in history.Unread(key).Where(_ => order.Length > 0))
+        foreach (var unread in history.Unread(key))
         {
             yield return AppendAfter(history, key, order[^1], unread.Step.Value);
         }
@@ -52,9 +57,7 @@ internal static class Dependencies
                 continue;
             }
 
-            if (read.Values is [.., var newest]
-                && history.AppenderOf(key, newest) is { } writer
-                && !history.IsAborted(key, newest))
+            if (FindLastAppender(history, read) is { } writer)
             {
                 yield return Seen(history, writer, reader, read);
             }
@@ -66,12 +69,24 @@ internal static class Dependencies
             }
 
             // Unobserved appends are known only to follow everything that was read.
-            var next = Kept(history, key, read.Values.Length).Take(1).ToArray();
-            foreach (var value in next is [_] ? next : history.Unread(key).Select(item => item.Step.Value))
+            var next = UnabortedValues(history, key, read.Values.Length).Take(1).ToArray();
+            var successors = next.Length > 0 ? next : history.Unread(key).Select(item => item.Step.Value);
+            foreach (var value in successors)
             {
                 yield return Overwritten(history, reader, read, value);
             }
         }
+    }
+
+    /// <summary>Returns the transaction that appended a read's last value, unless it aborted.</summary>
+    private static int? FindLastAppender(ListHistory history, ReadStep read)
+    {
+        if (read.Values.IsEmpty || history.IsAborted(read.Key, read.Values[^1]))
+        {
+            return null;
+        }
+
+        return history.AppenderOf(read.Key, read.Values[^1]);
     }
 
     private static Dependency Seen(ListHistory history, int writer, int reader, ReadStep read) => new(
@@ -93,6 +108,6 @@ internal static class Dependencies
     }
 
     /// <summary>Returns the observed, non-aborted values of a list, starting at an index.</summary>
-    private static IEnumerable<int> Kept(ListHistory history, string key, int from) =>
+    private static IEnumerable<int> UnabortedValues(ListHistory history, string key, int from) =>
         history.Orders[key].Skip(from).Where(value => !history.IsAborted(key, value));
 }

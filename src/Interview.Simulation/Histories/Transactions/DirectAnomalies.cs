@@ -35,14 +35,14 @@ internal static class DirectAnomalies
             int[] before = [.. OwnAppends(history.Transactions[reader], read).Select(append => append.Value)];
             int[] seen = [.. read.Values.Distinct().Where(value => history.AppenderOf(read.Key, value) == reader)];
             int[] early = [.. seen.Except(before)];
-            if (early is [var first, ..])
+            if (early.Length > 0)
             {
                 yield return new Anomaly(
                     AnomalyKind.Internal,
                     [reader],
-                    $"{name} read {read.Key} as {read.Text}, including the {first} that it appended only later.");
+                    $"{name} read {read.Key} as {read.Text}, including the {early[0]} that it appended only later.");
             }
-            else if (!seen.SequenceEqual(before) || (before is [.., var last] && read.Values[^1] != last))
+            else if (!seen.SequenceEqual(before) || (before.Length > 0 && read.Values[^1] != before[^1]))
             {
                 yield return new Anomaly(
                     AnomalyKind.Internal,
@@ -107,7 +107,12 @@ internal static class DirectAnomalies
     {
         var order = history.Orders[key].Where(value => history.AppenderOf(key, value) is not null).ToArray();
         var place = Array.FindIndex(order, value => history.IsAborted(key, value));
-        var next = place < 0 ? -1 : Array.FindIndex(order, place, value => history.IsCommitted(key, value));
+        if (place < 0)
+        {
+            yield break;
+        }
+
+        var next = Array.FindIndex(order, place, value => history.IsCommitted(key, value));
         if (next >= 0)
         {
             var dirty = history.AppenderOf(key, order[place])!.Value;

@@ -60,7 +60,12 @@ internal sealed class ListHistory
     /// <summary>Returns the writer's final append if a read saw an intermediate version; otherwise null.</summary>
     public AppendStep? FinalAfter(int reader, ReadStep read)
     {
-        if (read.Values.IsEmpty || AppenderOf(read.Key, read.Values[^1]) is not { } writer || writer == reader)
+        if (read.Values.IsEmpty)
+        {
+            return null;
+        }
+
+        if (AppenderOf(read.Key, read.Values[^1]) is not { } writer || writer == reader)
         {
             return null;
         }

@@ -22,24 +22,50 @@ public static class TransactionText
         var appended = new HashSet<AppendStep>();
         do
         {
-            Skip(cursor);
-            var end = cursor.TryTake('!')
-                ? OperationEnd.Failed
-                : cursor.TryTake('?') ? OperationEnd.Unknown : OperationEnd.Returned;
-            var steps = ImmutableArray.CreateBuilder<ListStep>();
-            for (Skip(cursor); !cursor.IsAtEnd && cursor.Next != '/'; Skip(cursor))
-            {
-                steps.Add(ReadStep(cursor, appended));
-            }
-
+            SkipWhiteSpace(cursor);
+            var end = ReadOutcome(cursor);
+            var steps = ReadSteps(cursor, appended);
             var name = string.Create(CultureInfo.InvariantCulture, $"T{transactions.Count + 1}");
-            transactions.Add(steps.Count > 0 ? new(name, end, steps.ToImmutable()) : throw cursor.Fault("a or r"));
+            transactions.Add(new(name, end, steps));
         }
         while (cursor.TryTake('/'));
         return transactions.ToImmutable();
     }
 
-    private static void Skip(TextCursor cursor) => cursor.TakeWhile(char.IsWhiteSpace);
+    private static void SkipWhiteSpace(TextCursor cursor) => cursor.TakeWhile(char.IsWhiteSpace);
+
+    private static OperationEnd ReadOutcome(TextCursor cursor)
+    {
+        if (cursor.TryTake('!'))
+        {
+            return OperationEnd.Failed;
+        }
+
+        if (cursor.TryTake('?'))
+        {
+            return OperationEnd.Unknown;
+        }
+
+        return OperationEnd.Returned;
+    }
+
+    private static ImmutableArray<ListStep> ReadSteps(TextCursor cursor, HashSet<AppendStep> appended)
+    {
+        var steps = ImmutableArray.CreateBuilder<ListStep>();
+        SkipWhiteSpace(cursor);
+        while (!cursor.IsAtEnd && cursor.Next != '/')
+        {
+            steps.Add(ReadStep(cursor, appended));
+            SkipWhiteSpace(cursor);
+        }
+
+        if (steps.Count == 0)
+        {
+            throw cursor.Fault("a or r");
+        }
+
+        return steps.ToImmutable();
+    }
 
     private static ListStep ReadStep(TextCursor cursor, HashSet<AppendStep> appended)
     {
@@ -50,9 +76,12 @@ public static class TransactionText
             throw cursor.Fault("a or r");
         }
 
-        var key = char.IsAsciiLetter(cursor.Next)
-            ? cursor.Next.ToString()
-            : throw cursor.Fault("a one-letter list name");
+        if (!char.IsAsciiLetter(cursor.Next))
+        {
+            throw cursor.Fault("a one-letter list name");
+        }
+
+        var key = cursor.Next.ToString();
         cursor.TryTake(cursor.Next);
         var digits = cursor.Position;
         var values = cursor.TakeWhile(char.IsAsciiDigit).Select(digit => digit - '0').ToImmutableArray();
@@ -61,7 +90,12 @@ public static class TransactionText
             return new ReadStep(key, values);
         }
 
-        var step = values is [var value] ? new AppendStep(key, value) : throw cursor.FaultAt(digits, "one digit");
+        if (values.Length != 1)
+        {
+            throw cursor.FaultAt(digits, "one digit");
+        }
+
+        var step = new AppendStep(key, values[0]);
         if (!appended.Add(step))
         {
             throw cursor.FaultAt(place, $"a value that is not yet in list {key}, since each is appended once");

@@ -4,6 +4,14 @@ namespace Interview.Simulation.Kernel.Commands;
 internal static class Digests
 {
     /// <summary>Adds a sequence's length and items to a digest.</summary>
-    public static Fingerprint AddAll(this Fingerprint digest, Sequence<int> numbers) =>
-        numbers.Aggregate(digest.Add(numbers.Count), (sum, number) => sum.Add(number));
+    public static Fingerprint AddAll(this Fingerprint digest, Sequence<int> numbers)
+    {
+        digest.Add(numbers.Count);
+        foreach (var number in numbers)
+        {
+            digest.Add(number);
+        }
+
+        return digest;
+    }
 }

@@ -14,13 +14,13 @@ internal sealed class GuardedNarrator<TState> : INarrator<TState, GuardedCommand
     {
         _system = system;
         _writer = new(system.Lanes);
-        Reach(system.Initial, system.Initial);
+        SetState(system.Initial, system.Initial);
         system.Begin(_writer);
     }
 
     public void Step(in TState before, in GuardedCommand<TState> action, in TState after)
     {
-        Reach(before, after);
+        SetState(before, after);
         action.Narrate(_writer);
         Debug.Assert(_writer.IsComplete(), $"\"{action.Name}\" changes a process without recording an event for it.");
         foreach (var promise in _system.Promises)
@@ -34,6 +34,6 @@ internal sealed class GuardedNarrator<TState> : INarrator<TState, GuardedCommand
 
     public Trace Build() => _writer.Build();
 
-    private void Reach(TState before, TState after) =>
+    private void SetState(TState before, TState after) =>
         _writer.SetState(_system.TimeOf(before, after), lane => _system.Shown(after, lane));
 }

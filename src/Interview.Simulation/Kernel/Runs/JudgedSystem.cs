@@ -14,9 +14,14 @@ internal sealed class JudgedSystem<TState, TAction>(ISystem<TState, TAction> sys
 
     public bool TryApply(in Judged<TState> state, in TAction action, out Judged<TState> next)
     {
-        var isStep = system.TryApply(state.State, action, out var after);
-        next = isStep ? new(after, state.IsDecided || property.IsDecidedBy(after)) : state;
-        return isStep;
+        if (!system.TryApply(state.State, action, out var after))
+        {
+            next = state;
+            return false;
+        }
+
+        next = new(after, state.IsDecided || property.IsDecidedBy(after));
+        return true;
     }
 
     public ulong Fingerprint(in Judged<TState> state)

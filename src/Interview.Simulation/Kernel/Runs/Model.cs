@@ -50,9 +50,12 @@ public sealed class Model<TState, TAction>(
     {
         var begin = After(choices).State;
         var judged = Named(property);
-        var searched = Needless is { } needless && judged.Kind != PropertyKind.Eventually
-            ? new PrunedSystem<TState, TAction>(system, needless)
-            : system;
+        var searched = system;
+        if (Needless is not null && judged.Kind != PropertyKind.Eventually)
+        {
+            searched = new PrunedSystem<TState, TAction>(system, Needless);
+        }
+
         var verdict = Explorer
             .SearchFrom(searched, begin, [judged], options with { StopWhenDecided = true }, cancel)
             .OrThrow()

@@ -14,7 +14,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
     private readonly Steps<TState, TAction> _steps;
     private readonly List<ushort> _choices = [];
     private readonly List<TState> _checkpoints;
-    private readonly PropertyTracker<TState, TAction> _standings;
+    private readonly PropertyTracker<TState, TAction> _tracker;
 
     public Playback(Model<TState, TAction> model)
     {
@@ -22,8 +22,8 @@ internal sealed class Playback<TState, TAction> : IPlayback
         _steps = new(model.System);
         State = model.System.Initial;
         _checkpoints = [State];
-        _standings = new(model);
-        _standings.Reached(State, 0, isEnd: Possible.Count == 0);
+        _tracker = new(model);
+        _tracker.Reached(State, 0, isEnd: Possible.Count == 0);
     }
 
     public int Step { get; private set; }
@@ -41,11 +41,11 @@ internal sealed class Playback<TState, TAction> : IPlayback
     {
         get
         {
-            var happened = Trace.Events.Length;
+            var priorEvents = Trace.Events.Length;
             return
             [
                 .. Possible.Select(step => new PlayOption(
-                    step.Choice, _model.Narrated.Name(State, step.Action), FirstEvent(step, happened))),
+                    step.Choice, _model.Narrated.Name(State, step.Action), FirstEvent(step, priorEvents))),
             ];
         }
     }
@@ -65,7 +65,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
         }
     }
 
-    public ImmutableArray<PropertyStatus> Properties => _standings.At(Step);
+    public ImmutableArray<PropertyStatus> Properties => _tracker.At(Step);
 
     public Trace Trace => Narrated().Build();
 
@@ -91,17 +91,18 @@ internal sealed class Playback<TState, TAction> : IPlayback
         Advance();
         if (Step == Length)
         {
-            _standings.Reached(State, Step, isEnd: Possible.Count == 0);
+            _tracker.Reached(State, Step, isEnd: Possible.Count == 0);
         }
     }
 
     public void GoTo(int step)
     {
         Required.Within(step, 0, Length);
-        if (step < Step || step / CheckpointEvery > Step / CheckpointEvery)
+        var checkpoint = step / CheckpointEvery;
+        if (step < Step || checkpoint > Step / CheckpointEvery)
         {
-            State = _checkpoints[step / CheckpointEvery];
-            Step = step / CheckpointEvery * CheckpointEvery;
+            State = _checkpoints[checkpoint];
+            Step = checkpoint * CheckpointEvery;
         }
 
         while (Step < step)
@@ -148,7 +149,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
     private ViolationNarrator<TState, TAction> Narrated()
     {
         var narrator =
-            new ViolationNarrator<TState, TAction>(_model.Narrated.Narrate(), _standings.GetViolations(Step));
+            new ViolationNarrator<TState, TAction>(_model.Narrated.Narrate(), _tracker.GetViolations(Step));
         var before = _checkpoints[0];
         foreach (var choice in _choices.Take(Step))
         {
@@ -160,11 +161,11 @@ internal sealed class Playback<TState, TAction> : IPlayback
         return narrator;
     }
 
-    private TraceEvent? FirstEvent(Step<TState, TAction> step, int happened)
+    private TraceEvent? FirstEvent(Step<TState, TAction> step, int priorEvents)
     {
         var narrator = Narrated();
         narrator.Step(State, step.Action, step.Next);
-        return narrator.Build().Events.ElementAtOrDefault(happened);
+        return narrator.Build().Events.ElementAtOrDefault(priorEvents);
     }
 
     /// <summary>Saves the current choices for comparison, then discards the later steps.</summary>
@@ -177,8 +178,9 @@ internal sealed class Playback<TState, TAction> : IPlayback
 
         DepartedFrom = Choices;
         _choices.RemoveRange(step, Length - step);
-        _checkpoints.RemoveRange((step / CheckpointEvery) + 1, _checkpoints.Count - (step / CheckpointEvery) - 1);
-        _standings.Forget(step);
+        var validCheckpoints = (step / CheckpointEvery) + 1;
+        _checkpoints.RemoveRange(validCheckpoints, _checkpoints.Count - validCheckpoints);
+        _tracker.Forget(step);
     }
 
     private void Advance()

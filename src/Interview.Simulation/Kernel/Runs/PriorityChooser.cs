@@ -33,7 +33,11 @@ public sealed class PriorityChooser : IChooser
         var random = new Xoshiro256(seed);
         _priorities = [.. Enumerable.Range(depth, processes)];
         random.Shuffle<int>(_priorities);
-        _changes = [.. Enumerable.Range(0, depth - 1).Select(_ => 1 + random.Below(steps))];
+        _changes = new int[depth - 1];
+        for (var change = 0; change < _changes.Length; change++)
+        {
+            _changes[change] = 1 + random.Below(steps);
+        }
     }
 
     /// <inheritdoc/>
@@ -72,15 +76,15 @@ public sealed class PriorityChooser : IChooser
 
     private int PriorityOf(Candidate candidate)
     {
-        if (candidate.Process >= 0 && candidate.Process < _priorities.Length)
+        if (candidate.Process < 0 || candidate.Process >= _priorities.Length)
         {
-            return _priorities[candidate.Process];
+            throw new ArgumentException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Process {candidate.Process} can act; processes must be from 0 to {_priorities.Length - 1}."),
+                nameof(candidate));
         }
 
-        throw new ArgumentException(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"Process {candidate.Process} can act; processes must be from 0 to {_priorities.Length - 1}."),
-            nameof(candidate));
+        return _priorities[candidate.Process];
     }
 }

@@ -14,7 +14,8 @@ internal sealed class PropertyTracker<TState, TAction>(Model<TState, TAction> mo
     {
         for (var i = 0; i < _decided.Length; i++)
         {
-            if (Judge(model.Judged[i], state, isEnd) is var standing and not PropertyStanding.Open)
+            var standing = Judge(model.Judged[i], state, isEnd);
+            if (standing != PropertyStanding.Open)
             {
                 _decided[i] ??= (standing, step);
             }
@@ -45,12 +46,15 @@ internal sealed class PropertyTracker<TState, TAction>(Model<TState, TAction> mo
         .Where(item => item.Second is { Standing: PropertyStanding.Broken } broken && broken.Step <= step)
         .ToLookup(item => item.Second!.Value.Step, item => $"Broken: {item.First.Text.TrimEnd('.')}.");
 
-    private static PropertyStanding Judge(Property<TState> property, TState state, bool isEnd) =>
-        (property.Kind, property.IsDecidedBy(state)) switch
+    private static PropertyStanding Judge(Property<TState> property, TState state, bool isEnd)
+    {
+        if (property.IsDecidedBy(state))
         {
-            (PropertyKind.Always or PropertyKind.Never, true) => PropertyStanding.Broken,
-            (_, true) => PropertyStanding.Met,
-            (PropertyKind.Eventually, false) when isEnd && property.Whenever is null => PropertyStanding.Broken,
-            _ => PropertyStanding.Open,
-        };
+            var isInvariant = property.Kind is PropertyKind.Always or PropertyKind.Never;
+            return isInvariant ? PropertyStanding.Broken : PropertyStanding.Met;
+        }
+
+        var endsUnmet = isEnd && property.Kind == PropertyKind.Eventually && property.Whenever is null;
+        return endsUnmet ? PropertyStanding.Broken : PropertyStanding.Open;
+    }
 }

@@ -31,10 +31,9 @@ public static class RandomRun
                 break;
             }
 
-            var chosen = possible[chooser.Choose(
-            [
-                .. possible.Select(step => new Candidate(step.Choice, processes?.ProcessOf(step.Action) ?? 0)),
-            ])];
+            var candidates =
+                possible.Select(step => new Candidate(step.Choice, processes?.ProcessOf(step.Action) ?? 0));
+            var chosen = possible[chooser.Choose([.. candidates])];
             run.Add(chosen.Action, chosen.Choice, chosen.Next);
         }
 

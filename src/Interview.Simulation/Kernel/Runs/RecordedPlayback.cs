@@ -44,9 +44,14 @@ public sealed class RecordedPlayback(Trace trace, params ImmutableArray<Property
     /// <inheritdoc/>
     public void Choose(int choice)
     {
-        if (choice != 0 || Step == Length)
+        if (Step == Length)
         {
-            throw ImpossibleChoice.At(Step + 1, choice, Step == Length ? [] : [0]);
+            throw ImpossibleChoice.At(Step + 1, choice, possible: []);
+        }
+
+        if (choice != 0)
+        {
+            throw ImpossibleChoice.At(Step + 1, choice, possible: [0]);
         }
 
         Step++;
@@ -58,25 +63,25 @@ public sealed class RecordedPlayback(Trace trace, params ImmutableArray<Property
     /// <inheritdoc/>
     public bool Back()
     {
-        var moves = Step > 0;
-        if (moves)
+        if (Step == 0)
         {
-            Step--;
+            return false;
         }
 
-        return moves;
+        Step--;
+        return true;
     }
 
     /// <inheritdoc/>
     public bool Forward()
     {
-        var moves = Step < Length;
-        if (moves)
+        if (Step == Length)
         {
-            Step++;
+            return false;
         }
 
-        return moves;
+        Step++;
+        return true;
     }
 
     /// <inheritdoc/>

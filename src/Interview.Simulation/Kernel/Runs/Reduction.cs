@@ -36,8 +36,9 @@ public static class Reduction
         }
 
         Path<TState, TAction>? Try(IReadOnlyList<TAction> some) => Attempt(system, some, property);
-        var reduced = Ddmin(Try(actions) ?? throw new ArgumentException(
-            $"The run does not decide \"{property.Name}\".", nameof(actions)), Try);
+        var deciding = Try(actions)
+            ?? throw new ArgumentException($"The run does not decide \"{property.Name}\".", nameof(actions));
+        var reduced = Ddmin(deciding, Try);
         return Certified(system, reduced, property, options, cancel);
     }
 
@@ -117,10 +118,13 @@ public static class Reduction
 
         var limits = options with { MaxDepth = reduced.Actions.Length, StopWhenDecided = true };
         var search = Explorer.Search(system, [property], limits, cancel).OrThrow();
+        if (search.Verdicts[0].Path is { } shorter)
+        {
+            return new(shorter, IsShortest: true, search.Distinct);
+        }
+
         var isCovered = search.End is SearchEnd.Exhausted or SearchEnd.DepthBound;
-        return search.Verdicts[0].Path is { } shorter
-            ? new(shorter, IsShortest: true, search.Distinct)
-            : new(reduced, isCovered, search.Distinct);
+        return new(reduced, isCovered, search.Distinct);
     }
 }
 

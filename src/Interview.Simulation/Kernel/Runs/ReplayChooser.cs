@@ -18,7 +18,8 @@ public sealed class ReplayChooser(IReadOnlyList<ushort> choices) : IChooser
             throw new InvalidOperationException($"The run to replay has only {choices.Count} steps.");
         }
 
-        var choice = choices[_step++];
+        var choice = choices[_step];
+        _step++;
         for (var position = 0; position < candidates.Length; position++)
         {
             if (candidates[position].Choice == choice)

@@ -35,36 +35,45 @@ internal sealed class RunCounter<TState, TAction>(
 
     private RunTotals? Totals()
     {
-        var ways = new BigInteger[Seen.Count];
-        var open = StepsInto();
+        var paths = new BigInteger[Seen.Count];
+        var incomingEdges = StepsInto();
 
         // Every state is reachable from the initial state, so only that one can have no incoming edges.
-        var ready = new Stack<int>(open[0] == 0 ? [0] : []);
-        ways[0] = BigInteger.One;
+        if (incomingEdges[0] > 0)
+        {
+            return null;
+        }
+
+        var ready = new Stack<int>([0]);
+        paths[0] = BigInteger.One;
         var total = BigInteger.Zero;
         var wrong = BigInteger.Zero;
-        var passed = 0;
+        var processed = 0;
         while (ready.TryPop(out var state))
         {
-            passed++;
+            processed++;
             var targets = _graph.Targets(state);
             if (targets.IsEmpty)
             {
-                total += ways[state];
-                wrong += IsWrongEnd(state) ? ways[state] : BigInteger.Zero;
+                total += paths[state];
+                if (IsWrongEnd(state))
+                {
+                    wrong += paths[state];
+                }
             }
 
             foreach (var target in targets)
             {
-                ways[target] += ways[state];
-                if (--open[target] == 0)
+                paths[target] += paths[state];
+                incomingEdges[target]--;
+                if (incomingEdges[target] == 0)
                 {
                     ready.Push(target);
                 }
             }
         }
 
-        return passed == Seen.Count ? new(total, wrong) : null;
+        return processed == Seen.Count ? new(total, wrong) : null;
     }
 
     private int[] StepsInto()
@@ -81,6 +90,9 @@ internal sealed class RunCounter<TState, TAction>(
         return steps;
     }
 
-    private bool IsWrongEnd(int state) =>
-        _decided[state] == (property.Kind is PropertyKind.Always or PropertyKind.Never);
+    private bool IsWrongEnd(int state)
+    {
+        var isInvariant = property.Kind is PropertyKind.Always or PropertyKind.Never;
+        return isInvariant ? _decided[state] : !_decided[state];
+    }
 }

@@ -20,6 +20,7 @@ public static class RunLink
     internal const string Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     internal const int BitsPerDigit = 5;
     internal const int ContinuationBit = 1 << BitsPerDigit;
+    internal const int ValueMask = ContinuationBit - 1;
 
     /// <summary>Encodes a run ID as a URL-safe string.</summary>
     /// <returns>The run's canonical encoding.</returns>
@@ -36,7 +37,7 @@ public static class RunLink
             int rest = choice;
             for (; rest >= ContinuationBit; rest >>= BitsPerDigit)
             {
-                text.Append(Digits[(rest & (ContinuationBit - 1)) + ContinuationBit]);
+                text.Append(Digits[(rest & ValueMask) + ContinuationBit]);
             }
 
             text.Append(Digits[rest]);
@@ -77,14 +78,22 @@ public static class RunLink
     {
         foreach (var character in part)
         {
-            _ = character switch
+            if (character == '=')
             {
-                '=' => text.Append('_'),
-                '&' => text.Append("~~"),
-                '-' => text.Append('-'),
-                _ when char.IsAsciiLetterOrDigit(character) => text.Append(character),
-                _ => text.Append(CultureInfo.InvariantCulture, $"~{(int)character:X4}"),
-            };
+                text.Append('_');
+            }
+            else if (character == '&')
+            {
+                text.Append("~~");
+            }
+            else if (character == '-' || char.IsAsciiLetterOrDigit(character))
+            {
+                text.Append(character);
+            }
+            else
+            {
+                text.Append(CultureInfo.InvariantCulture, $"~{(int)character:X4}");
+            }
         }
     }
 }

@@ -28,7 +28,8 @@ internal sealed class RunLinkReader(string text)
         var scenario = Unescape("the scenario");
         var version = Number<int>("the scenario version");
         var seed = Number<ulong>("the seed");
-        return new(scenario, version, Unescape("the settings"), seed, ReadChoices());
+        var settings = Unescape("the settings");
+        return new(scenario, version, settings, seed, ReadChoices());
     }
 
     /// <summary>The text up to the next dot, which is skipped.</summary>
@@ -132,7 +133,7 @@ internal sealed class RunLinkReader(string text)
                 throw Fault(_at, $"'{text[_at]}' isn't allowed here; expected a letter, a digit, - or _");
             }
 
-            choice |= (digit & (RunLink.ContinuationBit - 1)) << shift;
+            choice |= (digit & RunLink.ValueMask) << shift;
             if (shift > LastShift || choice > ushort.MaxValue)
             {
                 throw Fault(_at, $"expected a choice up to {ushort.MaxValue}");
