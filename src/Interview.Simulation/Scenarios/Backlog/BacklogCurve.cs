@@ -35,11 +35,27 @@ public sealed record BacklogCurve(FluidBacklog Fluid, int TargetSeconds, Immutab
         return new(fluid, model.TargetSeconds, [.. times.Where(time => time <= end).Distinct().Order()]);
     }
 
-    private static double FullAt(FluidBacklog fluid) => fluid.Bound is { } bound && fluid.Excess.Value > bound
-        ? (double)bound / fluid.Growth.Value
-        : 0;
+    /// <summary>Returns the second at which a bounded queue fills up during the burst, or 0 if it doesn't.</summary>
+    private static double FullAt(FluidBacklog fluid)
+    {
+        if (fluid.Bound is not { } bound || fluid.Excess.Value <= bound)
+        {
+            return 0;
+        }
 
-    private static double LaterFullAt(FluidBacklog fluid) => fluid.Bound is { } bound && fluid.GrowsForEver
-        ? fluid.BurstSeconds + ((bound - fluid.AfterBurst.Value) / (double)(fluid.LaterRate - fluid.Capacity))
-        : 0;
+        return (double)bound / fluid.Growth.Value;
+    }
+
+    /// <summary>Returns the second at which a bounded queue fills up after the burst, or 0 if it doesn't.</summary>
+    private static double LaterFullAt(FluidBacklog fluid)
+    {
+        if (fluid.Bound is not { } bound || !fluid.GrowsForEver)
+        {
+            return 0;
+        }
+
+        var room = bound - fluid.AfterBurst.Value;
+        var growth = fluid.LaterRate - fluid.Capacity;
+        return fluid.BurstSeconds + (room / (double)growth);
+    }
 }

@@ -15,17 +15,12 @@ internal sealed class BacklogModel
         var capacity = settings.Whole(BacklogScenario.Capacity);
         IsShedding = settings.IsOn(BacklogScenario.Shedding);
         TargetSeconds = settings.Whole(BacklogScenario.Target);
-
-        // Load shedding is a queue of size 0: excess load is rejected, during and after the burst.
-        int? bound = IsShedding ? 0
-            : settings.IsOn(BacklogScenario.Bounded) ? settings.Whole(BacklogScenario.Bound)
-            : null;
         Fluid = new FluidBacklog(
             settings.Whole(BacklogScenario.Rate),
             capacity,
             settings.Whole(BacklogScenario.Burst),
             settings.Whole(BacklogScenario.Later),
-            bound);
+            GetBound(settings));
     }
 
     public FluidBacklog Fluid { get; }
@@ -60,6 +55,17 @@ internal sealed class BacklogModel
         run.Fact(BacklogScenario.Refused, Number.ToFactValue(Fluid.OverBound.Value), Fluid.OverBound.Steps);
         AddSteadyStateFacts(run);
         run.Verdict(BacklogScenario.AgeBelowTarget, Holds, Reason());
+    }
+
+    private int? GetBound(Settings settings)
+    {
+        // Load shedding is a queue of size 0: excess load is rejected, during and after the burst.
+        if (IsShedding)
+        {
+            return 0;
+        }
+
+        return settings.IsOn(BacklogScenario.Bounded) ? settings.Whole(BacklogScenario.Bound) : null;
     }
 
     private void AddSteadyStateFacts(RunBuilder run)
@@ -109,11 +115,18 @@ internal sealed class BacklogModel
                 + $"with it the age, over any target such as {seconds}.";
         }
 
-        var bounded = Fluid.Bound is null ? string.Empty
-            : $" What does not fit is refused: {ProseNumber.Count(Fluid.OverBound.Value, "message")} in the burst.";
-        return $"At most {ProseNumber.Count(peak, "message")} {(peak == 1 ? "waits" : "wait")}, and "
+        var verb = peak == 1 ? "waits" : "wait";
+        var comparison = Holds ? "not more" : "more";
+        var reason = $"At most {ProseNumber.Count(peak, "message")} {verb}, and "
             + $"{ProseNumber.Of(Fluid.Capacity)} are worked off each second: the last of them waits "
-            + $"{Seconds(oldest.ToDouble())}, {(Holds ? "not more" : "more")} than the {seconds} allowed.{bounded}";
+            + $"{Seconds(oldest.ToDouble())}, {comparison} than the {seconds} allowed.";
+        if (Fluid.Bound is not null)
+        {
+            var refused = ProseNumber.Count(Fluid.OverBound.Value, "message");
+            reason += $" What does not fit is refused: {refused} in the burst.";
+        }
+
+        return reason;
     }
 
     private string Seconds(double seconds) => $"{ProseNumber.Rounded(seconds, TargetSeconds)} s";

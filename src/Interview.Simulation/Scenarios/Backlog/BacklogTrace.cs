@@ -20,12 +20,14 @@ internal sealed class BacklogTrace
 
     private double _now;
     private double _backlog;
-    private bool _isBroken;
+    private bool _hasViolation;
 
     private BacklogTrace(BacklogModel model)
     {
         _model = model;
     }
+
+    private bool IsViolationPending => !_model.Holds && !_hasViolation;
 
     public static Trace Build(BacklogModel model)
     {
@@ -51,10 +53,10 @@ internal sealed class BacklogTrace
         var until = _now + seconds;
         var boundaries = Enumerable.Range(1, Intervals).Select(i => from + (seconds * i / Intervals)).ToList();
         var capacity = _model.Fluid.Capacity;
-        var breaks = from + (((double)_model.TargetSeconds * capacity) - _backlog) / (rate - capacity);
-        if (!_model.Holds && !_isBroken && rate > capacity && breaks < until)
+        var violationAt = from + (((double)_model.TargetSeconds * capacity) - _backlog) / (rate - capacity);
+        if (IsViolationPending && rate > capacity && violationAt < until)
         {
-            boundaries.Add(breaks);
+            boundaries.Add(violationAt);
         }
 
         foreach (var boundary in boundaries.Order().Where(boundary => boundary > _now))
@@ -80,22 +82,26 @@ internal sealed class BacklogTrace
         var capacity = _model.Fluid.Capacity;
         var arrived = seconds * rate;
         var unbounded = Math.Max(0, _backlog + arrived - (seconds * capacity));
-        var kept = Math.Min(unbounded, _model.Fluid.Bound ?? double.PositiveInfinity);
+        var queued = Math.Min(unbounded, _model.Fluid.Bound ?? double.PositiveInfinity);
         var worked = _backlog + arrived - unbounded;
         _now = until;
-        _backlog = kept;
+        _backlog = queued;
         _trace.AtMicroseconds = (long)Math.Round(_now * 1_000_000);
         var sent = _trace.Add(
             Producers, TraceEventKind.Send, $"In {Text(seconds)} s the producers send {Messages(arrived)}.");
-        var refused = unbounded - kept > 0.5 ? $" It refuses {ProseNumber.Of(unbounded - kept, 0)}." : string.Empty;
-        _trace.Receive(
-            Queue, sent, $"After {Text(_now)} s the queue holds {Messages(kept)}.{refused}",
-            new StateChange("backlog", ProseNumber.Of(kept, 0)));
+        var queueText = $"After {Text(_now)} s the queue holds {Messages(queued)}.";
+        var refused = unbounded - queued;
+        if (refused > 0.5)
+        {
+            queueText += $" It refuses {ProseNumber.Of(refused, 0)}.";
+        }
+
+        _trace.Receive(Queue, sent, queueText, new StateChange("backlog", ProseNumber.Of(queued, 0)));
         var given = _trace.Add(Queue, TraceEventKind.Send, "The queue hands over its oldest messages.");
         _trace.Receive(Workers, given, $"The workers have finished {Messages(worked)} in this time.");
-        if (!_model.Holds && !_isBroken && kept / capacity >= _model.TargetSeconds - 1e-9)
+        if (IsViolationPending && queued / capacity >= _model.TargetSeconds - 1e-9)
         {
-            _isBroken = true;
+            _hasViolation = true;
             _trace.Add(
                 Queue, TraceEventKind.Violation,
                 $"From now on a message waits for more than the {_model.TargetSeconds} s allowed.");

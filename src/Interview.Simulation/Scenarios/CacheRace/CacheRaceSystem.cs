@@ -48,12 +48,17 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         _ => [new("price", Dollars(state.Prices[lane - FirstReader]))],
     };
 
-    public override IEnumerable<GuardedCommand<CacheRaceState>> Commands(CacheRaceState state) =>
-    [
-        .. Enumerable.Range(0, readers).SelectMany(reader => Read(state, reader)),
-        .. Write(state),
-        .. IsStale(state) && times.Holds ? [Leave(state)] : (GuardedCommand<CacheRaceState>[])[],
-    ];
+    public override IEnumerable<GuardedCommand<CacheRaceState>> Commands(CacheRaceState state)
+    {
+        List<GuardedCommand<CacheRaceState>> commands =
+            [.. Enumerable.Range(0, readers).SelectMany(reader => Read(state, reader)), .. Write(state)];
+        if (IsStale(state) && times.Holds)
+        {
+            commands.Add(Leave(state));
+        }
+
+        return commands;
+    }
 
     private static bool IsStale(CacheRaceState state) => state is { Writes: 2, Cached: OldPrice };
 
@@ -80,14 +85,18 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         }
         else if (state.Writes == 1)
         {
-            var begun = Enumerable.Range(0, readers).Where(value => state.Steps[value] > 0).Sum(value => 1 << value);
-            var does = IsVersioned ? $"stores ${NewPrice}, with version 2"
-                : times.Policy == CacheRaceScenario.Lease ? "deletes the price, and cancels all tokens"
-                : "deletes the price";
+            var begun = Enumerable.Range(0, readers).Where(reader => state.Steps[reader] > 0);
+            var canceledBits = begun.Sum(reader => 1 << reader);
+            var action = times.Policy switch
+            {
+                CacheRaceScenario.Versioned => $"stores ${NewPrice}, with version 2",
+                CacheRaceScenario.Lease => "deletes the price, and cancels all tokens",
+                _ => "deletes the price",
+            };
             yield return Can(
                 $"{what} reaches the cache",
-                state with { Writes = 2, Cached = IsVersioned ? NewPrice : 0, Canceled = begun },
-                writer => writer.Receive(Cache, "change", $"The cache {does}."));
+                state with { Writes = 2, Cached = IsVersioned ? NewPrice : 0, Canceled = canceledBits },
+                writer => writer.Receive(Cache, "change", $"The cache {action}."));
             yield return Resent(
                 what, state, state.HasLost ? null : state with { HasLost = true }, (Writer, Cache, "change"));
         }
@@ -101,16 +110,11 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         switch (state.Steps[reader])
         {
             case 0:
-                var (asks, isHit) = ($"{who} asks the cache", state.Cached != 0);
-                yield return Can(asks, WithReader(
-                    state, reader, isHit ? Done : 1, state.Cached), t => t.Call(lane, Cache, (
-                    Sentence(asks),
-                    isHit ? "It's a hit." : "It's a miss.",
-                    isHit ? $"The cache answers ${state.Cached}." : "The cache answers that it has no price.",
-                    Sentence(isHit ? $"{who} is done" : $"{who} has to ask the database"))));
+                yield return AskCache(state, reader, who);
                 break;
             case 1:
-                var (reads, price) = ($"{who} reads the database", Stored(state));
+                var reads = $"{who} reads the database";
+                var price = Stored(state);
                 yield return Can(reads, WithReader(state, reader, 2, price), writer =>
                 {
                     writer.Call(lane, Database, (
@@ -127,23 +131,54 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         }
     }
 
+    private static GuardedCommand<CacheRaceState> AskCache(CacheRaceState state, int reader, string who)
+    {
+        var lane = FirstReader + reader;
+        var asks = $"{who} asks the cache";
+        var isHit = state.Cached != 0;
+        if (isHit)
+        {
+            return Can(asks, WithReader(state, reader, Done, state.Cached), writer => writer.Call(lane, Cache, (
+                Sentence(asks), "It's a hit.", $"The cache answers ${state.Cached}.", Sentence($"{who} is done"))));
+        }
+
+        return Can(asks, WithReader(state, reader, step: 1, price: 0), writer => writer.Call(lane, Cache, (
+            Sentence(asks), "It's a miss.", "The cache answers that it has no price.",
+            Sentence($"{who} has to ask the database"))));
+    }
+
     private static CacheRaceState WithReader(CacheRaceState state, int reader, int step, int price) =>
         state with { Steps = state.Steps.With(reader, step), Prices = state.Prices.With(reader, price) };
 
     private GuardedCommand<CacheRaceState> Store(CacheRaceState state, int reader, string who)
     {
         var price = state.Prices[reader];
-        var refusal = times.Policy == CacheRaceScenario.Lease && (state.Canceled & (1 << reader)) != 0
-            ? "the delete has canceled its token"
-            : IsVersioned && state.Cached > price && !times.IsVersionForgotten ? "it has a newer version"
-            : null;
-        return Can(
-            $"the price from {who} reaches the cache",
-            refusal is null ? state with { Cached = price } : state,
-            writer => writer.Receive(
-                Cache,
-                who,
-                refusal is null ? $"The cache stores ${price}." : $"The cache rejects ${price}: {refusal}."));
+        var name = $"the price from {who} reaches the cache";
+        var refusal = FindRefusal(state, reader);
+        if (refusal is not null)
+        {
+            return Can(name, state, writer => writer.Receive(Cache, who, $"The cache rejects ${price}: {refusal}."));
+        }
+
+        var next = state with { Cached = price };
+        return Can(name, next, writer => writer.Receive(Cache, who, $"The cache stores ${price}."));
+    }
+
+    /// <summary>Returns why the cache rejects a reader's price, or null if it stores the price.</summary>
+    private string? FindRefusal(CacheRaceState state, int reader)
+    {
+        var isCanceled = (state.Canceled & (1 << reader)) != 0;
+        if (times.Policy == CacheRaceScenario.Lease && isCanceled)
+        {
+            return "the delete has canceled its token";
+        }
+
+        if (IsVersioned && state.Cached > state.Prices[reader] && !times.IsVersionForgotten)
+        {
+            return "it has a newer version";
+        }
+
+        return null;
     }
 }
 

@@ -87,15 +87,28 @@ internal sealed class CacheSchedules
     {
         var reader = now.Readers[index];
         var next = reader with { Step = reader.Step + 1 };
-        return reader.Step switch
+        if (reader.Step == 0)
         {
-            // A hit ends the reader's work, so it has nothing to store.
-            0 => With(now, index, now.Cached == 0 ? next : next with { Price = Reader.Hit }),
-            _ when reader.Price == Reader.Hit => With(now, index, next),
-            1 => With(now, index, next with { Price = now.WriterStep == 0 ? OldPrice : NewPrice }),
-            _ when Rejects(now, reader) => With(now, index, next) with { IsRejected = true },
-            _ => With(now, index, next) with { Cached = reader.Price },
-        };
+            return With(now, index, now.Cached == 0 ? next : next with { Price = Reader.Hit });
+        }
+
+        // A hit ends the reader's work, so it has nothing to store.
+        if (reader.Price == Reader.Hit)
+        {
+            return With(now, index, next);
+        }
+
+        if (reader.Step == 1)
+        {
+            return With(now, index, next with { Price = now.WriterStep == 0 ? OldPrice : NewPrice });
+        }
+
+        if (Rejects(now, reader))
+        {
+            return With(now, index, next) with { IsRejected = true };
+        }
+
+        return With(now, index, next) with { Cached = reader.Price };
     }
 
     private bool Rejects(Moment now, Reader reader) => _policy switch

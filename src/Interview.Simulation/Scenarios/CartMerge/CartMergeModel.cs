@@ -24,7 +24,9 @@ internal sealed class CartMergeModel
             laptop = laptop.Add(LaptopReplica, "eggs");
         }
 
-        (Start, Phone, Laptop) = (Sorted(start.Elements), Sorted(phone.Elements), Sorted(laptop.Elements));
+        Start = Sorted(start.Elements);
+        Phone = Sorted(phone.Elements);
+        Laptop = Sorted(laptop.Elements);
         Merged = Kind switch
         {
             CartMergeScenario.Union => Sorted(Phone.Union(Laptop, StringComparer.Ordinal)),

@@ -92,16 +92,31 @@ public sealed class CartMergeScenario : IPlayableScenario
             .Fact("returned", new WholeValue(model.Returned.Length), new FormulaStep(
                 "Items removed on the phone, and not added again, that are still in the cart",
                 CartMergeModel.Format(model.Returned)))
-            .Verdict("no-addition-lost", model.Lost.IsEmpty, model.Lost.IsEmpty
-                ? $"{CartMergeModel.Format(model.Added)} was added, and the cart is {model.Cart}."
-                : $"{CartMergeModel.Format(model.Lost)} was added and is not in the cart {model.Cart}.")
-            .Verdict("removals-stick", model.Returned.IsEmpty, model.Returned.IsEmpty
-                ? $"No removed item is back without a new addition: the cart is {model.Cart}."
-                : $"The phone saw {CartMergeModel.Format(model.Returned)} and removed it, and it is back in "
-                    + $"{model.Cart}.")
+            .Verdict("no-addition-lost", model.Lost.IsEmpty, ExplainAdditions(model))
+            .Verdict("removals-stick", model.Returned.IsEmpty, ExplainRemovals(model))
             .Build(CartMergeTrace.Build(model));
     }
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new CartSystem(new CartMergeModel(settings)).ToModel();
+
+    private static string ExplainAdditions(CartMergeModel model)
+    {
+        if (model.Lost.IsEmpty)
+        {
+            return $"{CartMergeModel.Format(model.Added)} was added, and the cart is {model.Cart}.";
+        }
+
+        return $"{CartMergeModel.Format(model.Lost)} was added and is not in the cart {model.Cart}.";
+    }
+
+    private static string ExplainRemovals(CartMergeModel model)
+    {
+        if (model.Returned.IsEmpty)
+        {
+            return $"No removed item is back without a new addition: the cart is {model.Cart}.";
+        }
+
+        return $"The phone saw {CartMergeModel.Format(model.Returned)} and removed it, and it is back in {model.Cart}.";
+    }
 }

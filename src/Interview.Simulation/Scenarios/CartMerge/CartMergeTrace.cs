@@ -30,11 +30,11 @@ internal static class CartMergeTrace
         var merged = new StateChange("cart", model.Cart);
         trace.Receive(Phone, fromLaptop, "The phone merges in the cart of the laptop.", merged);
         trace.Receive(Laptop, fromPhone, "The laptop merges in the cart of the phone.", merged);
-        Judge(trace, model);
+        AddViolations(trace, model);
         return trace.Build();
     }
 
-    private static void Judge(TraceBuilder trace, CartMergeModel model)
+    private static void AddViolations(TraceBuilder trace, CartMergeModel model)
     {
         foreach (var item in model.Lost)
         {

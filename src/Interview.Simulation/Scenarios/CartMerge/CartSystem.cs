@@ -28,37 +28,23 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             _ => $"{CartMergeModel.Format(model.Returned)} was removed and is in the cart {model.Cart} again."),
     ];
 
-    private int All => (1 << model.Added.Length) - 1;
+    private int AllAddedBits => (1 << model.Added.Length) - 1;
 
     public override void Begin(TraceWriter writer) =>
         writer.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
 
     public override IEnumerable<StateChange> Shown(CartState state, int lane)
     {
-        var merged = lane == Phone ? state.AtPhone : state.AtLaptop;
-        var own = lane == Phone
-            ? state.HasRemoved ? model.Phone : model.Start
-            : [.. model.Start.Union(model.Added.Where((_, i) => Has(state, i)), StringComparer.Ordinal)];
-        return [new("cart", CartMergeModel.Format(merged ? model.Merged : own))];
+        var hasMerged = lane == Phone ? state.AtPhone : state.AtLaptop;
+        var cart = hasMerged ? model.Merged : GetOwnCart(state, lane);
+        return [new("cart", CartMergeModel.Format(cart))];
     }
 
     public override IEnumerable<GuardedCommand<CartState>> Commands(CartState state)
     {
         if (state.IsApart)
         {
-            return
-            [
-                .. state.HasRemoved ? [] : (GuardedCommand<CartState>[])
-                [
-                    Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local),
-                ],
-                .. model.Added.Index().Where(item => !Has(state, item.Index)).Select(item => Can(
-                    $"the laptop adds {item.Item}",
-                    state with { Added = state.Added | (1 << item.Index) },
-                    Laptop,
-                    TraceEventKind.Local)),
-                Reconnect(state),
-            ];
+            return OfflineCommands(state);
         }
 
         return [.. Exchange(state, Laptop, state.AtLaptop), .. Exchange(state, Phone, state.AtPhone)];
@@ -66,12 +52,44 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
     private static bool HasMerged(CartState state) => state.AtLaptop || state.AtPhone;
 
-    private static bool Has(CartState state, int item) => (state.Added & (1 << item)) != 0;
+    private static bool HasAdded(CartState state, int item) => (state.Added & (1 << item)) != 0;
+
+    private ImmutableArray<string> GetOwnCart(CartState state, int lane)
+    {
+        if (lane == Phone)
+        {
+            return state.HasRemoved ? model.Phone : model.Start;
+        }
+
+        var added = model.Added.Where((_, index) => HasAdded(state, index));
+        return [.. model.Start.Union(added, StringComparer.Ordinal)];
+    }
+
+    private List<GuardedCommand<CartState>> OfflineCommands(CartState state)
+    {
+        List<GuardedCommand<CartState>> commands = [];
+        if (!state.HasRemoved)
+        {
+            commands.Add(Can("the phone removes eggs", state with { HasRemoved = true }, Phone, TraceEventKind.Local));
+        }
+
+        foreach (var (index, item) in model.Added.Index())
+        {
+            if (!HasAdded(state, index))
+            {
+                var next = state with { Added = state.Added | (1 << index) };
+                commands.Add(Can($"the laptop adds {item}", next, Laptop, TraceEventKind.Local));
+            }
+        }
+
+        commands.Add(Reconnect(state));
+        return commands;
+    }
 
     private GuardedCommand<CartState> Reconnect(CartState state)
     {
         const string Name = "the phone and the laptop reach each other";
-        if (!state.HasRemoved || state.Added != All)
+        if (!state.HasRemoved || state.Added != AllAddedBits)
         {
             return Cannot(Name, state, "Both devices have to finish their changes first.");
         }
@@ -92,19 +110,24 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         }
 
         var who = Lanes[to].Id;
-        var other = Lanes[1 - to].Id;
+        var from = to == Laptop ? Phone : Laptop;
+        var other = Lanes[from].Id;
         var message = $"to {Lanes[to].Id}";
         yield return Can(
             $"the {who} merges the cart of the {other}",
             to == Laptop ? state with { AtLaptop = true } : state with { AtPhone = true },
             writer => writer.Receive(to, message, $"The {who} merges both carts: {model.Cart}."));
         var lost = $"the cart of the {other} is lost on its way to the {who}";
-        yield return state.Losses == 0
-            ? Cannot(lost, state, "This run can lose only one message.")
-            : Can(lost, state with { Losses = 0 }, writer =>
-            {
-                writer.Drop(to, message, Sentence(lost));
-                writer.Send(1 - to, message, $"The {other} sends its cart once more.");
-            });
+        if (state.Losses == 0)
+        {
+            yield return Cannot(lost, state, "This run can lose only one message.");
+            yield break;
+        }
+
+        yield return Can(lost, state with { Losses = 0 }, writer =>
+        {
+            writer.Drop(to, message, Sentence(lost));
+            writer.Send(from, message, $"The {other} sends its cart once more.");
+        });
     }
 }

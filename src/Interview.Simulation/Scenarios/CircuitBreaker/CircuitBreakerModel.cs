@@ -74,6 +74,7 @@ internal sealed class CircuitBreakerModel
     /// <summary>The time of the first success after the outage, in microseconds.</summary>
     public long SucceedsAt { get; private set; }
 
+    /// <summary>The most calls that may fail: those that trip the breaker, plus one probe per open period.</summary>
     public int Bound => OpeningCalls + ((OutageSeconds + OpenSeconds - 1) / OpenSeconds);
 
     public bool IsBounded => Failed <= Bound;
@@ -84,14 +85,15 @@ internal sealed class CircuitBreakerModel
     {
         get
         {
+            var requests = ProseNumber.Count(InOutage, "request");
             if (HasBreaker)
             {
-                return $"Of {ProseNumber.Count(InOutage, "request")} in the outage, {ProseNumber.Of(Failed)} failed at the "
-                    + $"dependency, {ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may.";
+                return $"Of {requests} in the outage, {ProseNumber.Of(Failed)} failed at the dependency, "
+                    + $"{ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may.";
             }
 
-            return $"Without a breaker, {ProseNumber.Count(InOutage, "request")} reached the dependency in the outage and "
-                + $"failed; with one, it would be at most {Bound}.";
+            return $"Without a breaker, {requests} reached the dependency in the outage and failed; with one, it "
+                + $"would be at most {Bound}.";
         }
     }
 
@@ -106,17 +108,12 @@ internal sealed class CircuitBreakerModel
     {
         var calls = new FormulaStep(
             "Requests arrive at a steady rate, including one just as the outage ends.",
-            $"{OutageSeconds} s x {Rate}/s = "
-            + $"{InOutage}");
-        var failed = HasBreaker
-            ? new FormulaStep(
-                "The calls before the breaker opens, and the probes that come too early.",
-                $"{Failed - FailedProbes} + {FailedProbes} = {Failed}")
-            : new FormulaStep("Nothing blocks them.", $"{InOutage}");
+            $"{OutageSeconds} s x {Rate}/s = {InOutage}");
+        var failed = ExplainFailedCalls();
         run.Fact(CircuitBreakerScenario.FailedCalls, Number.ToFactValue(Failed), calls, failed);
         run.Fact(CircuitBreakerScenario.WithoutBreaker, Number.ToFactValue(InOutage), calls);
-        Time(run, CircuitBreakerScenario.OpensAt, OpensAt, "The failure that trips the breaker.");
-        Time(run, CircuitBreakerScenario.ClosesAt, ClosesAt, "The last of the probes that must succeed.");
+        AddTimeFact(run, CircuitBreakerScenario.OpensAt, OpensAt, "The failure that trips the breaker.");
+        AddTimeFact(run, CircuitBreakerScenario.ClosesAt, ClosesAt, "The last of the probes that must succeed.");
         run.Fact(CircuitBreakerScenario.FailedProbes, Number.ToFactValue(FailedProbes), failed);
         run.Fact(CircuitBreakerScenario.ProbesSent, new WholeValue(Calls.Count(call => call.IsProbe)));
         run.Fact(
@@ -125,10 +122,28 @@ internal sealed class CircuitBreakerModel
             new FormulaStep("Requests that the breaker rejects, counted one by one.", $"{Refused}"));
     }
 
-    private static void Time(RunBuilder run, string name, long? at, string text) => run.Fact(
-        name,
-        at is { } time ? Number.ToFactValue(Fraction.Of(time, Second), 2) : new WordValue("never"),
-        new FormulaStep(text, at is { } known ? $"{Seconds(known)} s" : "It never opens."));
+    private static void AddTimeFact(RunBuilder run, string name, long? at, string text)
+    {
+        if (at is not { } time)
+        {
+            run.Fact(name, new WordValue("never"), new FormulaStep(text, "It never opens."));
+            return;
+        }
+
+        run.Fact(name, Number.ToFactValue(Fraction.Of(time, Second), 2), new FormulaStep(text, $"{Seconds(time)} s"));
+    }
+
+    private FormulaStep ExplainFailedCalls()
+    {
+        if (!HasBreaker)
+        {
+            return new FormulaStep("Nothing blocks them.", $"{InOutage}");
+        }
+
+        return new FormulaStep(
+            "The calls before the breaker opens, and the probes that come too early.",
+            $"{Failed - FailedProbes} + {FailedProbes} = {Failed}");
+    }
 
     private void Run(Breaker? breaker)
     {
@@ -181,7 +196,11 @@ internal sealed class CircuitBreakerModel
         }
 
         var opens = breaker is { Phase: BreakerPhase.Open };
-        OpensAt ??= opens ? at : null;
+        if (opens)
+        {
+            OpensAt ??= at;
+        }
+
         if (HasBreaker || Failed <= 1 || succeeds)
         {
             _calls.Add(new BreakerCall(at, succeeds, isProbe, opens));

@@ -53,9 +53,8 @@ internal sealed class CircuitBreakerTrace
         var at = CircuitBreakerModel.Seconds(call.At);
         var what = call.IsProbe ? "a probe" : "a call";
         var sent = _trace.Add(Caller, TraceEventKind.Send, $"At {at} s {what} is let through to the dependency.");
-        _trace.Receive(Dependency, sent, call.Succeeds ? $"The dependency answers {what}." : "The dependency fails "
-            + $"{what}.");
-        var outcome = call.Succeeds ? "success" : "failure";
+        var response = call.Succeeds ? "answers" : "fails";
+        _trace.Receive(Dependency, sent, $"The dependency {response} {what}.");
         if (call.Opens)
         {
             _trace.Add(
@@ -63,17 +62,21 @@ internal sealed class CircuitBreakerTrace
                 $"The breaker opens at {at} s: it refuses every call for {_model.OpenSeconds} s.",
                 new StateChange("breaker", "open"));
         }
+        else if (call.IsProbe && call.At == _model.ClosesAt)
+        {
+            _trace.Add(
+                Breaker, TraceEventKind.Local, $"The breaker closes at {at} s: calls flow again.",
+                new StateChange("breaker", "closed"));
+        }
         else if (call.IsProbe)
         {
-            var closes = call.At == _model.ClosesAt;
             _trace.Add(
-                Breaker, TraceEventKind.Local,
-                closes ? $"The breaker closes at {at} s: calls flow again." : "The probe succeeds, and another must "
-                    + "follow.",
-                new StateChange("breaker", closes ? "closed" : "half-open"));
+                Breaker, TraceEventKind.Local, "The probe succeeds, and another must follow.",
+                new StateChange("breaker", "half-open"));
         }
         else if (_model.HasBreaker)
         {
+            var outcome = call.Succeeds ? "success" : "failure";
             _trace.Add(Breaker, TraceEventKind.Local, $"The breaker counts a {outcome}.");
             _trace.Name("counts a call");
         }

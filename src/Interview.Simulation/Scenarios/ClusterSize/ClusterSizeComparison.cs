@@ -19,15 +19,14 @@ public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
     public static ClusterSizeComparison Of(Settings settings)
     {
         var model = ClusterSizeModel.Of(settings);
-        return new(
-        [
-            .. Enumerable.Range(1, MaxNodes).Select(voters =>
-            {
-                var up = new MajorityGroup(voters).Availability(model.NodeAvailability).Value;
-                return new SizedCluster(
-                    voters, up, -Math.Log10(Math.Max(MinUnavailability, 1 - up)), voters == model.Voters);
-            }),
-        ]);
+        return new([.. Enumerable.Range(1, MaxNodes).Select(voters => CreateCluster(model, voters))]);
+    }
+
+    private static SizedCluster CreateCluster(ClusterSizeModel model, int voters)
+    {
+        var availability = new MajorityGroup(voters).Availability(model.NodeAvailability).Value;
+        var nines = -Math.Log10(Math.Max(MinUnavailability, 1 - availability));
+        return new SizedCluster(voters, availability, nines, IsChosen: voters == model.Voters);
     }
 }
 

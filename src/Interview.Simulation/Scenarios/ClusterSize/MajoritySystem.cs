@@ -67,8 +67,8 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
                     $"The client hears from N{node}."));
             }
 
-            var fate = next.Acknowledged >= _majority ? "is saved" : "isn't confirmed";
-            writer.AddEvent(Client, $"The write {fate}: it needs {_majority}, and has {next.Acknowledged}.");
+            var outcome = next.Acknowledged >= _majority ? "is saved" : "isn't confirmed";
+            writer.AddEvent(Client, $"The write {outcome}: it needs {_majority}, and has {next.Acknowledged}.");
         }));
     }
 
@@ -78,19 +78,24 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         if (IsDown(state, node))
         {
             var name = $"N{node} restarts";
-            return state.Restarts == 0
-                ? Cannot(name, state, "This run has had three restarts, and that's its limit.")
-                : Needless(Can(name, next with { Restarts = state.Restarts - 1 }, node, TraceEventKind.Restart));
+            if (state.Restarts == 0)
+            {
+                return Cannot(name, state, "This run has had three restarts, and that's its limit.");
+            }
+
+            return Needless(Can(name, next with { Restarts = state.Restarts - 1 }, node, TraceEventKind.Restart));
         }
 
-        if (BitOperations.PopCount((uint)state.Down) < model.Down)
+        var nodesDown = BitOperations.PopCount((uint)state.Down);
+        if (nodesDown < model.Down)
         {
             return Can($"N{node} crashes", next, node, TraceEventKind.Crash);
         }
 
-        return Cannot($"N{node} crashes", state, model.Down == 0
+        var reason = model.Down == 0
             ? "With these settings, no node goes down."
-            : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.");
+            : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.";
+        return Cannot($"N{node} crashes", state, reason);
     }
 }
 

@@ -76,8 +76,8 @@ internal sealed class SiteOutageSystem(SiteOutage outage) : GuardedSystem<SiteOu
                     $"The client hears from {node.Name}."));
             }
 
-            var fate = group.AcceptsWrites ? "is saved" : "isn't confirmed";
-            writer.AddEvent(Client, $"The write {fate}, with {outage.FormatVotes(group.Votes)}.");
+            var outcome = group.AcceptsWrites ? "is saved" : "isn't confirmed";
+            writer.AddEvent(Client, $"The write {outcome}, with {outage.FormatVotes(group.Votes)}.");
         }
     }
 }

@@ -15,20 +15,20 @@ internal sealed class BatchSchedule
     {
         Slots = settings.Whole(ContinuousBatchingScenario.Slots);
         var isStatic = settings.Text(ContinuousBatchingScenario.Batching) == ContinuousBatchingScenario.Static;
-        var free = new int[Slots];
+        var freeAtStep = new int[Slots];
         var requests = ImmutableArray.CreateBuilder<BatchedRequest>();
         for (var number = 0; number < Slots * settings.Whole(ContinuousBatchingScenario.Batches); number++)
         {
             var isLong = number % Slots == 0;
             if (isStatic && isLong)
             {
-                Array.Fill(free, free.Max());
+                Array.Fill(freeAtStep, freeAtStep.Max());
             }
 
-            var slot = Array.IndexOf(free, free.Min());
+            var slot = Array.IndexOf(freeAtStep, freeAtStep.Min());
             var tokens = settings.Whole(isLong ? ContinuousBatchingScenario.Long : ContinuousBatchingScenario.Short);
-            requests.Add(new BatchedRequest(slot, free[slot], tokens, isLong));
-            free[slot] += tokens;
+            requests.Add(new BatchedRequest(slot, freeAtStep[slot], tokens, isLong));
+            freeAtStep[slot] += tokens;
         }
 
         Requests = requests.ToImmutable();

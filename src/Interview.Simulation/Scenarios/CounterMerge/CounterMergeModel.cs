@@ -79,10 +79,13 @@ internal sealed class CounterMergeModel
     private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) Play<T>(
         T a, T b, Func<T, T, T> merge, Func<T, long> value)
     {
-        return (
-            Shown(a, b, Repeats),
-            Shown(b, a, Repeats),
-            [.. Shown(a, b, MaxRepeats)[1..].Concat(Shown(a, merge(b, a), MaxRepeats)[1..]).Distinct().Order()]);
+        var valuesOfA = Shown(a, b, Repeats);
+        var valuesOfB = Shown(b, a, Repeats);
+
+        // B may send its state before or after it has merged in A's.
+        var sentBefore = Shown(a, b, MaxRepeats)[1..];
+        var sentAfter = Shown(a, merge(b, a), MaxRepeats)[1..];
+        return (valuesOfA, valuesOfB, [.. sentBefore.Concat(sentAfter).Distinct().Order()]);
 
         ImmutableArray<long> Shown(T own, T received, int times)
         {

@@ -25,23 +25,28 @@ internal static class CounterMergeTrace
             trace.Receive(B, fromA, $"B merges in the state of A{again}.", Shows(model.ValuesOfB[time]));
         }
 
-        Judge(trace, A, "A", model.A, model.Expected);
-        Judge(trace, B, "B", model.B, model.Expected);
+        CheckCount(trace, A, "A", model.A, model.Expected);
+        CheckCount(trace, B, "B", model.B, model.Expected);
         return trace.Build();
     }
 
-    private static void Judge(TraceBuilder trace, int lane, string replica, long shown, long expected)
+    private static void CheckCount(TraceBuilder trace, int lane, string replica, long shown, long expected)
     {
-        if (shown != expected)
+        if (shown == expected)
         {
-            var difference = ProseNumber.Of(Math.Abs(shown - expected));
-            trace.Add(
-                lane,
-                TraceEventKind.Violation,
-                shown < expected
-                    ? $"{replica} shows {ProseNumber.Of(shown)}: {difference} of the increments "
-                        + $"{(difference == "1" ? "is" : "are")} lost."
-                    : $"{replica} shows {ProseNumber.Of(shown)}: that is {difference} more than was ever added.");
+            return;
+        }
+
+        var shows = $"{replica} shows {ProseNumber.Of(shown)}";
+        var difference = ProseNumber.Of(Math.Abs(shown - expected));
+        if (shown < expected)
+        {
+            var verb = expected - shown == 1 ? "is" : "are";
+            trace.Add(lane, TraceEventKind.Violation, $"{shows}: {difference} of the increments {verb} lost.");
+        }
+        else
+        {
+            trace.Add(lane, TraceEventKind.Violation, $"{shows}: that is {difference} more than was ever added.");
         }
     }
 

@@ -46,13 +46,15 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
             return model.Start;
         }
 
-        return (lane == 0 ? model.ValuesOfA : model.ValuesOfB)[state.Merges[lane]];
+        var values = lane == 0 ? model.ValuesOfA : model.ValuesOfB;
+        return values[state.Merges[lane]];
     }
 
     private IEnumerable<GuardedCommand<CounterState>> Steps(CounterState state, int lane)
     {
         var own = Lanes[lane].Id;
-        var other = Lanes[1 - lane].Id;
+        var otherLane = 1 - lane;
+        var other = Lanes[otherLane].Id;
         var merges = state.Merges[lane];
         var next = state with { Merges = state.Merges.With(lane, merges + 1) };
         if (merges == Uncounted)
@@ -65,19 +67,29 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
             });
         }
 
-        if (state.Merges[1 - lane] == Uncounted || merges == model.Repeats)
+        if (state.Merges[otherLane] == Uncounted || merges == model.Repeats)
         {
             yield break;
         }
 
-        var name = $"{own} merges {(merges > 0 ? "a duplicate of " : "")}the state of {other}";
-        yield return merges == Uncounted
-            ? Cannot(name, state, "The replicas are apart until both have counted their likes.")
-            : Can(name, next, t => t.Receive(lane, other, $"{name}, and shows {Likes(ValueOf(next, lane))}."));
-        if (merges <= 0)
+        var isDuplicate = merges > 0;
+        var name = isDuplicate
+            ? $"{own} merges a duplicate of the state of {other}"
+            : $"{own} merges the state of {other}";
+        if (merges == Uncounted)
         {
-            var lossy = state.HasLost ? null : state with { HasLost = true };
-            yield return Resent($"the state of {other}", state, lossy, (1 - lane, lane, other));
+            yield return Cannot(name, state, "The replicas are apart until both have counted their likes.");
+        }
+        else
+        {
+            yield return Can(
+                name, next, writer => writer.Receive(lane, other, $"{name}, and shows {Likes(ValueOf(next, lane))}."));
+        }
+
+        if (!isDuplicate)
+        {
+            var afterLoss = state.HasLost ? null : state with { HasLost = true };
+            yield return Resent($"the state of {other}", state, afterLoss, (otherLane, lane, other));
         }
     }
 }

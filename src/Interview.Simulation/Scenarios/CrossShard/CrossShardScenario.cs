@@ -83,9 +83,11 @@ public sealed class CrossShardScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) =>
-        new TransferSystem(settings.Whole(Shards) > 1 && settings.Number(Share) > 0 ? 2 : 1, settings.IsOn(TwoPhase))
-            .ToModel();
+    public IModel Model(Settings settings)
+    {
+        var crosses = settings.Whole(Shards) > 1 && settings.Number(Share) > 0;
+        return new TransferSystem(shards: crosses ? 2 : 1, settings.IsOn(TwoPhase)).ToModel();
+    }
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
@@ -113,14 +115,20 @@ public sealed class CrossShardScenario : IPlayableScenario
 
     private static string Explain(Settings settings, bool crosses, bool twoPhase)
     {
-        var share = Figure.Percent((double)settings.Number(Share), 2);
-        return (crosses, twoPhase) switch
+        if (!crosses)
         {
-            (false, _) when settings.Whole(Shards) == 1 => "With 1 shard every transaction commits in one place.",
-            (false, _) => "With f = 0 every transaction commits on one shard.",
-            (_, true) => $"{share} of the transactions take two shards, and both decide together.",
-            _ => $"{share} of the transactions take two shards, which commit one after the other: a crash between the "
-                + "two leaves half of a transaction.",
-        };
+            return settings.Whole(Shards) == 1
+                ? "With 1 shard every transaction commits in one place."
+                : "With f = 0 every transaction commits on one shard.";
+        }
+
+        var share = Figure.Percent((double)settings.Number(Share), 2);
+        if (twoPhase)
+        {
+            return $"{share} of the transactions take two shards, and both decide together.";
+        }
+
+        return $"{share} of the transactions take two shards, which commit one after the other: a crash between the "
+            + "two leaves half of a transaction.";
     }
 }

@@ -25,7 +25,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     private const int Abort = 3;
 
     private static readonly string[] Verbs = ["", "prepare", "commit", "abort"];
-    private static readonly string[] Done = ["open", "prepared", "committed", "aborted"];
+    private static readonly string[] PhaseNames = ["open", "prepared", "committed", "aborted"];
 
     public override TransferState Initial => new(
         Sequence.Repeat(shards + 1, None), Sequence.Repeat(shards + 1, None), Down: 0, Crashes: 2, Losses: 2);
@@ -34,8 +34,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     [
         new(
             "atomic",
-            state => shards == 1 || state.Phases[Coordinator] != Abort || state.Flying[2] == Commit
-                || (state.Phases[1] == Commit) == (state.Phases[2] == Commit),
+            state => shards == 1 || !IsAbandonedHalfway(state),
             _ => "S1 has taken $10 from account A, and no one will tell S2 to add them to account B."),
     ];
 
@@ -43,28 +42,32 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
     public override void Begin(TraceWriter writer)
     {
-        foreach (var shard in Enumerable.Range(1, shards))
+        if (shards == 1)
         {
-            var accounts = shards == 1 ? "accounts A and B" : shard == 1 ? "account A" : "account B";
-            writer.AddEvent(shard, $"S{shard} has {accounts}.");
+            writer.AddEvent(1, "S1 has accounts A and B.");
+            return;
         }
+
+        writer.AddEvent(1, "S1 has account A.");
+        writer.AddEvent(2, "S2 has account B.");
     }
 
     public override IEnumerable<StateChange> Shown(TransferState state, int lane)
     {
         var phase = state.Phases[lane];
-        StateChange a = new("A", phase == Commit ? "$90" : "$100"), b = new("B", phase == Commit ? "$110" : "$100");
         if (lane == Coordinator)
         {
-            return [new("transfer", !IsTwoPhase && phase == Abort ? "forgotten" : Done[phase])];
+            return [new("transfer", !IsTwoPhase && phase == Abort ? "forgotten" : PhaseNames[phase])];
         }
 
+        var accountA = new StateChange("A", phase == Commit ? "$90" : "$100");
+        var accountB = new StateChange("B", phase == Commit ? "$110" : "$100");
         if (shards == 1)
         {
-            return [a, b];
+            return [accountA, accountB];
         }
 
-        return [lane == 1 ? a : b, new("transfer", Done[phase])];
+        return [lane == 1 ? accountA : accountB, new("transfer", PhaseNames[phase])];
     }
 
     public override IEnumerable<GuardedCommand<TransferState>> Commands(TransferState state)
@@ -74,62 +77,104 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             return [];
         }
 
-        return
-        [
-            .. Enumerable.Range(1, shards).SelectMany(shard => Requests(state, shard)),
-            .. IsTwoPhase && state.Phases[Coordinator] == None && !IsDown(state, Coordinator)
-                ? [Decide(state)]
-                : (GuardedCommand<TransferState>[])[],
-            .. Enumerable.Range(0, shards + 1).Select(lane => Fault(state, lane)),
-        ];
+        var commands = Enumerable.Range(1, shards).SelectMany(shard => Requests(state, shard)).ToList();
+        if (IsTwoPhase && state.Phases[Coordinator] == None && !IsDown(state, Coordinator))
+        {
+            commands.Add(Decide(state));
+        }
+
+        commands.AddRange(Enumerable.Range(0, shards + 1).Select(lane => Fault(state, lane)));
+        return commands;
     }
 
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
+    /// <summary>Determines whether only one of two shards has committed, and no one will tell the other to.</summary>
+    private static bool IsAbandonedHalfway(TransferState state)
+    {
+        var hasFirstCommitted = state.Phases[1] == Commit;
+        var hasSecondCommitted = state.Phases[2] == Commit;
+        var isAbandoned = state.Phases[Coordinator] == Abort && state.Flying[2] != Commit;
+        return isAbandoned && hasFirstCommitted != hasSecondCommitted;
+    }
+
     /// <summary>Returns the request that the coordinator must send to a shard next, if any.</summary>
-    private int GetNextRequest(TransferState state, int shard) =>
-        (state.Phases[Coordinator], state.Phases[shard]) switch
+    private int GetNextRequest(TransferState state, int shard)
+    {
+        if (IsDown(state, Coordinator))
         {
-            _ when IsDown(state, Coordinator) => None,
-            (None, None) when !IsTwoPhase => shard == 1 || state.Phases[1] == Commit ? Commit : None,
-            _ when !IsTwoPhase => None,
-            (None, None) => Prepare,
-            var (decision, phase) => decision == phase ? None : decision,
-        };
+            return None;
+        }
+
+        var decision = state.Phases[Coordinator];
+        var phase = state.Phases[shard];
+        var isOpen = decision == None && phase == None;
+        if (!IsTwoPhase)
+        {
+            // The shards commit one after the other.
+            var isShardsTurn = shard == 1 || state.Phases[1] == Commit;
+            return isOpen && isShardsTurn ? Commit : None;
+        }
+
+        if (isOpen)
+        {
+            return Prepare;
+        }
+
+        return decision == phase ? None : decision;
+    }
 
     private IEnumerable<GuardedCommand<TransferState>> Requests(TransferState state, int shard)
     {
-        var flying = state.Flying[shard];
         var message = $"S{shard}";
-        if (flying == None)
+        if (state.Flying[shard] == None)
         {
-            if (GetNextRequest(state, shard) is var owed and not None)
+            var request = GetNextRequest(state, shard);
+            if (request != None)
             {
-                var asks = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[owed]}";
-                var next = state with { Flying = state.Flying.With(shard, owed) };
+                var asks = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[request]}";
+                var next = state with { Flying = state.Flying.With(shard, request) };
                 yield return Can(asks, next, writer => writer.Send(Coordinator, message, Sentence(asks)));
             }
 
             yield break;
         }
 
-        var gone = state with { Flying = state.Flying.With(shard, None) };
-        var name = $"S{shard} {Verbs[flying]}s";
-        var lost = $"the request to S{shard} is lost";
-        yield return IsDown(state, shard)
-            ? Cannot(name, state, $"S{shard} is down.")
-            : Can(name, gone with { Phases = state.Phases.With(shard, flying) }, writer =>
+        yield return DeliverRequest(state, shard, message);
+        yield return LoseRequest(state, shard, message);
+    }
+
+    private GuardedCommand<TransferState> DeliverRequest(TransferState state, int shard, string message)
+    {
+        var request = state.Flying[shard];
+        var name = $"S{shard} {Verbs[request]}s";
+        if (IsDown(state, shard))
+        {
+            return Cannot(name, state, $"S{shard} is down.");
+        }
+
+        var next = state with { Flying = state.Flying.With(shard, None), Phases = state.Phases.With(shard, request) };
+        return Can(name, next, writer =>
+        {
+            writer.Receive(shard, message, $"S{shard} {DescribeAction(request, shard)}.");
+            if (!IsDown(state, Coordinator))
             {
-                writer.Receive(shard, message, $"S{shard} {DescribeAction(flying, shard)}.");
-                if (!IsDown(state, Coordinator))
-                {
-                    var hears = $"The {Lanes[Coordinator].Id} knows that S{shard} has {Done[flying]}.";
-                    writer.Exchange(shard, Coordinator, $"S{shard} confirms.", hears);
-                }
-            });
-        yield return state.Losses == 0
-            ? Cannot(lost, state, "This run has lost two messages, and that's its limit.")
-            : Can(lost, gone with { Losses = state.Losses - 1 }, t => t.Drop(shard, message, Sentence(lost)));
+                var hears = $"The {Lanes[Coordinator].Id} knows that S{shard} has {PhaseNames[request]}.";
+                writer.Exchange(shard, Coordinator, $"S{shard} confirms.", hears);
+            }
+        });
+    }
+
+    private static GuardedCommand<TransferState> LoseRequest(TransferState state, int shard, string message)
+    {
+        var name = $"the request to S{shard} is lost";
+        if (state.Losses == 0)
+        {
+            return Cannot(name, state, "This run has lost two messages, and that's its limit.");
+        }
+
+        var next = state with { Flying = state.Flying.With(shard, None), Losses = state.Losses - 1 };
+        return Can(name, next, writer => writer.Drop(shard, message, Sentence(name)));
     }
 
     private string DescribeAction(int request, int shard) => request switch
@@ -143,11 +188,14 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     private static GuardedCommand<TransferState> Decide(TransferState state)
     {
         var isReady = state.Phases.Skip(1).All(phase => phase == Prepare);
-        return Can(
-            isReady ? "the coordinator logs that the transfer commits" : "the coordinator stops waiting, and aborts",
-            state with { Phases = state.Phases.With(Coordinator, isReady ? Commit : Abort) },
-            Coordinator,
-            isReady ? TraceEventKind.Local : TraceEventKind.Timer);
+        if (isReady)
+        {
+            var committed = state with { Phases = state.Phases.With(Coordinator, Commit) };
+            return Can("the coordinator logs that the transfer commits", committed, Coordinator, TraceEventKind.Local);
+        }
+
+        var aborted = state with { Phases = state.Phases.With(Coordinator, Abort) };
+        return Can("the coordinator stops waiting, and aborts", aborted, Coordinator, TraceEventKind.Timer);
     }
 
     /// <summary>
@@ -157,7 +205,6 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     {
         var who = lane == Coordinator ? $"the {Lanes[lane].Id}" : $"S{lane}";
         var next = state with { Down = state.Down ^ (1 << lane) };
-        var phases = lane == Coordinator && state.Phases[lane] == None ? state.Phases.With(lane, Abort) : state.Phases;
         var name = $"{who} crashes";
         if (IsDown(state, lane))
         {
@@ -167,6 +214,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         if (state.Crashes == 0)
         {
             return Cannot(name, state, "This run has had two crashes, and that's its limit.");
+        }
+
+        var phases = state.Phases;
+        if (lane == Coordinator && phases[lane] == None)
+        {
+            phases = phases.With(lane, Abort);
         }
 
         return Can(name, next with { Phases = phases, Crashes = state.Crashes - 1 }, lane, TraceEventKind.Crash);

@@ -71,7 +71,13 @@ internal sealed class DocEditorModel
     /// <summary>Whether authors save the whole document instead of exchanging edits.</summary>
     public bool IsSaved => IsChecked || string.Equals(Mode, DocEditorScenario.LastSave, StringComparison.Ordinal);
 
-    public int Kept => (InsertionIsKept ? 1 : 0) + (DeletionIsKept ? 1 : 0);
+    /// <summary>How many of the two edits are in both authors' texts.</summary>
+    public int Kept => (InsertionIsKept, DeletionIsKept) switch
+    {
+        (true, true) => 2,
+        (false, false) => 0,
+        _ => 1,
+    };
 
     public bool InsertionIsKept => HasInsertion(TextOfA) && HasInsertion(TextOfB);
 

@@ -15,8 +15,13 @@ internal sealed class DocEditorTrace
     private DocEditorTrace(DocEditorModel model)
     {
         _model = model;
-        Lane[] authors = [new Lane("A", "author"), new Lane("B", "author")];
-        _trace = new TraceBuilder(model.IsSaved ? [.. authors, new Lane("server", "store")] : [.. authors]);
+        List<Lane> lanes = [new Lane("A", "author"), new Lane("B", "author")];
+        if (model.IsSaved)
+        {
+            lanes.Add(new Lane("server", "store"));
+        }
+
+        _trace = new TraceBuilder([.. lanes]);
     }
 
     public static Trace Build(DocEditorModel model)
@@ -34,66 +39,71 @@ internal sealed class DocEditorTrace
             run.Exchange();
         }
 
-        run.Judge();
+        run.AddViolations();
         return run._trace.Build();
     }
 
     private void Save()
     {
-        var (first, firstName, firstText) = _model.IsALast ? (B, "B", _model.DraftOfB) : (A, "A", _model.DraftOfA);
-        var (last, lastName, lastText) = _model.IsALast ? (A, "A", _model.DraftOfA) : (B, "B", _model.DraftOfB);
-        var saved = _trace.Add(first, TraceEventKind.Send, $"{firstName} saves {firstText}, made from revision 1.");
-        _trace.Receive(Server, saved, "The server stores it as revision 2.", Text(firstText));
-        saved = _trace.Add(last, TraceEventKind.Send, $"{lastName} saves {lastText}, made from revision 1.");
+        var first = _model.IsALast ? B : A;
+        var last = _model.IsALast ? A : B;
+        var saved = SendDraft(first);
+        _trace.Receive(Server, saved, "The server stores it as revision 2.", Text(DraftOf(first)));
+        saved = SendDraft(last);
         if (_model.IsChecked)
         {
             _trace.Receive(Server, saved, "The server refuses it: revision 1 is no longer the newest.");
-            Answer(last, $"{lastName} is told of the conflict and gets the new text.");
-            Answer(first, $"{firstName} is told that its text is stored.");
+            Answer(last, $"{NameOf(last)} is told of the conflict and gets the new text.");
+            Answer(first, $"{NameOf(first)} is told that its text is stored.");
         }
         else
         {
-            _trace.Receive(Server, saved, "The server overwrites revision 2 with it.", Text(lastText));
-            Answer(first, $"{firstName} loads the text.");
-            Answer(last, $"{lastName} is told that its text is stored.");
+            _trace.Receive(Server, saved, "The server overwrites revision 2 with it.", Text(DraftOf(last)));
+            Answer(first, $"{NameOf(first)} loads the text.");
+            Answer(last, $"{NameOf(last)} is told that its text is stored.");
         }
     }
 
+    private int SendDraft(int author) =>
+        _trace.Add(author, TraceEventKind.Send, $"{NameOf(author)} saves {DraftOf(author)}, made from revision 1.");
+
+    private string DraftOf(int author) => author == A ? _model.DraftOfA : _model.DraftOfB;
+
+    private static string NameOf(int author) => author == A ? "A" : "B";
+
     private void Answer(int author, string text)
     {
-        var sent = _trace.Add(Server, TraceEventKind.Send, $"The server answers {(author == A ? "A" : "B")}.");
+        var sent = _trace.Add(Server, TraceEventKind.Send, $"The server answers {NameOf(author)}.");
         _trace.Receive(author, sent, text, Text(_model.TextOfA));
     }
 
     private void Exchange()
     {
-        var (fromA, fromB, done) = _model.Mode switch
+        var isCrdt = _model.Mode == DocEditorScenario.Crdt;
+        var fromA = isCrdt
+            ? "A sends its X with the identity of the character before it."
+            : $"A sends insert({_model.InsertAt}).";
+        var fromB = isCrdt
+            ? "B sends the identity of the character that it deleted."
+            : $"B sends delete({_model.DeleteAt}).";
+        var action = _model.Mode switch
         {
-            DocEditorScenario.Crdt => (
-                "A sends its X with the identity of the character before it.",
-                "B sends the identity of the character that it deleted.",
-                "merges it in"),
-            DocEditorScenario.Transformed => (
-                $"A sends insert({_model.InsertAt}).",
-                $"B sends delete({_model.DeleteAt}).",
-                "moves its index by the own edit and makes it"),
-            _ => (
-                $"A sends insert({_model.InsertAt}).",
-                $"B sends delete({_model.DeleteAt}).",
-                "makes it at the index as sent"),
+            DocEditorScenario.Crdt => "merges it in",
+            DocEditorScenario.Transformed => "moves its index by the own edit and makes it",
+            _ => "makes it at the index as sent",
         };
         var sentByA = _trace.Add(A, TraceEventKind.Send, fromA);
         var sentByB = _trace.Add(B, TraceEventKind.Send, fromB);
-        _trace.Receive(A, sentByB, $"A receives the edit of B and {done}.", Text(_model.TextOfA));
+        _trace.Receive(A, sentByB, $"A receives the edit of B and {action}.", Text(_model.TextOfA));
         _trace.Receive(
             B, sentByA,
             _model.IsPastEnd
                 ? $"B receives the edit of A and can't make it: its text ends before index {_model.InsertAt}."
-                : $"B receives the edit of A and {done}.",
+                : $"B receives the edit of A and {action}.",
             Text(_model.TextOfB));
     }
 
-    private void Judge()
+    private void AddViolations()
     {
         if (_model.Kept + _model.Refused < 2)
         {

@@ -7,13 +7,10 @@ namespace Interview.Simulation.Scenarios.DocEditor;
 
 /// <summary>The <c>doc-editor</c> state machine: two edits, either concurrent or sequential.</summary>
 /// <remarks>An author who has seen the other's edit before making their own has no conflict to resolve.</remarks>
-internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
-[
-    new("A", "author"), new("B", "author"),
-    .. new DocEditorModel(settings).IsSaved ? [new("server", "store")] : (Lane[])[],
-])
+internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(CreateLanes(settings))
 {
     private const int Server = 2;
+    private const int NotMade = 0;
     private const int InFlight = 1;
     private const int Arrived = 2;
 
@@ -24,7 +21,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
         new(settings.With(DocEditorScenario.Last, "b").Settings),
     ];
 
-    public override EditState Initial => new([0, 0], Last: 0, IsInTurn: false, HasLost: false);
+    public override EditState Initial => new([NotMade, NotMade], Last: 0, IsInTurn: false, HasLost: false);
 
     public override ImmutableArray<Promise<EditState>> Promises =>
     [
@@ -45,7 +42,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
     {
         for (var lane = 0; lane < Lanes.Length; lane++)
         {
-            writer.AddEvent(lane, $"{(lane == Server ? "The server" : Lanes[lane].Id)} has {DocEditorModel.Base}.");
+            var who = lane == Server ? "The server" : Lanes[lane].Id;
+            writer.AddEvent(lane, $"{who} has {DocEditorModel.Base}.");
         }
     }
 
@@ -53,6 +51,17 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
 
     public override IEnumerable<GuardedCommand<EditState>> Commands(EditState state) =>
         [.. Steps(state, 0), .. Steps(state, 1)];
+
+    private static ImmutableArray<Lane> CreateLanes(Settings settings)
+    {
+        ImmutableArray<Lane> authors = [new("A", "author"), new("B", "author")];
+        if (new DocEditorModel(settings).IsSaved)
+        {
+            return [.. authors, new("server", "store")];
+        }
+
+        return authors;
+    }
 
     private DocEditorModel? GetOutcome(EditState state) =>
         !state.IsInTurn && state.Edits.All(edit => edit == Arrived) ? _outcomes[state.Last] : null;
@@ -71,27 +80,43 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
             };
         }
 
-        return (state.Edits[lane], state.Edits[1 - lane]) switch
+        var other = 1 - lane;
+        var hasOtherArrived = state.Edits[other] == Arrived;
+        if (state.Edits[lane] == NotMade)
         {
-            (0, Arrived) => DraftOf(1 - lane),
-            (0, _) => DocEditorModel.Base,
-            (_, not Arrived) => DraftOf(lane),
-            _ when state.IsInTurn => Model.Intended,
-            (InFlight, _) when Model.IsSaved => DraftOf(lane),
-            _ => lane == 0 ? _outcomes[state.Last].TextOfA : _outcomes[state.Last].TextOfB,
-        };
+            return hasOtherArrived ? DraftOf(other) : DocEditorModel.Base;
+        }
+
+        if (!hasOtherArrived)
+        {
+            return DraftOf(lane);
+        }
+
+        if (state.IsInTurn)
+        {
+            return Model.Intended;
+        }
+
+        if (state.Edits[lane] == InFlight && Model.IsSaved)
+        {
+            return DraftOf(lane);
+        }
+
+        var outcome = _outcomes[state.Last];
+        return lane == 0 ? outcome.TextOfA : outcome.TextOfB;
     }
 
     private IEnumerable<GuardedCommand<EditState>> Steps(EditState state, int author)
     {
         var who = Lanes[author].Id;
-        var to = Model.IsSaved ? Server : 1 - author;
+        var other = 1 - author;
+        var to = Model.IsSaved ? Server : other;
         var next = state with { Edits = state.Edits.With(author, state.Edits[author] + 1) };
         var what = $"the {(Model.IsSaved ? "text" : "edit")} of {who}";
-        if (state.Edits[author] == 0)
+        if (state.Edits[author] == NotMade)
         {
             var edits = author == 0 ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
-            yield return Can(edits, next with { IsInTurn = state.Edits[1 - author] == Arrived }, writer =>
+            yield return Can(edits, next with { IsInTurn = state.Edits[other] == Arrived }, writer =>
             {
                 writer.AddEvent(author, Sentence(edits));
                 writer.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
@@ -117,9 +142,11 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(
         }
 
         var text = TextOf(after, Server);
-        writer.Receive(Server, who, Model.IsChecked && GetOutcome(after) is not null
+        var isRefused = Model.IsChecked && GetOutcome(after) is not null;
+        var result = isRefused
             ? $"The server refuses the text of {who}: it's based on an old version."
-            : $"The server stores the text of {who}: {text}.");
+            : $"The server stores the text of {who}: {text}.";
+        writer.Receive(Server, who, result);
         foreach (var lane in Enumerable.Range(0, 2).Where(lane => after.Edits[lane] != InFlight))
         {
             writer.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.");

@@ -42,11 +42,10 @@ public sealed class AnomalyDrill : HistoryDrill
             return new([None], ["The reads are consistent with a serial order of the transactions."]);
         }
 
-        return new(
-        [
-            .. found.SelectMany(anomaly => Kinds.Where(kind => kind.Kind == anomaly.Kind))
-                .Select(kind => kind.Word.Name),
-        ],
-        [.. found.Select(anomaly => anomaly.Sentence)]);
+        var names = found
+            .SelectMany(anomaly => Kinds.Where(kind => kind.Kind == anomaly.Kind))
+            .Select(kind => kind.Word.Name);
+        var reasons = found.Select(anomaly => anomaly.Sentence);
+        return new([.. names], [.. reasons]);
     }
 }

@@ -32,14 +32,19 @@ public sealed class ConsistencyDrill : HistoryDrill
         }
 
         _kind = ObjectKinds.Of(Operations);
-        Words = asksSequential
-            ?
+        if (asksSequential)
+        {
+            Words =
             [
                 new(Linearizable, "Linearizable"),
                 new(Sequential, "Sequentially consistent, but not linearizable"),
                 new(Neither, "Neither linearizable nor sequentially consistent"),
-            ]
-            : [new(Linearizable, "Linearizable"), new(NotLinearizable, "Not linearizable")];
+            ];
+        }
+        else
+        {
+            Words = [new(Linearizable, "Linearizable"), new(NotLinearizable, "Not linearizable")];
+        }
     }
 
     /// <summary>The operations, in the order of the text.</summary>
@@ -75,10 +80,10 @@ public sealed class ConsistencyDrill : HistoryDrill
     }
 
     private (ConsistencyResult Linear, ConsistencyResult Sequential) Check<TState>(
-        ISequentialModel<TState, Request, string> each)
+        ISequentialModel<TState, Request, string> model)
         where TState : IEquatable<TState> => (
-            Consistency.Linearizable(each, Operations, request => request.Key),
-            Consistency.Sequential(new ObjectsModel<TState>(each), Operations));
+            Consistency.Linearizable(model, Operations, request => request.Key),
+            Consistency.Sequential(new ObjectsModel<TState>(model), Operations));
 
     private string FormatOrder(ConsistencyResult result, string what) =>
         $"{what}: {string.Join("; ", result.Order.Select(value => Format(Operations[value])))}.";
@@ -86,20 +91,22 @@ public sealed class ConsistencyDrill : HistoryDrill
     private ImmutableArray<string> Contradiction(ConsistencyResult result, string what)
     {
         var core = result.Core!;
-        var places = core.Operations.Concat(core.Context).Distinct().Order().ToList();
-        var minimal = core.IsMinimal && core.Operations.Length > 1
-            ? " Remove any one of them and the rest can be explained."
-            : string.Empty;
-        return
-        [
-            $"The {what}results of these operations contradict each other: "
-            + $"{string.Join("; ", places.Select(place => FormatWithTimes(Operations[place])))}.{minimal}",
-        ];
+        var indexes = core.Operations.Concat(core.Context).Distinct().Order().ToList();
+        var operations = string.Join("; ", indexes.Select(index => FormatWithTimes(Operations[index])));
+        var text = $"The {what}results of these operations contradict each other: {operations}.";
+        if (core.IsMinimal && core.Operations.Length > 1)
+        {
+            text += " Remove any one of them and the rest can be explained.";
+        }
+
+        return [text];
     }
 
-    private static string FormatWithTimes(Operation<Request, string> operation) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{Format(operation)} ({operation.Call} to {(operation.Return is { } end ? end : "an unknown time")})");
+    private static string FormatWithTimes(Operation<Request, string> operation)
+    {
+        var end = operation.Return?.ToString(CultureInfo.InvariantCulture) ?? "an unknown time";
+        return string.Create(CultureInfo.InvariantCulture, $"{Format(operation)} ({operation.Call} to {end})");
+    }
 
     /// <summary>Formats an operation, such as "B: read x, gets 1".</summary>
     private static string Format(Operation<Request, string> operation) => operation switch

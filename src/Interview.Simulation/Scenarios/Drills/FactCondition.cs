@@ -53,7 +53,8 @@ public sealed record FactCondition
         var comparison = Comparisons.FirstOrDefault(
             known => trimmed.StartsWith(known, StringComparison.Ordinal)) ?? string.Empty;
         var value = trimmed[comparison.Length..].Trim();
-        if (value.Length > 0 && (comparison.Length == 0 || NumberText.Read(value) is not null))
+        var isValid = value.Length > 0 && (comparison.Length == 0 || NumberText.Read(value) is not null);
+        if (isValid)
         {
             return new FactCondition(fact, comparison, value);
         }

@@ -14,10 +14,7 @@ public static class FaultCount
     /// </returns>
     public static FaultBudget Of(Trace trace) => new(
         Drop: Count(trace, TraceEventKind.Drop),
-        Duplicate: trace.Events
-            .Where(happened => happened is { Kind: TraceEventKind.Receive, Cause: not null })
-            .GroupBy(happened => happened.Cause)
-            .Sum(arrivals => arrivals.Count() - 1),
+        Duplicate: CountDuplicates(trace),
         Crash: Count(trace, TraceEventKind.Crash),
         Partition: Count(trace, TraceEventKind.Partition),
         Pause: Count(trace, TraceEventKind.Pause));
@@ -33,7 +30,7 @@ public static class FaultCount
     /// <param name="faults">The count of each kind. Unlimited kinds are omitted.</param>
     public static string InWords(FaultBudget faults)
     {
-        (int Number, string One, string Several)[] sorts =
+        (int Number, string Singular, string Plural)[] kinds =
         [
             (faults.Crash, "crash", "crashes"),
             (faults.Drop, "lost message", "lost messages"),
@@ -41,10 +38,10 @@ public static class FaultCount
             (faults.Partition, "partition", "partitions"),
             (faults.Pause, "pause", "pauses"),
         ];
-        var words = sorts
-            .Where(sort => sort.Number is > 0 and < FaultBudget.Unlimited)
-            .Select(sort => string.Create(
-                CultureInfo.InvariantCulture, $"{sort.Number} {(sort.Number == 1 ? sort.One : sort.Several)}"))
+        var words = kinds
+            .Where(kind => kind.Number is > 0 and < FaultBudget.Unlimited)
+            .Select(kind => string.Create(
+                CultureInfo.InvariantCulture, $"{kind.Number} {(kind.Number == 1 ? kind.Singular : kind.Plural)}"))
             .ToList();
         return words.Count switch
         {
@@ -54,6 +51,11 @@ public static class FaultCount
         };
     }
 
+    private static int CountDuplicates(Trace trace) => trace.Events
+        .Where(traceEvent => traceEvent is { Kind: TraceEventKind.Receive, Cause: not null })
+        .GroupBy(traceEvent => traceEvent.Cause)
+        .Sum(arrivals => arrivals.Count() - 1);
+
     private static int Count(Trace trace, TraceEventKind kind) =>
-        trace.Events.Count(happened => happened.Kind == kind);
+        trace.Events.Count(traceEvent => traceEvent.Kind == kind);
 }

@@ -14,7 +14,7 @@ public sealed class FixDrill
     // Verdicts and facts are the same for every seed.
     private const ulong Seed = 1;
 
-    private readonly ImmutableArray<string> _keeps;
+    private readonly ImmutableArray<string> _required;
     private readonly Lazy<ImmutableArray<ImmutableArray<int>>> _fewest;
 
     /// <summary>Initializes a drill that offers mitigations for a failing configuration.</summary>
@@ -36,14 +36,15 @@ public sealed class FixDrill
         Settings = settings;
         Offered = offered;
         Still = still;
-        _keeps = keeps.IsEmpty ? [.. scenario.Invariants.Select(invariant => invariant.Name)] : keeps;
+        _required = keeps.IsEmpty ? [.. scenario.Invariants.Select(invariant => invariant.Name)] : keeps;
         if (offered.Length is 0 or > MostOffered)
         {
             throw new ArgumentException($"Offer 1 to {MostOffered} mitigations.", nameof(offered));
         }
 
-        if (_keeps.FirstOrDefault(
-            name => !scenario.Invariants.Any(invariant => AreEqual(invariant.Name, name))) is { } unknown)
+        var unknown = _required.FirstOrDefault(
+            name => !scenario.Invariants.Any(invariant => AreEqual(invariant.Name, name)));
+        if (unknown is not null)
         {
             throw new ArgumentException($"{scenario.Id} has no invariant \"{unknown}\".", nameof(keeps));
         }
@@ -70,7 +71,7 @@ public sealed class FixDrill
 
     /// <summary>The invariants that have to hold.</summary>
     public ImmutableArray<Invariant> Keeps =>
-        [.. Scenario.Invariants.Where(invariant => _keeps.Contains(invariant.Name, StringComparer.Ordinal))];
+        [.. Scenario.Invariants.Where(invariant => _required.Contains(invariant.Name, StringComparer.Ordinal))];
 
     /// <summary>The conditions that a solution must meet in addition to the invariants.</summary>
     public ImmutableArray<FactCondition> Still { get; }
@@ -86,14 +87,14 @@ public sealed class FixDrill
     public string? Refuse(ImmutableArray<int> set)
     {
         var changes = Changes(set);
-        var twice =
+        var conflict =
             changes.GroupBy(pair => pair.Key, StringComparer.Ordinal).FirstOrDefault(group => group.Skip(1).Any());
-        if (twice is not null)
+        if (conflict is not null)
         {
-            return $"Two of these conflict: both set {LabelOf(twice.Key)}.";
+            return $"Two of these conflict: both set {LabelOf(conflict.Key)}.";
         }
 
-        return Settings.With(changes).Notices is [var notice, ..] ? notice : null;
+        return Settings.With(changes).Notices.FirstOrDefault();
     }
 
     /// <summary>Grades a set of mitigations on whether it solves the drill and is as small as possible.</summary>
@@ -101,51 +102,59 @@ public sealed class FixDrill
     /// <exception cref="ArgumentException">The set can't be applied.</exception>
     public FixJudgement Judge(ImmutableArray<int> set)
     {
-        var judged = Refuse(set) is { } reason ? throw new ArgumentException(reason, nameof(set)) : Outcome(set);
-        var isFewest = judged.Solves && set.Length == (Fewest is [var first, ..] ? first.Length : 0);
-        return judged with { IsFewest = isFewest };
+        if (Refuse(set) is { } reason)
+        {
+            throw new ArgumentException(reason, nameof(set));
+        }
+
+        var judgement = Outcome(set);
+        if (!judgement.Solves)
+        {
+            return judgement;
+        }
+
+        var fewestCount = Fewest.IsEmpty ? 0 : Fewest[0].Length;
+        return judgement with { IsFewest = set.Length == fewestCount };
     }
 
     private FixJudgement Outcome(ImmutableArray<int> set)
     {
         var settings = Settings.With(Changes(set)).Settings;
         var run = Scenario.Run(settings, Seed);
-        return new FixJudgement(
-            settings,
-            [
-                .. run.Verdicts.Where(
-                    verdict => !verdict.Holds && _keeps.Contains(verdict.Invariant.Name, StringComparer.Ordinal)),
-            ],
-            [.. Still.Where(condition => !condition.IsMetBy(run))
-                .Select(condition => (condition, run.Find(condition.Fact.Name)!.Value))],
-            IsFewest: false);
+        var broken = run.Verdicts.Where(
+            verdict => !verdict.Holds && _required.Contains(verdict.Invariant.Name, StringComparer.Ordinal));
+        var unmet = Still
+            .Where(condition => !condition.IsMetBy(run))
+            .Select(condition => (condition, run.Find(condition.Fact.Name)!.Value));
+        return new FixJudgement(settings, [.. broken], [.. unmet], IsFewest: false);
     }
 
     private ImmutableArray<ImmutableArray<int>> FindFewest()
     {
-        var sets = Enumerable.Range(0, 1 << Offered.Length)
-            .GroupBy(set => BitOperations.PopCount((uint)set))
-            .OrderBy(size => size.Key);
-        foreach (var size in sets)
+        // Each subset of the mitigations is a bit mask, so its size is the number of bits that are set.
+        var masksBySize = Enumerable.Range(0, 1 << Offered.Length)
+            .GroupBy(mask => BitOperations.PopCount((uint)mask))
+            .OrderBy(masks => masks.Key);
+        foreach (var masks in masksBySize)
         {
-            ImmutableArray<ImmutableArray<int>> right =
+            ImmutableArray<ImmutableArray<int>> solutions =
             [
-                .. size.Select(ToIndexes).Where(set => Refuse(set) is null && Outcome(set).Solves),
+                .. masks.Select(ToIndexes).Where(set => Refuse(set) is null && Outcome(set).Solves),
             ];
-            if (!right.IsEmpty)
+            if (!solutions.IsEmpty)
             {
-                return right;
+                return solutions;
             }
         }
 
         return [];
     }
 
-    private ImmutableArray<int> ToIndexes(int set) =>
-        [.. Enumerable.Range(0, Offered.Length).Where(place => (set >> place & 1) == 1)];
+    private ImmutableArray<int> ToIndexes(int mask) =>
+        [.. Enumerable.Range(0, Offered.Length).Where(index => (mask & (1 << index)) != 0)];
 
     private ImmutableArray<KeyValuePair<string, string>> Changes(ImmutableArray<int> set) =>
-        [.. set.SelectMany(place => Offered[place].Pairs)];
+        [.. set.SelectMany(index => Offered[index].Pairs)];
 
     private string LabelOf(string name) =>
         Scenario.Parameters.FirstOrDefault(parameter => AreEqual(parameter.Name, name))?.Label ?? name;

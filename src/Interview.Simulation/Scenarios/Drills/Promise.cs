@@ -34,18 +34,26 @@ public sealed record Promise(string Name, string Text)
     public static ImmutableArray<Promise> All(IScenario scenario, Settings settings)
     {
         var properties = (scenario as IPlayableScenario)?.Model(settings).Properties ?? [];
-        var steered = properties.Index()
+        var unmatched = properties.Index()
             .Where(item => item.Item.Kind != PropertyKind.Reachable)
             .ToDictionary(item => item.Item.Name, item => item.Index, StringComparer.Ordinal);
-        return
-        [
-            .. scenario.Invariants.Index().Select(item => new Promise(item.Item.Name, item.Item.Text)
+        var promises = ImmutableArray.CreateBuilder<Promise>();
+        foreach (var (index, invariant) in scenario.Invariants.Index())
+        {
+            var promise = new Promise(invariant.Name, invariant.Text) { Invariant = index };
+            if (unmatched.Remove(invariant.Name, out var propertyIndex))
             {
-                Invariant = item.Index,
-                Property = steered.Remove(item.Item.Name, out var place) ? place : null,
-            }),
-            .. steered.OrderBy(pair => pair.Value)
-                .Select(pair => new Promise(pair.Key, pair.Key) { Property = pair.Value }),
-        ];
+                promise = promise with { Property = propertyIndex };
+            }
+
+            promises.Add(promise);
+        }
+
+        foreach (var (name, propertyIndex) in unmatched.OrderBy(pair => pair.Value))
+        {
+            promises.Add(new Promise(name, name) { Property = propertyIndex });
+        }
+
+        return promises.ToImmutable();
     }
 }

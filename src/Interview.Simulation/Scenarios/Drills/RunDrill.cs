@@ -62,9 +62,11 @@ public sealed class RunDrill : BreakDrill
             Model.Replay(run.Choices);
             return null;
         }
-        catch (ArgumentOutOfRangeException impossible)
+        catch (ArgumentOutOfRangeException exception)
         {
-            return $"This run is not possible. {impossible.Message.Split(" (Parameter", 2)[0]}";
+            // An argument exception appends the parameter's name to its message.
+            var reason = exception.Message.Split(" (Parameter", 2)[0];
+            return $"This run is not possible. {reason}";
         }
     }
 
@@ -78,10 +80,10 @@ public sealed class RunDrill : BreakDrill
         // Steps and faults after the violation don't count toward the limits.
         playback.GoTo(length);
         var faults = FaultCount.Of(playback.Trace);
-        var isWithin = faults.IsWithin(Limits.Faults) && (Limits.Steps is not { } max || length <= max);
+        var isWithinSteps = Limits.Steps is null || length <= Limits.Steps;
+        var isWithin = faults.IsWithin(Limits.Faults) && isWithinSteps;
         var steps = length == 1 ? "1 step" : $"{length} steps";
-        var with = faults == FaultBudget.None ? string.Empty : $", with {FaultCount.InWords(faults)}";
-        var reason = breaks ? $"The run breaks it in {steps}{with}." : $"After {steps}, the invariant still holds.";
+        var reason = breaks ? DescribeViolation(steps, faults) : $"After {steps}, the invariant still holds.";
         return new BreakJudgement(breaks, isWithin, length, faults, reason);
     }
 
@@ -91,34 +93,51 @@ public sealed class RunDrill : BreakDrill
         var options = new ExploreOptions { MaxStates = MaxStates };
         var found = model.Search(model.Properties[_property].Name, options, CancellationToken.None);
         var shortest = found.Choices is { Length: > 0 } choices ? IdOf(Settings, choices.AsSpan()) : null;
-        if (shortest is not null && Judge(shortest) is var judged && judged.Breaks)
+        var judgement = shortest is null ? null : Judge(shortest);
+        if (judgement is { Breaks: true })
         {
-            // This is the shortest run: if it's too long, all are. But a longer run may need fewer faults.
-            if (judged.IsAccepted)
+            if (judgement.IsAccepted)
             {
-                return new BreakSearch(true, shortest, judged.Length, found.States);
+                return new BreakSearch(CanBreak: true, shortest, judgement.Length, found.States);
             }
 
-            if (Limits.Steps < judged.Length)
+            // This is the shortest run: if it's too long, all are. But a longer run may need fewer faults.
+            if (Limits.Steps < judgement.Length)
             {
-                return new BreakSearch(false, null, null, found.States);
+                return new BreakSearch(CanBreak: false, Run: null, Least: null, found.States);
             }
 
             return TryDefaultRun(found.States);
         }
 
-        return found.Outcome == Outcome.Holds
-            ? new BreakSearch(false, null, null, found.States)
-            : TryDefaultRun(found.States);
+        if (found.Outcome == Outcome.Holds)
+        {
+            return new BreakSearch(CanBreak: false, Run: null, Least: null, found.States);
+        }
+
+        return TryDefaultRun(found.States);
+    }
+
+    private static string DescribeViolation(string steps, FaultBudget faults)
+    {
+        if (faults == FaultBudget.None)
+        {
+            return $"The run breaks it in {steps}.";
+        }
+
+        return $"The run breaks it in {steps}, with {FaultCount.InWords(faults)}.";
     }
 
     /// <summary>Falls back to the scenario's default run, which may be a solution but not the shortest.</summary>
     private BreakSearch TryDefaultRun(long states)
     {
-        var own = Scenario.Run(Settings, seed: 1).Id;
-        return Refuse(own) is null && Judge(own).IsAccepted
-            ? new BreakSearch(true, own, Least: null, states)
-            : new BreakSearch(CanBreak: null, null, null, states);
+        var run = Scenario.Run(Settings, seed: 1).Id;
+        if (Refuse(run) is null && Judge(run).IsAccepted)
+        {
+            return new BreakSearch(CanBreak: true, run, Least: null, states);
+        }
+
+        return new BreakSearch(CanBreak: null, Run: null, Least: null, states);
     }
 
     private (BigInteger Total, BigInteger Broken)? Count()

@@ -28,10 +28,12 @@ public sealed class SettingsDrill : BreakDrill
             $"\"{promise.Name}\" isn't an invariant of {scenario.Id}.", nameof(promise));
         var unknown = maySet.FirstOrDefault(
             name => !scenario.Parameters.Any(known => string.Equals(known.Name, name, StringComparison.Ordinal)));
-        MaySet = unknown is null && !maySet.IsEmpty
-            ? maySet
-            : throw new ArgumentException(
-                $"{scenario.Id} has no parameter \"{unknown}\" to set.", nameof(maySet));
+        if (unknown is not null || maySet.IsEmpty)
+        {
+            throw new ArgumentException($"{scenario.Id} has no parameter \"{unknown}\" to set.", nameof(maySet));
+        }
+
+        MaySet = maySet;
     }
 
     /// <summary>The names of the parameters that the learner may change.</summary>
@@ -39,20 +41,20 @@ public sealed class SettingsDrill : BreakDrill
 
     private protected override string? Refuse(RunId run, Settings settings)
     {
-        var fixedOne = Scenario.Parameters.FirstOrDefault(parameter =>
+        var changed = Scenario.Parameters.FirstOrDefault(parameter =>
             !MaySet.Contains(parameter.Name, StringComparer.Ordinal)
             && !string.Equals(settings.Text(parameter.Name), Settings.Text(parameter.Name), StringComparison.Ordinal));
-        if (fixedOne is not null)
+        if (changed is not null)
         {
-            return $"{fixedOne.Label} has to stay {Settings.Text(fixedOne.Name)}.";
+            return $"{changed.Label} has to stay {Settings.Text(changed.Name)}.";
         }
 
-        if (run.Choices.IsEmpty)
+        if (!run.Choices.IsEmpty)
         {
-            return null;
+            return "Choose settings only, not steps.";
         }
 
-        return "Choose settings only, not steps.";
+        return null;
     }
 
     private protected override BreakJudgement Judge(RunId run, Settings settings)
@@ -76,17 +78,19 @@ public sealed class SettingsDrill : BreakDrill
         {
             if (tried == MostTried)
             {
-                return new BreakSearch(CanBreak: null, null, null, tried);
+                return new BreakSearch(CanBreak: null, Run: null, Least: null, tried);
             }
 
             tried++;
             var run = IdOf(settings);
             if (Judge(run, settings).IsAccepted)
             {
-                return new BreakSearch(true, run, space.IsExhaustive || changes <= 1 ? changes : null, tried);
+                // With sampled values, a solution with fewer changes may have been missed.
+                var isLeast = space.IsExhaustive || changes <= 1;
+                return new BreakSearch(CanBreak: true, run, Least: isLeast ? changes : null, tried);
             }
         }
 
-        return new BreakSearch(space.IsExhaustive ? false : null, null, null, tried);
+        return new BreakSearch(CanBreak: space.IsExhaustive ? false : null, Run: null, Least: null, tried);
     }
 }

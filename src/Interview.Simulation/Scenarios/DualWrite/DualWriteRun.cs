@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.DualWrite;
@@ -25,15 +25,19 @@ internal sealed class DualWriteRun
         _order = settings.Text(DualWriteScenario.Order);
         _crash = settings.Text(DualWriteScenario.CrashPoint);
         HasRelay = _order is DualWriteScenario.Outbox or DualWriteScenario.Cdc;
-        ImmutableArray<Lane> lanes =
+        List<Lane> lanes =
         [
             new("service", "creates users"),
             new("database", "rows"),
             new("broker", "events"),
             new("consumer", "sends the welcome email"),
-            .. HasRelay ? (Lane[])[new("relay", "publishes what is stored")] : [],
         ];
-        _trace = new TraceBuilder(lanes);
+        if (HasRelay)
+        {
+            lanes.Add(new Lane("relay", "publishes what is stored"));
+        }
+
+        _trace = new TraceBuilder([.. lanes]);
         Serve();
         if (HasRelay && HasRow)
         {
@@ -60,7 +64,7 @@ internal sealed class DualWriteRun
 
     private void Serve()
     {
-        Crash("before");
+        CrashIfAt("before");
         if (HasCrashed)
         {
             return;
@@ -75,7 +79,7 @@ internal sealed class DualWriteRun
             Store();
         }
 
-        Crash("between");
+        CrashIfAt("between");
         if (HasCrashed)
         {
             return;
@@ -90,12 +94,12 @@ internal sealed class DualWriteRun
             Store();
         }
 
-        Crash("after");
+        CrashIfAt("after");
     }
 
     private bool HasCrashed { get; set; }
 
-    private void Crash(string point)
+    private void CrashIfAt(string point)
     {
         if (string.Equals(_crash, point, StringComparison.Ordinal))
         {
@@ -175,31 +179,31 @@ internal sealed class DualWriteRun
         for (var delivery = 1; delivery <= Deliveries; delivery++)
         {
             var sent = _trace.Add(Broker, TraceEventKind.Send, "The broker delivers the event.");
-            var applies = delivery == 1 || !deduplicates;
-            if (applies)
+            if (delivery > 1 && deduplicates)
             {
-                Effects++;
+                _trace.Receive(Consumer, sent, "The consumer knows the event's id and ignores it.");
+                continue;
             }
 
-            _trace.Receive(
-                Consumer, sent,
-                applies ? "The consumer sends the welcome email." : "The consumer knows the event's id and ignores it.",
-                applies ? [new StateChange("emails", Effects == 1 ? "1" : "2")] : []);
+            Effects++;
+            var emails = new StateChange("emails", Effects == 1 ? "1" : "2");
+            _trace.Receive(Consumer, sent, "The consumer sends the welcome email.", emails);
         }
     }
 
     private void End()
     {
-        var text = (HasRow, IsPublished, Effects) switch
+        if (HasRow && !IsPublished)
         {
-            (true, false, _) => "The user exists, and the consumer will never learn of it.",
-            (false, true, _) => "The consumer has learned of a user that does not exist.",
-            (_, _, > 1) => "The user gets the welcome email twice.",
-            _ => null,
-        };
-        if (text is not null)
+            _trace.Add(Broker, TraceEventKind.Violation, "The user exists, and the consumer will never learn of it.");
+        }
+        else if (!HasRow && IsPublished)
         {
-            _trace.Add(HasRow && !IsPublished ? Broker : Consumer, TraceEventKind.Violation, text);
+            _trace.Add(Consumer, TraceEventKind.Violation, "The consumer has learned of a user that does not exist.");
+        }
+        else if (Effects > 1)
+        {
+            _trace.Add(Consumer, TraceEventKind.Violation, "The user gets the welcome email twice.");
         }
     }
 

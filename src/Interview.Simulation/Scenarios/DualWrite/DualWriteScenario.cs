@@ -104,6 +104,9 @@ public sealed class DualWriteScenario : IPlayableScenario
             (false, true) => "event, no row",
             _ => "neither",
         };
+        var rowState = run.HasRow ? "exists" : "does not exist";
+        var eventState = run.IsPublished ? "was published" : "was not published";
+        var expectedEffects = run.IsPublished ? 1 : 0;
         return new RunBuilder(this, settings, seed)
             .Fact("outcome", new WordValue(outcome))
             .Fact("row", new YesNoValue(run.HasRow))
@@ -118,11 +121,10 @@ public sealed class DualWriteScenario : IPlayableScenario
             .Verdict(
                 "published-iff-row",
                 run.HasRow == run.IsPublished,
-                $"The row {(run.HasRow ? "exists" : "does not exist")}, and the event "
-                + $"{(run.IsPublished ? "was" : "was not")} published.")
+                $"The row {rowState}, and the event {eventState}.")
             .Verdict(
                 "effect-once",
-                run.Effects == (run.IsPublished ? 1 : 0),
+                run.Effects == expectedEffects,
                 $"The event is delivered {Times(run.Deliveries)}, and the user gets "
                 + $"{ProseNumber.Count(run.Effects, "email")}.")
             .Build(run.Trace);

@@ -36,7 +36,9 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         _deduplicates = settings.IsOn(DualWriteScenario.Dedup);
         _hasRelay = _order is DualWriteScenario.Outbox or DualWriteScenario.Cdc;
         var repeats = _hasRelay && settings.IsOn(DualWriteScenario.RelayDuplicates);
-        Initial = new(0, IsDown: false, HasRow: false, RelayStep.Fetch, repeats ? 1 : 0, 0, 0, 0);
+        Initial = new(
+            Service: 0, IsDown: false, HasRow: false, RelayStep.Fetch, RelayCrashes: repeats ? 1 : 0, Published: 0,
+            Delivered: 0, Effects: 0);
     }
 
     public override DualWriteState Initial { get; }
@@ -45,7 +47,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
     [
         new(
             "published-iff-row",
-            state => !IsSettled(state) || state.HasRow == state.Published > 0,
+            state => !IsSettled(state) || state.HasRow == IsPublished(state),
             state => state.HasRow
                 ? "The user exists, and the consumer will never learn of it."
                 : "The consumer has learned of a user that does not exist."),
@@ -63,11 +65,26 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         _ => [new("state", state.Relay == RelayStep.Down ? "down" : "up")],
     };
 
-    public override IEnumerable<GuardedCommand<DualWriteState>> Commands(DualWriteState state) =>
-        [.. Serve(state), .. _hasRelay ? GetRelayCommands(state) : [], .. Deliver(state)];
+    public override IEnumerable<GuardedCommand<DualWriteState>> Commands(DualWriteState state)
+    {
+        var commands = Serve(state).ToList();
+        if (_hasRelay)
+        {
+            commands.AddRange(GetRelayCommands(state));
+        }
 
-    private bool IsSettled(DualWriteState state) =>
-        (state.IsDown || state.Service == Calls) && (!_hasRelay || !state.HasRow || state.Relay == RelayStep.Idle);
+        commands.AddRange(Deliver(state));
+        return commands;
+    }
+
+    private static bool IsPublished(DualWriteState state) => state.Published > 0;
+
+    private bool IsSettled(DualWriteState state)
+    {
+        var isServiceDone = state.IsDown || state.Service == Calls;
+        var isRelayDone = !_hasRelay || !state.HasRow || state.Relay == RelayStep.Idle;
+        return isServiceDone && isRelayDone;
+    }
 
     private IEnumerable<GuardedCommand<DualWriteState>> Serve(DualWriteState state)
     {
@@ -82,19 +99,27 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         }
         else if (state.Service < Calls)
         {
-            var storesFirst = _order != DualWriteScenario.BrokerFirst;
-            yield return (state.Service == 0) == storesFirst ? Store(state) : Publish(state);
+            var storingCall = _order == DualWriteScenario.BrokerFirst ? 1 : 0;
+            yield return state.Service == storingCall ? Store(state) : Publish(state);
         }
 
-        var point = state.Service switch { 0 => "before", 1 => "between", _ => "after" };
-        var isPoint = point == _crash || (_hasRelay && state.Service == 1 && _crash == "after");
-        yield return isPoint
+        yield return IsAtCrashPoint(state)
             ? Can(Crashes, state with { IsDown = true }, Service, TraceEventKind.Crash)
-            : Cannot(Crashes, state, _crash == "none" ? "With these settings, it doesn't crash." : WhenItCrashes);
+            : Cannot(Crashes, state, WhenItCrashes);
     }
+
+    private bool IsAtCrashPoint(DualWriteState state) => state.Service switch
+    {
+        0 => _crash == "before",
+
+        // With a relay, the service's first call is also its last.
+        1 => _crash == "between" || (_hasRelay && _crash == "after"),
+        _ => _crash == "after",
+    };
 
     private string WhenItCrashes => _crash switch
     {
+        "none" => "With these settings, it doesn't crash.",
         "before" => "With these settings, it crashes only before its first call.",
         "between" => "With these settings, it crashes only right after its first call.",
         _ => "With these settings, it crashes only after its last call.",
@@ -102,7 +127,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
     private GuardedCommand<DualWriteState> Store(DualWriteState state)
     {
-        var (name, done) = _order switch
+        var (name, outcome) = _order switch
         {
             DualWriteScenario.Outbox => (
                 "the service inserts the user and the event in one transaction",
@@ -114,7 +139,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         return Can(
             name,
             state with { Service = state.Service + 1, HasRow = true },
-            writer => writer.Exchange(Service, Database, Sentence(name), done));
+            writer => writer.Exchange(Service, Database, Sentence(name), outcome));
     }
 
     private static GuardedCommand<DualWriteState> Publish(DualWriteState state) => Can(
@@ -170,13 +195,19 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
             yield break;
         }
 
+        var next = state with { Delivered = state.Delivered + 1 };
         var applies = state.Delivered == 0 || !_deduplicates;
-        var done = applies
+        if (applies)
+        {
+            next = next with { Effects = state.Effects + 1 };
+        }
+
+        var outcome = applies
             ? "The consumer sends the welcome email."
             : "The consumer knows the event's id and ignores it.";
         yield return Can(
             "the broker delivers the event",
-            state with { Delivered = state.Delivered + 1, Effects = state.Effects + (applies ? 1 : 0) },
-            writer => writer.Exchange(Broker, Consumer, "The broker delivers the event.", done));
+            next,
+            writer => writer.Exchange(Broker, Consumer, "The broker delivers the event.", outcome));
     }
 }

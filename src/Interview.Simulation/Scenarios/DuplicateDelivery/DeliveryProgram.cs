@@ -42,7 +42,12 @@ internal sealed class DeliveryProgram
     public ProgramRun InSequence(int? crashAfter)
     {
         var done = Math.Min(crashAfter ?? Steps, Steps);
-        var first = string.Join('\n', _steps.Take(done)) + (crashAfter is null ? string.Empty : "; crash");
+        var first = string.Join('\n', _steps.Take(done));
+        if (crashAfter is not null)
+        {
+            first += "; crash";
+        }
+
         var system = System(delivery => delivery == 0 ? first : string.Join('\n', _steps));
         return ProgramRun.Of(
             system,
@@ -50,16 +55,22 @@ internal sealed class DeliveryProgram
     }
 
     /// <summary>Creates a system of two non-overlapping deliveries, one of which may crash partway.</summary>
-    public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
-        $"mutex turn\n{_declarations}",
-        2,
-        delivery => delivery == 0 && crashAfter is { } after
-            ? $"lock turn\n{string.Join('\n', _steps.Take(after))}; crash"
-            : $"lock turn\n{string.Join('\n', _steps)}\nunlock turn"));
+    public ProgramSystem OneByOne(int? crashAfter) =>
+        new(ProgramText.Parse($"mutex turn\n{_declarations}", 2, delivery => GetLockedSteps(delivery, crashAfter)));
 
     /// <summary>Returns the number of times the effect has been applied.</summary>
     public static long Effects(ProgramState state) =>
         state.Counters.Count > 0 ? state.Counters[0] : state.Values[1];
+
+    private string GetLockedSteps(int delivery, int? crashAfter)
+    {
+        if (delivery == 0 && crashAfter is { } count)
+        {
+            return $"lock turn\n{string.Join('\n', _steps.Take(count))}; crash";
+        }
+
+        return $"lock turn\n{string.Join('\n', _steps)}\nunlock turn";
+    }
 
     private ProgramSystem System(Func<int, string> steps) => new(
         ProgramText.Parse(_declarations, 2, steps),

@@ -123,10 +123,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     public IModel Model(Settings settings)
     {
         var program = ProgramOf(settings);
-        var crash = CrashOf(settings);
-        var system = crash is null && settings.Text(Deliveries) == Concurrent
-            ? program.Concurrent()
-            : program.OneByOne(crash);
+        var system = AreConcurrent(settings) ? program.Concurrent() : program.OneByOne(CrashOf(settings));
         return system.ToModel("exactly-once");
     }
 
@@ -142,7 +139,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
         builder
             .Fact("effects-in-sequence", new WholeValue((int)effects))
             .Fact("after-crash", new WordValue(effects switch { 0 => "lost", 1 => "once", _ => "duplicate" }));
-        if (CrashOf(settings) is null && settings.Text(Deliveries) == Concurrent)
+        if (AreConcurrent(settings))
         {
             var run = space.ShortestWrong() is { } wrong
                 ? ProgramRun.Of(space.System, wrong.Turns)
@@ -163,8 +160,15 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     private static DeliveryProgram ProgramOf(Settings settings) =>
         new(settings.Text(Consumer), settings.IsOn(Key));
 
-    private static int? CrashOf(Settings settings) =>
-        CrashPoints.IndexOf(settings.Text(CrashPoint)) is var step and > 0 ? step : null;
+    private static bool AreConcurrent(Settings settings) =>
+        CrashOf(settings) is null && settings.Text(Deliveries) == Concurrent;
+
+    /// <summary>Returns the number of steps after which the first delivery crashes, or null if it doesn't.</summary>
+    private static int? CrashOf(Settings settings)
+    {
+        var step = CrashPoints.IndexOf(settings.Text(CrashPoint));
+        return step > 0 ? step : null;
+    }
 
     private static void AddFacts(RunBuilder builder, ScheduleSpace space, int steps, ulong seed)
     {

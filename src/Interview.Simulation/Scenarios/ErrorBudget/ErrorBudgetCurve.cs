@@ -27,10 +27,12 @@ public sealed record ErrorBudgetCurve(
         var budget = model.LeftByDependencies.ToDouble();
         var errors = model.Errors.ToDouble();
         var incident = model.IncidentMinutes;
-        var empty = errors > 0 && budget > 0 && budget / errors < incident ? budget / errors : 0;
-        ImmutableArray<double> minutes =
-            [.. new[] { 0, empty, incident, Math.Max(MinMinutesShown, Math.Ceiling(incident * 1.2)) }.Distinct()];
-        return new(minutes, [.. minutes.Select(minute => budget - (errors * Math.Min(minute, incident)))], incident)
+        var runsOut = errors > 0 && budget > 0 && budget / errors < incident;
+        var emptyAt = runsOut ? budget / errors : 0;
+        var end = Math.Max(MinMinutesShown, Math.Ceiling(incident * 1.2));
+        ImmutableArray<double> minutes = [.. new[] { 0, emptyAt, incident, end }.Distinct()];
+        var left = minutes.Select(minute => budget - (errors * Math.Min(minute, incident)));
+        return new(minutes, [.. left], incident)
         {
             Whole = model.Minutes.Value.ToDouble(),
         };

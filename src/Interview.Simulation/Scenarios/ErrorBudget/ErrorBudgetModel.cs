@@ -53,8 +53,10 @@ internal sealed class ErrorBudgetModel
 
     public int WindowDays => _budget.WindowDays;
 
+    /// <summary>The availability of one dependency, with all its copies.</summary>
     public Explained<Fraction> One { get; }
 
+    /// <summary>The combined availability of all dependencies.</summary>
     public Explained<Fraction> All { get; }
 
     public Fraction UsedShare => Fraction.Of(
@@ -97,7 +99,7 @@ internal sealed class ErrorBudgetModel
             ComposedAvailability.Sample(
                 One.Value.ToDouble(), Dependencies, needed: Dependencies, Trials, new Xoshiro256(seed)));
         AddRemainingBudget(run);
-        Judge(run);
+        AddVerdicts(run);
     }
 
     private void AddRemainingBudget(RunBuilder run)
@@ -116,18 +118,18 @@ internal sealed class ErrorBudgetModel
                 + Figure.Format(Left)));
     }
 
-    private void Judge(RunBuilder run)
+    private void AddVerdicts(RunBuilder run)
     {
         run.Verdict(
             ErrorBudgetScenario.IncidentFits, IncidentFits,
             $"{Percent(_budget.Objective)} allows {ProseNumber.Count(FormatMinutes(Minutes.Value), "minute")} in "
             + $"{WindowDays} days. The incident uses {ProseNumber.Count(FormatMinutes(Used.Value), "minute")}, and the "
             + $"dependencies use {MinutesOfDependencies}.");
+        var subject = Dependencies == 1 ? "The dependency is" : $"All {Dependencies} dependencies are";
+        var comparison = DependenciesFit ? "not less" : "less";
         run.Verdict(
             ErrorBudgetScenario.DependenciesFit, DependenciesFit,
-            $"{(Dependencies == 1 ? "The dependency is" : $"All {Dependencies} dependencies are")} up "
-            + $"{UpTogether} of the time, {(DependenciesFit ? "not less" : "less")} than "
-            + $"the objective of {Percent(_budget.Objective)}.");
+            $"{subject} up {UpTogether} of the time, {comparison} than the objective of {Percent(_budget.Objective)}.");
     }
 
     public static string Percent(Fraction share) => ProseNumber.Percent(share.ToDouble(), 6);

@@ -38,21 +38,32 @@ internal sealed class ErrorBudgetTrace
         {
             run._trace.Add(
                 Service, TraceEventKind.Violation,
-                $"The dependencies alone are up {model.UpTogether} of the time, less than is "
-                + "promised.");
+                $"The dependencies alone are up {model.UpTogether} of the time, less than is promised.");
         }
 
         run.Incident();
         return run._trace.Build();
     }
 
+    private string DescribeDependencies()
+    {
+        if (_model.Dependencies == 1)
+        {
+            return "its dependency D1";
+        }
+
+        if (_model.Dependencies == _shown)
+        {
+            return $"all of its dependencies, D1 to D{_shown},";
+        }
+
+        return $"all of its {_model.Dependencies} dependencies, such as D1 to D{_shown},";
+    }
+
     private void Request()
     {
-        var needed = _model.Dependencies == 1 ? "its dependency D1"
-            : _model.Dependencies == _shown ? $"all of its dependencies, D1 to D{_shown},"
-            : $"all of its {_model.Dependencies} dependencies, such as D1 to D{_shown},";
         var asked = _trace.Add(Users, TraceEventKind.Send, "A user sends a request.");
-        _trace.Receive(Service, asked, $"The service needs {needed} to answer it.");
+        _trace.Receive(Service, asked, $"The service needs {DescribeDependencies()} to answer it.");
         for (var i = 1; i <= _shown; i++)
         {
             var isDown = i == _shown && !_model.DependenciesFit;

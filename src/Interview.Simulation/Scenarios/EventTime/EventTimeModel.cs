@@ -18,14 +18,14 @@ internal sealed class EventTimeModel
 
     private readonly int _wait;
     private readonly int _lateness;
-    private readonly bool _adds;
+    private readonly bool _addsResults;
 
     public EventTimeModel(Settings settings)
     {
         CountsByArrival = settings.Text(EventTimeScenario.CountBy) == EventTimeScenario.Arrival;
         _wait = CountsByArrival ? 0 : settings.Whole(EventTimeScenario.Wait);
         _lateness = CountsByArrival ? 0 : settings.Whole(EventTimeScenario.Lateness);
-        _adds = settings.Text(EventTimeScenario.Sink) == EventTimeScenario.Add;
+        _addsResults = settings.Text(EventTimeScenario.Sink) == EventTimeScenario.Add;
         Exit = Entry + settings.Whole(EventTimeScenario.Tunnel);
         Minutes = [.. Enumerable.Range(0, (Exit / Minute) + 2).Select(minute => MinuteFrom(minute * Minute))];
     }
@@ -48,7 +48,7 @@ internal sealed class EventTimeModel
     public int Corrections => CountDelayed(PlayFate.Corrections);
 
     /// <summary>Results sent for 12:00.</summary>
-    public int Results => 1 + (Minutes[0].Fate == PlayFate.Corrections ? Minutes[0].Delayed : 0);
+    public int Results => Minutes[0].Fate == PlayFate.Corrections ? 1 + Minutes[0].Delayed : 1;
 
     /// <summary>The seconds from the end of 12:00 to its first result.</summary>
     public int DelaySeconds => FirstResultAt(Minutes[0]) - Minute;
@@ -56,7 +56,9 @@ internal sealed class EventTimeModel
     /// <summary>The seconds from the end of 12:00 to its last result.</summary>
     public int SettledSeconds => Results > 1 ? Exit - Minute : DelaySeconds;
 
-    public bool Holds => Misplaced == 0 && Dropped == 0 && !(_adds && Corrections > 0);
+    public bool Holds => Misplaced == 0 && Dropped == 0 && !IsOvercounted;
+
+    private bool IsOvercounted => _addsResults && Corrections > 0;
 
     /// <summary>Returns the time at which a minute's first result is sent.</summary>
     public int FirstResultAt(PlayedMinute minute) => minute.End + _wait;
@@ -69,7 +71,7 @@ internal sealed class EventTimeModel
             return Arrivals(minute);
         }
 
-        return PlaysPerMinute - (minute.Fate == PlayFate.InTime ? 0 : minute.Delayed);
+        return minute.Fate == PlayFate.InTime ? PlaysPerMinute : PlaysPerMinute - minute.Delayed;
     }
 
     /// <summary>Returns the chart's final count for a minute.</summary>
@@ -81,8 +83,9 @@ internal sealed class EventTimeModel
             return first;
         }
 
-        if (_adds)
+        if (_addsResults)
         {
+            // Each correction is one higher than the last, so the results add up as an arithmetic series.
             return (first + PlaysPerMinute) * (minute.Delayed + 1) / 2;
         }
 
@@ -122,8 +125,14 @@ internal sealed class EventTimeModel
     /// <summary>Counts the plays that arrive during a minute, regardless of their event time.</summary>
     private int Arrivals(PlayedMinute minute)
     {
-        var backlog = Exit >= minute.Start && Exit < minute.End ? Plays * (Exit - Entry) : 0;
-        return PlaysPerMinute - (Plays * SecondsInTunnel(minute.Start)) + backlog;
+        var arrivals = PlaysPerMinute - (Plays * SecondsInTunnel(minute.Start));
+        var leavesTunnel = Exit >= minute.Start && Exit < minute.End;
+        if (leavesTunnel)
+        {
+            arrivals += Plays * (Exit - Entry);
+        }
+
+        return arrivals;
     }
 
     /// <summary>Returns the seconds that the train spends in the tunnel during the given minute.</summary>

@@ -36,9 +36,9 @@ internal sealed class EventTimeTrace
     public static Trace Build(EventTimeModel model)
     {
         var run = new EventTimeTrace(model);
-        foreach (var cut in run.GetChangeTimes())
+        foreach (var second in run.GetChangeTimes())
         {
-            run.PlayUntil(cut);
+            run.PlayUntil(second);
             run.Change();
         }
 
@@ -53,15 +53,21 @@ internal sealed class EventTimeTrace
     /// <summary>Returns the times at which something changes, in seconds.</summary>
     private IEnumerable<int> GetChangeTimes()
     {
-        int[] tunnel = HasTunnel ? [EventTimeModel.Entry, _model.Exit] : [];
-        return tunnel.Concat(_minutes.Select(minute => _model.FirstResultAt(minute))).Distinct().Order();
+        var times = _minutes.Select(_model.FirstResultAt).ToList();
+        if (HasTunnel)
+        {
+            times.Add(EventTimeModel.Entry);
+            times.Add(_model.Exit);
+        }
+
+        return times.Distinct().Order();
     }
 
-    private void PlayUntil(int cut)
+    private void PlayUntil(int second)
     {
-        var plays = EventTimeModel.Plays * (cut - _now);
-        _now = cut;
-        _trace.AtMicroseconds = cut * Second;
+        var plays = EventTimeModel.Plays * (second - _now);
+        _now = second;
+        _trace.AtMicroseconds = second * Second;
         Report(Street, "The street", plays, "The job counts them.");
         if (!_isOffline)
         {

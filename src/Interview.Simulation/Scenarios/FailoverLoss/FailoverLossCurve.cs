@@ -37,9 +37,15 @@ public sealed record FailoverLossCurve(
         ImmutableArray<double> Positions(decimal behind) =>
             [.. times.Select(time => (double)(rate * Math.Max(0, time - behind)))];
         var isBehind = FailoverLossScenario.IsBehind(mode, promoted);
+        var nearLag = mode == "async" ? lag : 0;
+        var survivingSeconds = isBehind ? crash - lag : crash;
         return new(
-            [.. times.Select(time => (double)time)], Positions(0), Positions(mode == "async" ? lag : 0),
-            Positions(lag), (double)(rate * crash), (double)(rate * (isBehind ? crash - lag : crash)))
+            Seconds: [.. times.Select(time => (double)time)],
+            Leader: Positions(0),
+            Near: Positions(nearLag),
+            Far: Positions(lag),
+            Acknowledged: (double)(rate * crash),
+            Survive: (double)(rate * survivingSeconds))
         {
             NearLeads = mode == "majority-log" || promoted != "other",
         };

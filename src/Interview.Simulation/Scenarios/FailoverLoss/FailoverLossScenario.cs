@@ -115,13 +115,14 @@ public sealed class FailoverLossScenario : IPlayableScenario
 
     private static string Explain(int rate, decimal behind, decimal lost, string mode)
     {
-        var count = lost == 1 ? "1 acknowledged write is" : $"{ProseNumber.Of(lost, 3)} acknowledged writes are";
         if (lost == 0)
         {
             return $"None is lost. {Why(mode, behind)}";
         }
 
-        return $"{count} lost{(decimal.IsInteger(lost) ? "" : " on average")}: the new leader is "
+        var count = lost == 1 ? "1 acknowledged write is" : $"{ProseNumber.Of(lost, 3)} acknowledged writes are";
+        var outcome = decimal.IsInteger(lost) ? "lost" : "lost on average";
+        return $"{count} {outcome}: the new leader is "
             + $"{Figure.Format(behind, 6)} s behind at {ProseNumber.Of(rate)} writes a second.";
     }
 

@@ -38,21 +38,26 @@ internal sealed class FailoverLossTrace
         var run = new FailoverLossTrace(mode);
         var replicated = 2 * rate;
         var last = (int)Math.Ceiling(rate * (2 + lag));
+        var isLagging = last > replicated;
+        var crashAtMicroseconds = 2_000_000 + (long)(lag * 1_000_000);
         run.Write(replicated, 2_000_000);
-        run.Arrive(replicated, 2_000_000 + (long)(lag * 1_000_000));
-        if (last > replicated)
+        run.Arrive(replicated, crashAtMicroseconds);
+        if (isLagging)
         {
-            run.Write(last, 2_000_000 + (long)(lag * 1_000_000));
+            run.Write(last, crashAtMicroseconds);
             run.Lose(last);
         }
 
         run._trace.Add(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
-        var leads = mode == "majority-log" ? run.Elect(promoted == "other" && last > replicated)
-            : promoted == "other" ? Far
-            : Near;
-        run._trace.Add(leads, TraceEventKind.Local, $"R{leads - 1} is the new leader.");
+        var newLeader = promoted == "other" ? Far : Near;
+        if (mode == "majority-log")
+        {
+            newLeader = run.Elect(triesFar: promoted == "other" && isLagging);
+        }
+
+        run._trace.Add(newLeader, TraceEventKind.Local, $"R{newLeader - 1} is the new leader.");
         run._trace.Name("takes over");
-        run.Read(leads, isBehind && last > replicated, replicated, last);
+        run.Read(newLeader, loses: isBehind && isLagging, replicated, last);
         return run._trace.Build();
     }
 
@@ -117,22 +122,19 @@ internal sealed class FailoverLossTrace
     private void Read(int leader, bool loses, int replicated, int last)
     {
         var asked = _trace.Add(Client, TraceEventKind.Send, $"The client asks R{leader - 1} for write {last}.");
-        _trace.Receive(
-            leader, asked,
-            loses ? $"R{leader - 1} ends with write {replicated}." : $"R{leader - 1} has write {last}.");
-        if (loses)
+        if (!loses)
         {
-            var lost = last - replicated;
-            _trace.Add(
-                leader, TraceEventKind.Violation,
-                lost == 1
-                    ? $"1 acknowledged write is gone: write {last}."
-                    : $"{ProseNumber.Of(lost)} acknowledged writes are gone, up to write {last}.");
-        }
-        else
-        {
+            _trace.Receive(leader, asked, $"R{leader - 1} has write {last}.");
             _trace.Add(leader, TraceEventKind.Local, "Every acknowledged write is there.");
+            return;
         }
+
+        _trace.Receive(leader, asked, $"R{leader - 1} ends with write {replicated}.");
+        var lost = last - replicated;
+        var violation = lost == 1
+            ? $"1 acknowledged write is gone: write {last}."
+            : $"{ProseNumber.Of(lost)} acknowledged writes are gone, up to write {last}.";
+        _trace.Add(leader, TraceEventKind.Violation, violation);
     }
 
     private static StateChange Stored(int number) => new("last write", number.ToString(CultureInfo.InvariantCulture));

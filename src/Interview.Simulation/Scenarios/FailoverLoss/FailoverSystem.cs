@@ -16,7 +16,8 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     private const int Leader = 1;
     private const int Writes = 2;
 
-    public override FailoverState Initial { get; } = new(0, 0, 0, 0, IsDown: false, 0);
+    public override FailoverState Initial { get; } =
+        new(Sent: 0, Near: 0, Far: 0, Acknowledged: 0, IsDown: false, Leader: 0);
 
     public override ImmutableArray<Promise<FailoverState>> Promises { get; } =
     [
@@ -48,7 +49,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         _ => [],
     };
 
-    private static string Sending(int replica, int write) => $"R{replica} {write}";
+    private static string MessageName(int replica, int write) => $"R{replica} {write}";
 
     private GuardedCommand<FailoverState> Write(FailoverState state)
     {
@@ -60,15 +61,21 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         }
 
         var next = state with { Sent = write };
-        return Can(name, hasLag ? next : next with { Near = write, Far = write }, writer =>
+        if (!hasLag)
+        {
+            next = next with { Near = write, Far = write };
+        }
+
+        return Can(name, next, writer =>
         {
             writer.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.");
             for (var replica = 1; replica <= 2; replica++)
             {
-                writer.Send(Leader, Sending(replica, write), $"L sends write {write} to R{replica}.");
+                writer.Send(Leader, MessageName(replica, write), $"L sends write {write} to R{replica}.");
                 if (!hasLag)
                 {
-                    writer.Receive(replica + 1, Sending(replica, write), $"R{replica} stores write {write} at once.");
+                    writer.Receive(
+                        replica + 1, MessageName(replica, write), $"R{replica} stores write {write} at once.");
                 }
             }
         });
@@ -86,7 +93,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         return Can(
             name,
             replica == 1 ? state with { Near = write } : state with { Far = write },
-            writer => writer.Receive(replica + 1, Sending(replica, write), $"{name}."));
+            writer => writer.Receive(replica + 1, MessageName(replica, write), $"{name}."));
     }
 
     private GuardedCommand<FailoverState> Acknowledge(FailoverState state)
@@ -120,7 +127,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         {
             for (var write = state.Has(replica) + 1; write <= state.Sent; write++)
             {
-                writer.Drop(replica + 1, Sending(replica, write), $"Write {write} does not reach R{replica}.");
+                writer.Drop(replica + 1, MessageName(replica, write), $"Write {write} does not reach R{replica}.");
             }
         }
     }
@@ -128,8 +135,8 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     private GuardedCommand<FailoverState> Promote(FailoverState state, int replica)
     {
         var name = $"R{replica} becomes the leader";
-        var other = 3 - replica;
-        if (WhyNot(state, replica, other) is { } reason)
+        var other = replica == 1 ? 2 : 1;
+        if (FindRefusal(state, replica, other) is { } reason)
         {
             return Cannot(name, state, reason);
         }
@@ -150,18 +157,29 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         });
     }
 
-    private string? WhyNot(FailoverState state, int replica, int other)
+    private string? FindRefusal(FailoverState state, int replica, int other)
     {
         var ahead = state.Has(replica) - state.Has(other);
-        return (mode, promoted) switch
+        if (mode == "majority-log")
         {
-            ("majority-log", _) => ahead < 0 ? $"R{other} refuses its vote: its own log is longer." : null,
-            ("any-1", "other") => ahead > 0 ? $"The settings promote the replica that is behind: R{other}." : null,
-            ("any-1", _) => ahead < 0 ? $"The settings promote the replica that acknowledged: R{other}." : null,
-            (_, "other") => replica == 1 ? "The settings promote the other replica." : null,
-            _ => replica == 2
-                ? "With these settings, R1 is promoted. If the leader waits for a replica, it's R1."
-                : null,
-        };
+            return ahead < 0 ? $"R{other} refuses its vote: its own log is longer." : null;
+        }
+
+        if (mode == "any-1" && promoted == "other")
+        {
+            return ahead > 0 ? $"The settings promote the replica that is behind: R{other}." : null;
+        }
+
+        if (mode == "any-1")
+        {
+            return ahead < 0 ? $"The settings promote the replica that acknowledged: R{other}." : null;
+        }
+
+        if (promoted == "other")
+        {
+            return replica == 1 ? "The settings promote the other replica." : null;
+        }
+
+        return replica == 2 ? "With these settings, R1 is promoted. If the leader waits for a replica, it's R1." : null;
     }
 }

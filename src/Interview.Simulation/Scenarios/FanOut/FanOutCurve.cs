@@ -13,7 +13,7 @@ public sealed record FanOutCurve(
     ImmutableArray<int> Widths, ImmutableArray<double> Waiting, ImmutableArray<double> Hedged,
     ImmutableArray<double> Sparing, int Width)
 {
-    private static readonly ImmutableArray<int> Usual = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
+    private static readonly ImmutableArray<int> UsualWidths = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
     /// <summary>Computes the share of slow requests at each fan-out width, for each strategy.</summary>
     /// <param name="settings">Settings of the scenario <c>fan-out</c>.</param>
@@ -22,12 +22,12 @@ public sealed record FanOutCurve(
         var slow = (double)settings.Number(FanOutScenario.Slow) / 100;
         var width = settings.Whole(FanOutScenario.Width);
         var spare = settings.Whole(FanOutScenario.Spare);
-        ImmutableArray<int> widths = [.. Usual.Append(width).Distinct().Order()];
+        ImmutableArray<int> widths = [.. UsualWidths.Append(width).Distinct().Order()];
         ImmutableArray<double> Shares(double slowCall, int missing) =>
             [.. widths.Select(n => new Request(slowCall, n, Math.Min(missing, n - 1)).SlowRequest.Value)];
-        return new(
-            widths, Shares(slow, 0),
-            slow <= FanOutScenario.Hedged ? Shares(Request.Hedged(slow).Value, 0) : [],
-            spare > 0 ? Shares(slow, spare) : [], width);
+        var waiting = Shares(slow, 0);
+        var hedged = slow <= FanOutScenario.Hedged ? Shares(Request.Hedged(slow).Value, 0) : [];
+        var sparing = spare > 0 ? Shares(slow, spare) : [];
+        return new(widths, waiting, hedged, sparing, width);
     }
 }

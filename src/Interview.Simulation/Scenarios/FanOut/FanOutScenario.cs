@@ -132,11 +132,15 @@ public sealed class FanOutScenario : IScenario
     private static string Explain(Request request, double slow, bool holds, bool isTooLate)
     {
         var spare = request.Spare == 0 ? "every one" : $"all but {request.Spare}";
-        var lateNote = isTooLate
-            ? " The hedge does not fire in time: more than 5% of the calls are slow."
-            : string.Empty;
-        return $"With {Figure.Format(100 * request.Slow)}% slow calls and a wait for {spare} of "
+        var comparison = holds ? "not more" : "more";
+        var reason = $"With {Figure.Format(100 * request.Slow)}% slow calls and a wait for {spare} of "
             + $"{ProseNumber.Count(request.Calls, "server")}, {ProseNumber.RoundedPercent(slow, SlowAllowed)} of the "
-            + $"requests are slow, {(holds ? "not more" : "more")} than 1%.{lateNote}";
+            + $"requests are slow, {comparison} than 1%.";
+        if (isTooLate)
+        {
+            reason += " The hedge does not fire in time: more than 5% of the calls are slow.";
+        }
+
+        return reason;
     }
 }

@@ -18,14 +18,14 @@ internal sealed class FanOutTrace
 
     private readonly Request _request;
     private readonly int _servers;
-    private readonly int _slow;
+    private readonly int _slowServer;
     private readonly TraceBuilder _trace;
 
     private FanOutTrace(Request request, bool isSlow, Xoshiro256 random)
     {
         _request = request;
         _servers = Math.Min(MaxServers, request.Calls);
-        _slow = isSlow ? 1 + random.Below(_servers) : 0;
+        _slowServer = isSlow ? 1 + random.Below(_servers) : 0;
         _trace = new TraceBuilder(
         [
             new Lane("client", "client"),
@@ -37,42 +37,54 @@ internal sealed class FanOutTrace
     public static Trace Build(Request request, bool hedges, bool helps, bool holds, Xoshiro256 random)
     {
         // Even without a violation, a slow first call shows the benefit of a timely hedge.
-        var run = new FanOutTrace(request, isSlow: !holds || (hedges && helps && request.Slow > 0), random);
+        var isHedgeTimely = hedges && helps;
+        var isSlow = !holds || (isHedgeTimely && request.Slow > 0);
+        var run = new FanOutTrace(request, isSlow, random);
         run.Ask();
-        var isRescued = hedges && helps && holds && run._slow > 0;
-        run.Answer(isRescued ? run.Hedge : () => run.WaitForSlow(hedges), holds);
+        if (isSlow && isHedgeTimely && holds)
+        {
+            run.Hedge();
+        }
+        else if (isSlow)
+        {
+            run.WaitForSlow(hedges);
+        }
+
+        run.Answer(holds);
         return run._trace.Build();
     }
 
     private void Ask()
     {
         _trace.AtMicroseconds = 0;
-        var others = _request.Calls > _servers ? $", of which S1 to S{_servers} are shown" : string.Empty;
         var servers = ProseNumber.Count(_request.Calls, "server");
-        _trace.Add(Client, TraceEventKind.Invoke, $"The request asks {servers}{others}.");
-        var sent = Enumerable.Range(1, _servers)
-            .Select(server => _trace.Add(Client, TraceEventKind.Send, $"The client asks S{server}."))
-            .ToArray();
+        if (_request.Calls > _servers)
+        {
+            servers += $", of which S1 to S{_servers} are shown";
+        }
+
+        _trace.Add(Client, TraceEventKind.Invoke, $"The request asks {servers}.");
+        var sent = new int[_servers];
         foreach (var server in Enumerable.Range(1, _servers))
         {
-            var text = server == _slow ? $"S{server} is slow this time." : $"S{server} works.";
+            sent[server - 1] = _trace.Add(Client, TraceEventKind.Send, $"The client asks S{server}.");
+        }
+
+        foreach (var server in Enumerable.Range(1, _servers))
+        {
+            var text = server == _slowServer ? $"S{server} is slow this time." : $"S{server} works.";
             _trace.Receive(server, sent[server - 1], text);
         }
 
         _trace.AtMicroseconds = Fast;
-        foreach (var server in Enumerable.Range(1, _servers).Where(server => server != _slow))
+        foreach (var server in Enumerable.Range(1, _servers).Where(server => server != _slowServer))
         {
             Reply(server, $"S{server}");
         }
     }
 
-    private void Answer(Action wait, bool holds)
+    private void Answer(bool holds)
     {
-        if (_slow > 0)
-        {
-            wait();
-        }
-
         var missing = _request.Spare switch
         {
             0 => string.Empty,
@@ -91,8 +103,8 @@ internal sealed class FanOutTrace
 
     private void Hedge()
     {
-        var sent = _trace.Add(Client, TraceEventKind.Send, $"S{_slow} is late, so the client asks a copy of it as "
-            + "well.");
+        var sent = _trace.Add(
+            Client, TraceEventKind.Send, $"S{_slowServer} is late, so the client asks a copy of it as well.");
         _trace.Receive(_servers + 1, sent, "The copy works.");
         _trace.AtMicroseconds = 2 * Fast;
         Reply(_servers + 1, "The copy");
@@ -104,7 +116,7 @@ internal sealed class FanOutTrace
         if (_request.Spare > 0)
         {
             var others = ProseNumber.Count(_request.Spare, "other server");
-            _trace.Add(Client, TraceEventKind.Local, $"S{_slow} and {others} are slow.");
+            _trace.Add(Client, TraceEventKind.Local, $"S{_slowServer} and {others} are slow.");
         }
 
         if (hedges)
@@ -112,7 +124,7 @@ internal sealed class FanOutTrace
             _trace.Add(Client, TraceEventKind.Local, "The second copy of the call is no faster.");
         }
 
-        Reply(_slow, $"S{_slow}");
+        Reply(_slowServer, $"S{_slowServer}");
     }
 
     private void Reply(int lane, string name)

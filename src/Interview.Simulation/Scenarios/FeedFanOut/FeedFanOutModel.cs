@@ -86,9 +86,9 @@ internal sealed class FeedFanOutModel
         for (var size = 0; size < SizeCount; size++)
         {
             yield return new AccountSize(accounts, followers, posts, followers >= pulledFrom);
-            accounts = accounts / FewerAccounts;
-            followers = followers * MoreFollowers;
-            posts = posts * growth;
+            accounts /= FewerAccounts;
+            followers *= MoreFollowers;
+            posts *= growth;
         }
     }
 
@@ -100,15 +100,15 @@ internal sealed class FeedFanOutModel
 
     private ImmutableArray<FormulaStep> Steps(bool isPulled)
     {
-        var done = isPulled ? "looked up" : "pushed";
+        var delivery = isPulled ? "looked up" : "pushed";
         ImmutableArray<FormulaStep> steps =
         [
             .. Sizes.Where(size => size.IsPulled == isPulled).Select(size => new FormulaStep(
-                $"Accounts with {ProseNumber.Of(size.Followers)} followers are {done}.",
+                $"Accounts with {ProseNumber.Of(size.Followers)} followers are {delivery}.",
                 $"{ProseNumber.Of(size.Accounts)} x {ProseNumber.Of(size.Followers)} x "
                 + $"{ProseNumber.Of(isPulled ? _visits : size.Posts, 2)} / {ProseNumber.Of(SecondsPerDay)} = "
                 + ProseNumber.Of(OperationsOf(size), 1))),
         ];
-        return steps.IsEmpty ? [new($"No accounts are {done}.", "0")] : steps;
+        return steps.IsEmpty ? [new($"No accounts are {delivery}.", "0")] : steps;
     }
 }

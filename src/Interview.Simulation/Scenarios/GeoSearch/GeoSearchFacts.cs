@@ -21,14 +21,7 @@ internal static class GeoSearchFacts
             new FormulaStep(
                 "Drivers per cell, times the cells that are read.",
                 $"{density} x {cells} = {Figure.Format(model.Compared)}"));
-        run.Fact(
-            GeoSearchScenario.None,
-            Chance(model.None),
-            model.IsExact
-                ? new FormulaStep("The search continues until it finds a driver.", "0")
-                : new FormulaStep(
-                    "The chance that all cells read are empty.",
-                    $"exp(-{density} x {cells}) = {Figure.Format(model.None)}"));
+        run.Fact(GeoSearchScenario.None, Chance(model.None), NoDriverStep(model));
         run.Fact(
             GeoSearchScenario.Nearest,
             Number.ToFactValue(model.NearestMeters, 1),
@@ -62,6 +55,18 @@ internal static class GeoSearchFacts
                 $"1 - (F({model.LastRing + 1}) - F({model.LastRing})) = {axis}"),
             new FormulaStep("For both axes.", $"1 - (1 - {axis})^2 = {Figure.Format(model.Missed)}"),
         ];
+    }
+
+    private static FormulaStep NoDriverStep(GeoSearchModel model)
+    {
+        if (model.IsExact)
+        {
+            return new FormulaStep("The search continues until it finds a driver.", "0");
+        }
+
+        return new FormulaStep(
+            "The chance that all cells read are empty.",
+            $"exp(-{Figure.Format(model.Density)} x {Figure.Format(model.Cells)}) = {Figure.Format(model.None)}");
     }
 
     private static FormulaStep CellsStep(GeoSearchModel model)

@@ -33,8 +33,8 @@ internal sealed class GeoSearchModel
             _ => CellsOfRings(),
         };
         Drivers = CombineAxes(MissedOnAxis(1)) > MaxMissRate
-            ? [new FreeDriver("A", 16, 1), new FreeDriver("B", 12, 2)]
-            : [new FreeDriver("A", 6, 0), new FreeDriver("B", 2, 1)];
+            ? [new FreeDriver("A", Tenths: 16, Ring: 1), new FreeDriver("B", Tenths: 12, Ring: 2)]
+            : [new FreeDriver("A", Tenths: 6, Ring: 0), new FreeDriver("B", Tenths: 2, Ring: 1)];
     }
 
     public string Search { get; }
@@ -73,8 +73,16 @@ internal sealed class GeoSearchModel
     /// <summary>Determines whether the example search stops after reading a ring.</summary>
     /// <param name="ring">The ring that was read last.</param>
     /// <param name="found">The nearest driver found, or null.</param>
-    public bool IsOverAfter(int ring, FreeDriver? found) =>
-        IsExact ? found?.Tenths <= (10 * ring) + BorderTenths : ring == LastRing;
+    public bool IsOverAfter(int ring, FreeDriver? found)
+    {
+        if (!IsExact)
+        {
+            return ring == LastRing;
+        }
+
+        var tenthsToUnreadCell = (10 * ring) + BorderTenths;
+        return found is not null && found.Tenths <= tenthsToUnreadCell;
+    }
 
     /// <summary>Returns the probability that the nearest driver is outside the cells read, along one axis.</summary>
     /// <param name="ring">The last ring that is read.</param>

@@ -44,16 +44,23 @@ internal sealed class GeoSearchTrace
             Rider, TraceEventKind.Send,
             ring == 0 ? "The search reads the rider's own cell." : $"The search reads the next {8 * ring} cells.");
         var driver = _model.Drivers.FirstOrDefault(driver => driver.Ring == ring);
-        _trace.Receive(
-            ring + 1, asked, driver is null ? "No free driver is there." : $"Driver {driver.Name} is there.");
+        var lane = ring + 1;
+        int answered;
+        if (driver is null)
+        {
+            _trace.Receive(lane, asked, "No free driver is there.");
+            answered = _trace.Add(lane, TraceEventKind.Send, "The index returns nothing.");
+        }
+        else
+        {
+            _trace.Receive(lane, asked, $"Driver {driver.Name} is there.");
+            answered = _trace.Add(
+                lane, TraceEventKind.Send, $"The index returns {driver.Name}, {FormatDistance(driver)}.");
 
-        // Of the two drivers, the one in the outer ring is nearer.
-        _found = driver ?? _found;
-        var answered = _trace.Add(
-            ring + 1, TraceEventKind.Send,
-            driver is null
-                ? "The index returns nothing."
-                : $"The index returns {driver.Name}, {FormatDistance(driver)}.");
+            // Of the two drivers, the one in the outer ring is nearer.
+            _found = driver;
+        }
+
         var nearest = _found is null ? "none" : $"{_found.Name}, {FormatDistance(_found)}";
         _trace.Receive(
             Rider, answered, $"The nearest driver so far: {nearest}.", new StateChange("nearest", nearest));

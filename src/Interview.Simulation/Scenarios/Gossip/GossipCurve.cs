@@ -12,8 +12,19 @@ public sealed record GossipCurve(
     ImmutableArray<double> Expected, ImmutableArray<ImmutableArray<Learning>> Rounds, int Nodes, int Deadline)
 {
     /// <summary>The number of informed nodes after each round of this run, starting with 1 at round 0.</summary>
-    public ImmutableArray<int> Known =>
-        [.. Rounds.Aggregate(new List<int> { 1 }, (known, round) => [.. known, known[^1] + round.Length])];
+    public ImmutableArray<int> Known
+    {
+        get
+        {
+            List<int> known = [1];
+            foreach (var round in Rounds)
+            {
+                known.Add(known[^1] + round.Length);
+            }
+
+            return [.. known];
+        }
+    }
 
     /// <summary>The round in which each node learns the rumor: 0 for the source, or null if it never does.</summary>
     public ImmutableArray<int?> LearntIn
@@ -41,8 +52,9 @@ public sealed record GossipCurve(
     {
         var deadline = settings.Whole(GossipScenario.Deadline);
         var exact = GossipScenario.CreateRumor(settings).Rounds;
-        var sure = exact.RoundsFor(GossipScenario.TargetProbability);
-        return Sample(settings, seed, sure <= deadline) with { Expected = exact.MeanKnowing(Math.Max(deadline, sure)) };
+        var roundsNeeded = exact.RoundsFor(GossipScenario.TargetProbability);
+        var sample = Sample(settings, seed, holds: roundsNeeded <= deadline);
+        return sample with { Expected = exact.MeanKnowing(Math.Max(deadline, roundsNeeded)) };
     }
 
     /// <summary>Draws only the sample run. The expected spread takes cubic time.</summary>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
-using Rumour = Interview.Simulation.Formulas.Detection.Gossip;
+using Rumor = Interview.Simulation.Formulas.Detection.Gossip;
 
 namespace Interview.Simulation.Scenarios.Gossip;
 
@@ -31,7 +31,7 @@ public sealed class GossipScenario : IScenario
     private const int Trials = 1000;
     private const int MaxResamples = 200;
 
-    private static readonly LastValueCache<Rumour, Formulas.Detection.GossipRounds> Distributions = new();
+    private static readonly LastValueCache<Rumor, Formulas.Detection.GossipRounds> Distributions = new();
 
     /// <inheritdoc/>
     public string Id => "gossip";
@@ -106,53 +106,49 @@ public sealed class GossipScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var deadline = settings.Whole(Deadline);
-        var rumour = CreateRumor(settings);
-        var nodes = rumour.Nodes;
-        var contacts = rumour.Targets;
-        var rounds = Distributions.GetOrCreate(rumour, () => rumour.Rounds);
+        var rumor = CreateRumor(settings);
+        var nodes = rumor.Nodes;
+        var contacts = rumor.Targets;
+        var rounds = Distributions.GetOrCreate(rumor, () => rumor.Rounds);
         var mean = rounds.Mean;
         var chance = rounds.ChanceWithin(deadline);
-        var sure = rounds.RoundsFor(TargetProbability);
-        var (drawn, random) = Streams(seed);
+        var roundsNeeded = rounds.RoundsFor(TargetProbability);
+        var isInTime = roundsNeeded <= deadline;
+        var (estimateRandom, runRandom) = Streams(seed);
         var steps = mean.Steps[..1];
+        var chanceStep = new FormulaStep(
+            $"P applied {ProseNumber.Count(deadline, "time")}, starting from one informed node.",
+            Figure.Format(chance));
+        var roundsStep = new FormulaStep("P applied until the chance is 99%.", ProseNumber.Count(roundsNeeded, "time"));
         return new RunBuilder(this, settings, seed)
             .Fact(ExpectedRounds, new DecimalValue(mean.Value, 3), mean.Steps)
             .Fact(
-                ChanceInTime,
-                new DecimalValue(chance, 4),
-                [
-                    .. steps,
-                    new(
-                        $"P applied {ProseNumber.Count(deadline, "time")}, starting from one informed node.",
-                        $"{Figure.Format(chance)}"),
-                ],
-                Sample(rumour, deadline, drawn))
-            .Fact(AlmostSure, Number.ToFactValue(sure), [.. steps, new("P applied until the chance is 99%.",
-                ProseNumber.Count(sure, "time"))])
+                ChanceInTime, new DecimalValue(chance, 4), [.. steps, chanceStep],
+                Sample(rumor, deadline, estimateRandom))
+            .Fact(AlmostSure, Number.ToFactValue(roundsNeeded), [.. steps, roundsStep])
             .Fact(Contacts, Number.ToFactValue(contacts), new FormulaStep(
                 "The fan-out, up to the number of other nodes.",
                 $"min({settings.Whole(Fanout)}, {nodes} - 1) = {contacts}"))
             .Verdict(
-                InTime, sure <= deadline,
+                InTime, isInTime,
                 $"After {ProseNumber.Count(deadline, "round")}, all nodes know with a chance of "
-                + $"{FormatChance(chance)}; 99% "
-                + $"takes {ProseNumber.Count(sure, "round")}, and the mean is {Figure.Format(mean.Value, 2)}.")
+                + $"{FormatChance(chance)}; 99% takes {ProseNumber.Count(roundsNeeded, "round")}, and the mean is "
+                + $"{Figure.Format(mean.Value, 2)}.")
             .Verdict(
                 LoadConstant, holds: true,
                 $"Each of the {nodes} nodes contacts at most {contacts} in a round; that number does not grow with the "
                 + "group.")
-            .Build(GossipTrace.Build(rumour, Spread(rumour, deadline, sure <= deadline, random), deadline,
-                sure <= deadline));
+            .Build(GossipTrace.Build(rumor, Spread(rumor, deadline, isInTime, runRandom), deadline, isInTime));
     }
 
     /// <summary>Formats a probability as a percentage, never rounding up to 100%.</summary>
     private static string FormatChance(double chance) =>
         chance is > 0.9999 and < 1 ? "over 99.99%" : ProseNumber.Percent(chance, 2);
 
-    internal static Rumour CreateRumor(Settings settings)
+    internal static Rumor CreateRumor(Settings settings)
     {
         var nodes = settings.Whole(Nodes);
-        return new Rumour(
+        return new Rumor(
             nodes, Math.Min(settings.Whole(Fanout), nodes - 1), settings.Whole(Loss) / 100.0,
             settings.Text(Exchange) == PushPull);
     }
@@ -161,29 +157,30 @@ public sealed class GossipScenario : IScenario
     internal static (Xoshiro256 Estimate, Xoshiro256 Run) Streams(ulong seed)
     {
         var run = new Xoshiro256(seed);
-        return (run.Split(), run);
+        var estimate = run.Split();
+        return (estimate, run);
     }
 
-    private static Estimate Sample(Rumour rumour, int deadline, Xoshiro256 random)
+    private static Estimate Sample(Rumor rumor, int deadline, Xoshiro256 random)
     {
         // Larger groups need more random draws per trial, so cap the total at a few milliseconds' work.
-        var trials = Math.Clamp(150_000 / (rumour.Nodes * rumour.Targets * Math.Min(deadline, 20)), 50, Trials);
-        return new(() => Draw.Share(trials, () => rumour.SpreadsWithin(deadline, random)));
+        var trials = Math.Clamp(150_000 / (rumor.Nodes * rumor.Targets * Math.Min(deadline, 20)), 50, Trials);
+        return new(() => Draw.Share(trials, () => rumor.SpreadsWithin(deadline, random)));
     }
 
     /// <summary>Samples a run, preferring one that misses the deadline if the invariant is violated.</summary>
     internal static ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> Spread(
-        Rumour rumour, int deadline, bool holds, Xoshiro256 random)
+        Rumor rumor, int deadline, bool holds, Xoshiro256 random)
     {
-        var spread = rumour.Spread(random, deadline);
-        for (var tries = 0; tries < MaxResamples && !holds && IsComplete(rumour, spread); tries++)
+        var spread = rumor.Spread(random, deadline);
+        for (var tries = 0; tries < MaxResamples && !holds && IsComplete(rumor, spread); tries++)
         {
-            spread = rumour.Spread(random, deadline);
+            spread = rumor.Spread(random, deadline);
         }
 
         return spread;
     }
 
-    private static bool IsComplete(Rumour rumour, ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> spread) =>
-        1 + spread.Sum(round => round.Length) == rumour.Nodes;
+    private static bool IsComplete(Rumor rumor, ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> spread) =>
+        1 + spread.Sum(round => round.Length) == rumor.Nodes;
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Formulas.Detection;
 using Interview.Simulation.Traces;
-using Rumour = Interview.Simulation.Formulas.Detection.Gossip;
+using Rumor = Interview.Simulation.Formulas.Detection.Gossip;
 
 namespace Interview.Simulation.Scenarios.Gossip;
 
@@ -13,7 +13,7 @@ internal sealed class GossipTrace
     private const int MaxNodes = 16;
     private const int RoundsShown = 24;
 
-    private readonly Rumour _rumor;
+    private readonly Rumor _rumor;
     private readonly ImmutableArray<ImmutableArray<Learning>> _rounds;
 
     /// <summary>The nodes that are shown, in order.</summary>
@@ -24,26 +24,30 @@ internal sealed class GossipTrace
 
     private readonly TraceBuilder _trace;
 
-    private GossipTrace(Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds)
+    private GossipTrace(Rumor rumor, ImmutableArray<ImmutableArray<Learning>> rounds)
     {
-        _rumor = rumour;
+        _rumor = rumor;
         _rounds = rounds;
         int[] knowing = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
-        int[] missed = [.. Enumerable.Range(0, rumour.Nodes).Except(knowing).Take(1)];
+        int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(knowing).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
-        _nodes = rumour.Nodes <= MaxNodes
-            ? [.. Enumerable.Range(0, rumour.Nodes)]
+        _nodes = rumor.Nodes <= MaxNodes
+            ? [.. Enumerable.Range(0, rumor.Nodes)]
             : [.. knowing.Take(MaxNodes - missed.Length).Concat(missed).Order()];
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
     }
 
     public static Trace Build(
-        Rumour rumour, ImmutableArray<ImmutableArray<Learning>> rounds, int deadline, bool holds)
+        Rumor rumor, ImmutableArray<ImmutableArray<Learning>> rounds, int deadline, bool holds)
     {
-        var run = new GossipTrace(rumour, rounds);
-        var sample = rumour.Nodes > MaxNodes ? $" {MaxNodes} of the {rumour.Nodes} nodes are shown." : string.Empty;
-        run._trace.Add(
-            0, TraceEventKind.Local, $"N1 hears the rumor first.{sample}", new StateChange("knows", "yes"));
+        var run = new GossipTrace(rumor, rounds);
+        var text = "N1 hears the rumor first.";
+        if (rumor.Nodes > MaxNodes)
+        {
+            text += $" {MaxNodes} of the {rumor.Nodes} nodes are shown.";
+        }
+
+        run._trace.Add(0, TraceEventKind.Local, text, new StateChange("knows", "yes"));
         run.Spread();
         if (!holds)
         {
@@ -65,7 +69,8 @@ internal sealed class GossipTrace
                 AddContact(learning);
             }
 
-            var contacts = (_rumor.Pulls ? _rumor.Nodes : known) * _rumor.Targets;
+            var callers = _rumor.Pulls ? _rumor.Nodes : known;
+            var contacts = callers * _rumor.Targets;
             known += learnt.Length;
             if (round < RoundsShown - 1 || round == _rounds.Length - 1)
             {

@@ -16,11 +16,10 @@ public sealed record HealthChecksCurve(
     {
         var model = new HealthChecksModel(settings);
         var detection = model.Detection.ToDouble();
-        return new(
-            detection, model.Retries ? 0 : model.DeadShare.ToDouble(), model.Visible.ToDouble(),
-            [
-                .. Enumerable.Range(1, model.Checks.Threshold).Select(i => i * model.Checks.IntervalSeconds)
-                    .Where(second => second <= detection),
-            ]);
+        var errorShare = model.Retries ? 0 : model.DeadShare.ToDouble();
+        var checkSeconds = Enumerable.Range(1, model.Checks.Threshold)
+            .Select(check => check * model.Checks.IntervalSeconds)
+            .Where(second => second <= detection);
+        return new(detection, errorShare, model.Visible.ToDouble(), [.. checkSeconds]);
     }
 }

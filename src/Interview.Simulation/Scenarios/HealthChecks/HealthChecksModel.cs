@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Formulas.Detection;
 using Interview.Simulation.Kernel;
@@ -39,10 +40,16 @@ internal sealed class HealthChecksModel
 
         // Passive checks remove the server when failures reach the threshold, unless active checks do first.
         StopsByRequests = IsPassive && threshold.ToDouble() < byChecks.ToDouble();
-        Failed = StopsByRequests ? threshold : byChecks;
-        Detection = StopsByRequests
-            ? Divide(threshold, Times(_share.Value, Rate))
-            : Fraction.Of(Checks.LongestSeconds.Value, 1);
+        if (StopsByRequests)
+        {
+            Failed = threshold;
+            Detection = Divide(threshold, Times(_share.Value, Rate));
+        }
+        else
+        {
+            Failed = byChecks;
+            Detection = Fraction.Of(Checks.LongestSeconds.Value, 1);
+        }
     }
 
     public int Servers { get; }
@@ -97,32 +104,41 @@ internal sealed class HealthChecksModel
             new FractionValue(_share.Value),
             _share.Steps,
             DeadServer.Sample(Servers, _choice, Trials, new Xoshiro256(seed)));
-        var failures = StopsByRequests
-            ? new FormulaStep("Failed requests count as failed checks.", $"threshold = {Checks.Threshold}")
-            : new FormulaStep(
-                "Its share of the requests until then.",
-                $"{Rate} x {_share.Value} x {Checks.LongestSeconds.Value} s = {Figure.Format(Failed)}");
-        run.Fact(
-            HealthChecksScenario.Detection,
-            Number.ToFactValue(Detection, 3),
-            StopsByRequests
-                ?
-                [
-                    failures,
-                    new("Enough requests reach it.", $"{Checks.Threshold} / ({Rate} x {_share.Value}) s"),
-                ]
-                : Checks.LongestSeconds.Steps);
+        var failures = FailuresStep();
+        run.Fact(HealthChecksScenario.Detection, Number.ToFactValue(Detection, 3), DetectionSteps());
         run.Fact(HealthChecksScenario.MeanDetection, Number.ToFactValue(mean.Value, 1), mean.Steps);
         run.Fact(
             HealthChecksScenario.Failed, Number.ToFactValue(Failed, 2), [.. Checks.LongestSeconds.Steps, failures]);
-        var average = Times(_share.Value, Rate);
-        average = Fraction.Of(average.Numerator * mean.Value.Numerator, average.Denominator * mean.Value.Denominator);
-        run.Fact(
-            HealthChecksScenario.FailedOnAverage,
-            Number.ToFactValue(average, 2),
-            [.. mean.Steps, new("Its share of the requests until then.", $"{Rate} x {_share.Value} x "
-                + $"{Figure.Format(mean.Value)} s = {Figure.Format(average)}")]);
+        var perSecond = Times(_share.Value, Rate);
+        var average = Fraction.Of(
+            perSecond.Numerator * mean.Value.Numerator, perSecond.Denominator * mean.Value.Denominator);
+        var averageStep = new FormulaStep(
+            "Its share of the requests until then.",
+            $"{Rate} x {_share.Value} x {Figure.Format(mean.Value)} s = {Figure.Format(average)}");
+        run.Fact(HealthChecksScenario.FailedOnAverage, Number.ToFactValue(average, 2), [.. mean.Steps, averageStep]);
         AddErrorFacts(run);
+    }
+
+    private FormulaStep FailuresStep()
+    {
+        if (StopsByRequests)
+        {
+            return new FormulaStep("Failed requests count as failed checks.", $"threshold = {Checks.Threshold}");
+        }
+
+        return new FormulaStep(
+            "Its share of the requests until then.",
+            $"{Rate} x {_share.Value} x {Checks.LongestSeconds.Value} s = {Figure.Format(Failed)}");
+    }
+
+    private ImmutableArray<FormulaStep> DetectionSteps()
+    {
+        if (!StopsByRequests)
+        {
+            return Checks.LongestSeconds.Steps;
+        }
+
+        return [FailuresStep(), new("Enough requests reach it.", $"{Checks.Threshold} / ({Rate} x {_share.Value}) s")];
     }
 
     private void AddErrorFacts(RunBuilder run)
@@ -148,6 +164,6 @@ internal sealed class HealthChecksModel
     private static Fraction Times(Fraction share, long factor) =>
         Fraction.Of(share.Numerator * factor, share.Denominator);
 
-    private static Fraction Divide(Fraction above, Fraction below) =>
-        Fraction.Of(above.Numerator * below.Denominator, above.Denominator * below.Numerator);
+    private static Fraction Divide(Fraction dividend, Fraction divisor) =>
+        Fraction.Of(dividend.Numerator * divisor.Denominator, dividend.Denominator * divisor.Numerator);
 }

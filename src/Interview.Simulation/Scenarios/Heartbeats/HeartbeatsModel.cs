@@ -84,11 +84,11 @@ internal sealed class HeartbeatsModel
                 ? Number.ToFactValue(heartbeats.Value.ToDouble() * Interval, 2)
                 : new WordValue(Never),
             [.. steps, new("Each takes an interval.", $"x {Figure.Format(Interval)} s")]);
+        var comparison = SuspectsPause ? ">=" : "<";
         run.Fact(
             HeartbeatsScenario.PauseSuspected,
             new YesNoValue(SuspectsPause),
-            [.. detection, new("The pause vs. the timeout.", $"{Text(Pause)} s {(SuspectsPause ? ">=" : "<")} "
-                + $"{Text(Detection)} s")]);
+            [.. detection, new("The pause vs. the timeout.", $"{Text(Pause)} s {comparison} {Text(Detection)} s")]);
         run.Fact(HeartbeatsScenario.PhiTime, new DecimalValue(PhiSilence.Value, 2), PhiSilence.Steps);
         var swim = Swim.MeanPeriods(Members);
         run.Fact(HeartbeatsScenario.SwimPeriods, new DecimalValue(swim.Value, 3), swim.Steps);
@@ -109,13 +109,21 @@ internal sealed class HeartbeatsModel
 
     private string LiveReason()
     {
-        var alarms = BetweenAlarms is not { } between
-            ? "No heartbeat is lost, so there is no false alarm."
-            : $"With a loss of {Text((double)_loss)}%, {InARow} lost once in "
-                + $"{ProseTime.Format(between.Value.ToDouble() * Interval)} on average, "
-                + $"{(AlarmsTooOften ? "" : "not ")}"
-                + "more often than once a day.";
-        return $"{alarms} A pause of {Text(Pause)} s is {(SuspectsPause ? "suspected" : "not suspected")}: the "
-            + $"detector waits {DetectionText} s.";
+        var outcome = SuspectsPause ? "suspected" : "not suspected";
+        return $"{DescribeFalseAlarms()} A pause of {Text(Pause)} s is {outcome}: the detector waits "
+            + $"{DetectionText} s.";
+    }
+
+    private string DescribeFalseAlarms()
+    {
+        if (BetweenAlarms is not { } between)
+        {
+            return "No heartbeat is lost, so there is no false alarm.";
+        }
+
+        var period = ProseTime.Format(between.Value.ToDouble() * Interval);
+        var comparison = AlarmsTooOften ? "more" : "not more";
+        return $"With a loss of {Text((double)_loss)}%, {InARow} lost once in {period} on average, {comparison} often "
+            + "than once a day.";
     }
 }

@@ -20,7 +20,7 @@ internal sealed class HeartbeatsTrace
         new Lane("dead", "node"),
     ]);
 
-    private readonly List<(double Seconds, Action Tell)> _scheduled = [];
+    private readonly List<(double Seconds, Action AddEvents)> _scheduled = [];
 
     private HeartbeatsTrace(HeartbeatsModel model)
     {
@@ -42,10 +42,10 @@ internal sealed class HeartbeatsTrace
         run.Plan(model.Detection, run.FindDead);
 
         // OrderBy is stable, so simultaneous events keep the order in which they were scheduled.
-        foreach (var (seconds, tell) in run._scheduled.OrderBy(item => item.Seconds))
+        foreach (var (seconds, addEvents) in run._scheduled.OrderBy(item => item.Seconds))
         {
             run._trace.AtMicroseconds = (long)Math.Round(seconds * 1_000_000);
-            tell();
+            addEvents();
         }
 
         return run._trace.Build();
@@ -76,7 +76,7 @@ internal sealed class HeartbeatsTrace
     /// <summary>Schedules enough losses for a false alarm if alarms are too frequent, or else at most one.</summary>
     private void PlanLosses()
     {
-        var lost = _model.AlarmsTooOften ? _model.LostForAlarm : _model.BetweenAlarms is null ? 0 : 1;
+        var lost = CountLosses();
         for (var i = 1; i <= Math.Min(lost, LossesShown); i++)
         {
             Plan(i * _model.Interval, Lose);
@@ -99,7 +99,17 @@ internal sealed class HeartbeatsTrace
         }
     }
 
-    private void Plan(double seconds, Action tell) => _scheduled.Add((seconds, tell));
+    private int CountLosses()
+    {
+        if (_model.AlarmsTooOften)
+        {
+            return _model.LostForAlarm;
+        }
+
+        return _model.BetweenAlarms is null ? 0 : 1;
+    }
+
+    private void Plan(double seconds, Action addEvents) => _scheduled.Add((seconds, addEvents));
 
     private void Heartbeat(int node)
     {
@@ -115,16 +125,20 @@ internal sealed class HeartbeatsTrace
 
     private void Suspect(string node, string truth) => _trace.Add(
         Watcher, TraceEventKind.Violation,
-        $"The watcher suspects the {node} node after {_model.DetectionText} s of silence, but "
-        + $"{truth}.",
+        $"The watcher suspects the {node} node after {_model.DetectionText} s of silence, but {truth}.",
         new StateChange(node, "suspected"));
 
-    private void FindDead() => _trace.Add(
-        Watcher,
-        _model.FindsDead ? TraceEventKind.Timer : TraceEventKind.Violation,
-        $"The watcher suspects the dead node after {_model.DetectionText} s of silence, "
-        + (_model.FindsDead ? $"within the {_model.Target} s allowed." : $"later than the {_model.Target} s allowed."),
-        new StateChange("dead", "suspected"));
+    private void FindDead()
+    {
+        var kind = _model.FindsDead ? TraceEventKind.Timer : TraceEventKind.Violation;
+        var comparison = _model.FindsDead ? "within" : "later than";
+        _trace.Add(
+            Watcher,
+            kind,
+            $"The watcher suspects the dead node after {_model.DetectionText} s of silence, {comparison} the "
+            + $"{_model.Target} s allowed.",
+            new StateChange("dead", "suspected"));
+    }
 
     private static string Name(int node) => node switch { Live => "live", Paused => "paused", _ => "dead" };
 }

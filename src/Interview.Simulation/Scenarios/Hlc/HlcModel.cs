@@ -64,8 +64,8 @@ internal sealed class HlcModel
                 return $"In all {Causes.Length} pairs of a cause and an effect the stamp of the effect is larger.";
             }
 
-            return $"In {Wrong.Length} of {Causes.Length} pairs of a cause and an effect the stamp of the effect is not larger. "
-                + Mistake;
+            return $"In {Wrong.Length} of {Causes.Length} pairs of a cause and an effect the stamp of the effect is "
+                + $"not larger. {Mistake}";
         }
     }
 
@@ -82,22 +82,23 @@ internal sealed class HlcModel
     /// <summary>Returns the derivation of an event's hybrid timestamp.</summary>
     public FormulaStep Step(int index)
     {
-        var happened = _script.Events[index];
-        var received = _script.Sendings[index] is { } sending ? Hybrid[sending] : happened.FromOutside;
-        var before = Indexes.Where(other => other < index && _script.Events[other].Process == happened.Process)
+        var scriptEvent = _script.Events[index];
+        var received = _script.Sendings[index] is { } sending ? Hybrid[sending] : scriptEvent.FromOutside;
+        var before = Indexes
+            .Where(other => other < index && _script.Events[other].Process == scriptEvent.Process)
             .Select(other => Hybrid[other])
-            .LastOrDefault(_script.Processes[happened.Process].Start);
+            .LastOrDefault(_script.Processes[scriptEvent.Process].Start);
         var reading = Reading(index);
         var result = Hybrid[index];
         if (received is { } stamp)
         {
             return new FormulaStep(
-                $"{happened.Name} receives {stamp} at physical time {reading}; the previous timestamp is {before}",
+                $"{scriptEvent.Name} receives {stamp} at physical time {reading}; the previous timestamp is {before}",
                 $"l = max({before.Wall}, {stamp.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
         }
 
         return new FormulaStep(
-            $"{happened.Name} happens at physical time {reading}; the previous timestamp is {before}",
+            $"{scriptEvent.Name} happens at physical time {reading}; the previous timestamp is {before}",
             $"l = max({before.Wall}, {reading}) = {result.Wall}, c = {result.Logical}");
     }
 
@@ -120,9 +121,15 @@ internal sealed class HlcModel
     /// </summary>
     private long LargestKnown(int index) => Indexes
         .Where(other => other == index || _order.Precedes(other, index))
-        .Max(other => Math.Max(
-            Math.Max(Reading(other), _script.Processes[_script.Events[other].Process].Start.Wall),
-            _script.Events[other].FromOutside?.Wall ?? Reading(other)));
+        .Max(LargestSeenAt);
+
+    /// <summary>Returns the largest of an event's reading, its process's start time, and any external time.</summary>
+    private long LargestSeenAt(int index)
+    {
+        var scriptEvent = _script.Events[index];
+        var largest = Math.Max(Reading(index), _script.Processes[scriptEvent.Process].Start.Wall);
+        return Math.Max(largest, scriptEvent.FromOutside?.Wall ?? largest);
+    }
 
     private long Reading(int index) => _script.Events[index].Reading!.Value;
 

@@ -31,14 +31,18 @@ internal sealed record HotKeyModel(
         var sizedFor = settings.Whole(HotKeyScenario.SizedFor);
         var keys = settings.Whole(HotKeyScenario.Keys);
         var exponent = (double)settings.Number(HotKeyScenario.Exponent);
-        return new(
-            Laws.GetOrCreate((keys, exponent), () => new ZipfLaw(keys, exponent)),
-            remedy,
-            hotKeys,
-            remedy switch { "more-shards" => shards * MoreShards, "dedicated" => shards + hotKeys, _ => shards },
-            remedy is "salt" or "replicate" ? settings.Whole(HotKeyScenario.Parts) : 1,
-            remedy is "local-cache" or "coalescing" ? (double)settings.Number(HotKeyScenario.Absorbed) : 0,
-            (double)settings.Number(HotKeyScenario.Headroom) / (sizedFor > 0 ? sizedFor : shards));
+        var shardsAfterRemedy = remedy switch
+        {
+            "more-shards" => shards * MoreShards,
+            "dedicated" => shards + hotKeys,
+            _ => shards,
+        };
+        var parts = remedy is "salt" or "replicate" ? settings.Whole(HotKeyScenario.Parts) : 1;
+        var absorbed = remedy is "local-cache" or "coalescing" ? (double)settings.Number(HotKeyScenario.Absorbed) : 0;
+        var sizedForShards = sizedFor > 0 ? sizedFor : shards;
+        var capacity = (double)settings.Number(HotKeyScenario.Headroom) / sizedForShards;
+        var law = Laws.GetOrCreate((keys, exponent), () => new ZipfLaw(keys, exponent));
+        return new(law, remedy, hotKeys, shardsAfterRemedy, parts, absorbed, capacity);
     }
 
     /// <summary>The load on each shard.</summary>

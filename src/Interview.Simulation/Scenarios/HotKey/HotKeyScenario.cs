@@ -141,7 +141,10 @@ public sealed class HotKeyScenario : IScenario
             .Build(HotKeyTrace.Build(model, seed));
     }
 
-    internal static string Explain(HotKeyModel model) =>
-        $"The hottest shard gets {ProseNumber.Percent(model.Loads.HottestShare.Value, 2)} of all requests and can "
-        + $"serve {ProseNumber.Percent(model.Capacity, 2)}{(model.Holds ? "" : ": it's overloaded")}.";
+    internal static string Explain(HotKeyModel model)
+    {
+        var load = $"The hottest shard gets {ProseNumber.Percent(model.Loads.HottestShare.Value, 2)} of all requests "
+            + $"and can serve {ProseNumber.Percent(model.Capacity, 2)}";
+        return model.Holds ? $"{load}." : $"{load}: it's overloaded.";
+    }
 }

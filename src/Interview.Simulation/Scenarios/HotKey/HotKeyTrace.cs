@@ -61,10 +61,20 @@ internal static class HotKeyTrace
             return;
         }
 
-        var part = isHot ? random.Below(model.Parts) : 0;
-        var shard = isHot ? model.Loads.ShardOfPart(rank, part) : model.Loads.ShardOf(rank);
-        var asked = isHot && model.Remedy == "salt" ? $"{key}#{part}" : key;
-        var sent = trace.Add(Front, TraceEventKind.Send, $"The router sends {asked} to shard {shard + 1}.");
-        trace.Receive(shard == model.Loads.Hottest ? Hot : Other, sent, $"Shard {shard + 1} serves {asked}.");
+        if (!isHot)
+        {
+            Route(trace, model, key, model.Loads.ShardOf(rank));
+            return;
+        }
+
+        var part = random.Below(model.Parts);
+        var subKey = model.Remedy == "salt" ? $"{key}#{part}" : key;
+        Route(trace, model, subKey, model.Loads.ShardOfPart(rank, part));
+    }
+
+    private static void Route(TraceBuilder trace, HotKeyModel model, string key, int shard)
+    {
+        var sent = trace.Add(Front, TraceEventKind.Send, $"The router sends {key} to shard {shard + 1}.");
+        trace.Receive(shard == model.Loads.Hottest ? Hot : Other, sent, $"Shard {shard + 1} serves {key}.");
     }
 }

@@ -87,8 +87,14 @@ internal sealed class ShardLoads
     /// <param name="rank">The key's rank, from 1.</param>
     public int ShardOf(int rank)
     {
-        var hashed = _model.Shards - _dedicated;
-        return rank <= _dedicated ? rank - 1 : _dedicated + ((FindOwner(rank) + hashed - FindOwner(1)) % hashed);
+        if (rank <= _dedicated)
+        {
+            return rank - 1;
+        }
+
+        var hashedShards = _model.Shards - _dedicated;
+        var offsetFromTopKey = (FindOwner(rank) + hashedShards - FindOwner(1)) % hashedShards;
+        return _dedicated + offsetFromTopKey;
     }
 
     /// <summary>Returns the zero-based shard of one of a hot key's sub-keys.</summary>
@@ -99,9 +105,18 @@ internal sealed class ShardLoads
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
     {
         var rank = _model.Law.Draw(random);
-        return rank > _model.HotKeys
-            ? ShardOf(rank) == Hottest
-            : !random.Happens(_model.Absorbed) && ShardOfPart(rank, random.Below(_model.Parts)) == Hottest;
+        if (rank > _model.HotKeys)
+        {
+            return ShardOf(rank) == Hottest;
+        }
+
+        if (random.Happens(_model.Absorbed))
+        {
+            return false;
+        }
+
+        var part = random.Below(_model.Parts);
+        return ShardOfPart(rank, part) == Hottest;
     });
 
     /// <summary>Returns the share of all requests that a shard receives for keys other than the hot keys.</summary>
@@ -127,6 +142,8 @@ internal sealed class ShardLoads
             loads[FindOwner(rank)] += _model.Law.ShareOf(rank);
         }
 
-        return [.. loads[FindOwner(1)..], .. loads[..FindOwner(1)]];
+        // Shards are numbered starting from the top key's shard.
+        var first = FindOwner(1);
+        return [.. loads[first..], .. loads[..first]];
     }
 }

@@ -65,7 +65,8 @@ internal sealed class KvCacheModel
         RecordState();
         if (_running[0].Tokens == _totalTokens)
         {
-            _cached -= _totalTokens * _running.RemoveAll(request => request.Tokens == _totalTokens);
+            var finished = _running.RemoveAll(request => request.Tokens == _totalTokens);
+            _cached -= _totalTokens * finished;
             Admit();
             return;
         }
@@ -87,13 +88,13 @@ internal sealed class KvCacheModel
 
     private void Admit()
     {
-        while (_queue is [var next, ..] && _running.Count < _maxRunning
-            && _cached + next.Tokens + _running.Count < Memory)
+        while (_queue.Count > 0 && CanStart(_queue[0]))
         {
-            LongestPause = Math.Max(LongestPause, Steps - next.PausedAt ?? 0);
+            var next = _queue[0];
             _cached += next.Tokens;
-            if (next.PausedAt is not null)
+            if (next.PausedAt is { } pausedAt)
             {
+                LongestPause = Math.Max(LongestPause, Steps - pausedAt);
                 _paused--;
             }
 
@@ -103,6 +104,10 @@ internal sealed class KvCacheModel
 
         RecordState();
     }
+
+    /// <summary>Determines whether a request fits, with room for one more token for each running request.</summary>
+    private bool CanStart(Request request) =>
+        _running.Count < _maxRunning && _cached + request.Tokens + _running.Count < Memory;
 
     private void RecordState() =>
         States.Add(new CacheState(Steps, _cached, _running.Count, _paused, _queue.Count - _paused));

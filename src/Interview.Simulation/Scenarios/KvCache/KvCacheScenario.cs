@@ -81,19 +81,26 @@ internal sealed class KvCacheScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = new KvCacheModel(settings);
-        var reason = model.Preempted == 0
-            ? $"The cache holds at most {ProseNumber.Of(model.States.Max(state => state.Tokens))} of "
-                + $"{ProseNumber.Of(model.Memory)} tokens."
-            : "The cache runs full, "
-                + $"and {ProseNumber.Count(model.Preempted, "answer")} must stop until there's room again.";
         return new RunBuilder(this, settings, seed)
             .Fact(Running, new WholeValue(model.States.Max(state => state.Running)))
             .Fact(Preempted, new WholeValue(model.Preempted))
             .Fact(Recomputed, Number.ToFactValue(model.Recomputed))
             .Fact(LongestPause, Seconds(model.LongestPause), InSeconds(model.LongestPause))
             .Fact(Done, Seconds(model.Steps), InSeconds(model.Steps))
-            .Verdict(NoPause, model.Preempted == 0, reason)
+            .Verdict(NoPause, model.Preempted == 0, Explain(model))
             .Build(BuildTrace(model));
+    }
+
+    private static string Explain(KvCacheModel model)
+    {
+        if (model.Preempted == 0)
+        {
+            var peak = model.States.Max(state => state.Tokens);
+            return $"The cache holds at most {ProseNumber.Of(peak)} of {ProseNumber.Of(model.Memory)} tokens.";
+        }
+
+        var answers = ProseNumber.Count(model.Preempted, "answer");
+        return $"The cache runs full, and {answers} must stop until there's room again.";
     }
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * KvCacheModel.SecondsPerStep, 2);

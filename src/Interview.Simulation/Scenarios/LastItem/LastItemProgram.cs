@@ -44,23 +44,28 @@ internal static class LastItemProgram
 
     /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
     public static bool IsWronglyRejected(ProgramState state) =>
-        First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && state.Values[3] == 0;
+        First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && !HasIdempotencyKey(state);
 
-    private static string Steps(string style, bool isFirst) => style switch
+    private static bool HasIdempotencyKey(ProgramState state) => state.Values[3] != 0;
+
+    private static string Steps(string style, bool isFirst)
     {
-        LastItemScenario.Guard => $"{Guarded}{Own(isFirst)}\nskip",
-        LastItemScenario.ForUpdate =>
-            "read qty -> q for update; require q >= 1\n"
-            + $"update qty = qty - 1; update sold = sold + 1{Own(isFirst)}",
-        LastItemScenario.LostReply when isFirst => $"{Guarded}{Own(isFirst)}\n{Guarded}{Own(isFirst)}",
-        LastItemScenario.LostReplyWithKey when isFirst =>
-            "begin read-committed; update key = 1 when key = 0; update qty = qty - 1 when qty >= 1; "
-            + $"update sold = sold + 1{Own(isFirst)}; commit\nupdate key = 1 when key = 0; {Guarded}{Own(isFirst)}",
-        LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey => $"{Guarded}\nskip",
-        _ => $"read qty -> q; require q >= 1\nupdate qty = qty - 1; update sold = sold + 1{Own(isFirst)}",
-    };
-
-    private static string Own(bool isFirst) => isFirst ? "; update first = first + 1" : string.Empty;
+        // Only the items that buyer A takes are counted separately.
+        var countForA = isFirst ? "; update first = first + 1" : string.Empty;
+        return style switch
+        {
+            LastItemScenario.Guard => $"{Guarded}{countForA}\nskip",
+            LastItemScenario.ForUpdate =>
+                "read qty -> q for update; require q >= 1\n"
+                + $"update qty = qty - 1; update sold = sold + 1{countForA}",
+            LastItemScenario.LostReply when isFirst => $"{Guarded}{countForA}\n{Guarded}{countForA}",
+            LastItemScenario.LostReplyWithKey when isFirst =>
+                "begin read-committed; update key = 1 when key = 0; update qty = qty - 1 when qty >= 1; "
+                + $"update sold = sold + 1{countForA}; commit\nupdate key = 1 when key = 0; {Guarded}{countForA}",
+            LastItemScenario.LostReply or LastItemScenario.LostReplyWithKey => $"{Guarded}\nskip",
+            _ => $"read qty -> q; require q >= 1\nupdate qty = qty - 1; update sold = sold + 1{countForA}",
+        };
+    }
 
     private static ThreadReply? Reply(string style, Happening happened)
     {

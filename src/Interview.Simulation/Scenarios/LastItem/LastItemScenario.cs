@@ -142,8 +142,8 @@ public sealed class LastItemScenario : IPlayableScenario
         Count(builder, "oversold", oversold);
         Count(builder, "doubled", doubled);
         builder.Fact("order-takes", new WholeValue((int)LastItemProgram.First(RunSerially(system))));
-        var toldWrong = space.CountWhere(LastItemProgram.IsWronglyRejected);
-        Count(builder, "told-wrong", toldWrong);
+        var rejected = space.CountWhere(LastItemProgram.IsWronglyRejected);
+        Count(builder, "told-wrong", rejected);
         var share = Fraction.Of(oversold, space.Total);
         builder
             .Fact(
@@ -154,8 +154,8 @@ public sealed class LastItemScenario : IPlayableScenario
             .Verdict("not-oversold", oversold.IsZero, Share(oversold, space.Total, "sell more than there were"))
             .Verdict("one-per-order", doubled.IsZero, Share(doubled, space.Total, "take two items for one order"))
             .Verdict(
-                "told-right", toldWrong.IsZero,
-                Share(toldWrong, space.Total, "tell buyer A that there is none, although it has an item"));
+                "told-right", rejected.IsZero,
+                Share(rejected, space.Total, "tell buyer A that there is none, although it has an item"));
         var run = space.ShortestWrong() is { } wrong
             ? ProgramRun.Of(system, wrong.Turns)
             : ProgramRun.InTurn(system);

@@ -130,8 +130,8 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
             .Fact("ends", Seconds(story.HorizonMs), new FormulaStep(
                 "At least 20 s, and 5 s after A's write.",
                 $"max(20, {Text(story.WriteOfAMs)} + 5) = {Text(story.HorizonMs)} s"))
-            .Verdict("tokens-in-order", !story.AppliesSmallerAfterLarger, Order(story))
-            .Verdict("no-lost-write", story.Lost is null, Loss(story))
+            .Verdict("tokens-in-order", !story.AppliesSmallerAfterLarger, ExplainOrder(story))
+            .Verdict("no-lost-write", story.Lost is null, ExplainLoss(story))
             .Build(LeaseAndFenceTrace.Build(story));
     }
 
@@ -157,7 +157,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
             seen is null ? $"{LeaseStory.TokenOfA}, the first token seen" : $"{LeaseStory.TokenOfA} after {seen}");
     }
 
-    private static string Order(LeaseStory story) => story switch
+    private static string ExplainOrder(LeaseStory story) => story switch
     {
         { GivesUp: true } => "A learns that its lease has expired, and doesn't write.",
         { AppliesSmallerAfterLarger: true } =>
@@ -168,7 +168,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
         _ => $"A writes at {Text(story.WriteOfAMs)} s, before storage has applied a write with token 34.",
     };
 
-    private static string Loss(LeaseStory story) => story.Lost switch
+    private static string ExplainLoss(LeaseStory story) => story.Lost switch
     {
         "A" => $"B read at {Text(story.ReadOfBMs)} s, A wrote at {Text(story.WriteOfAMs)} s, and B wrote over it at "
             + $"{Text(story.WriteOfBMs)} s without knowing it.",

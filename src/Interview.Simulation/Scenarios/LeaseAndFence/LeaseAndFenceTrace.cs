@@ -36,7 +36,7 @@ internal sealed class LeaseAndFenceTrace
     /// <summary>Merges lease and pause events with storage requests by time. Ties keep the order below.</summary>
     private void AddEvents()
     {
-        List<(long AtMs, Action Tell)> events = [];
+        List<(long AtMs, Action AddToTrace)> events = [];
         for (var k = 1; _story.Granted.RenewalAt(k) <= _story.Last.GrantedAtMs; k++)
         {
             events.Add((_story.Granted.RenewalAt(k), Renew));
@@ -61,10 +61,10 @@ internal sealed class LeaseAndFenceTrace
         }
 
         events.AddRange(_story.Steps.Select(step => (step.AtMs, (Action)(() => Ask(step)))));
-        foreach (var (atMs, tell) in events.OrderBy(item => item.AtMs))
+        foreach (var (atMs, addToTrace) in events.OrderBy(item => item.AtMs))
         {
             _trace.AtMicroseconds = 1000 * atMs;
-            tell();
+            addToTrace();
         }
 
         _trace.AtMicroseconds = 1000 * _story.HorizonMs;

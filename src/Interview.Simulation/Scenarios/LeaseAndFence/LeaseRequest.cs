@@ -14,12 +14,14 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
 
     private long Token => IsOfA ? LeaseStory.TokenOfA : LeaseStory.TokenOfB;
 
-    private string Words => Kind switch
+    private string Description => Kind switch
     {
         StorageStepKind.Announce => $"token {Token}",
         StorageStepKind.Read => $"the question of {Name}",
         _ => $"the write of {Name}",
     };
+
+    private bool AwaitsAnswer => Kind != StorageStepKind.Write;
 
     /// <summary>Returns the in-flight request, or null if there is none.</summary>
     public static LeaseRequest? Of(LeaseState state) => (state.A, state.B) switch
@@ -32,32 +34,11 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
     };
 
     /// <summary>Returns the commands that deliver or drop the request.</summary>
-    public GuardedCommand<LeaseState>[] Commands(LeaseState state)
-    {
-        var lost = $"{Words} is lost on its way to storage";
-        var awaits = Kind != StorageStepKind.Write;
-        var rest = awaits ? HolderStep.Stuck : HolderStep.Done;
-        var after = (IsOfA ? state with { A = rest } : state with { B = rest }) with { Faults = 0 };
-        return
-        [
-            Arrive(state),
-            state.Faults == 0
-                ? new(lost, "This run allows only one fault.", state, _ => { })
-                : new(lost, Refusal: null, after, writer =>
-                {
-                    writer.Drop(Storage, Name, $"{char.ToUpperInvariant(lost[0])}{lost[1..]}.");
-                    if (awaits)
-                    {
-                        writer.AddEvent(B, "B waits for an answer that does not come.");
-                    }
-                }),
-        ];
-    }
+    public GuardedCommand<LeaseState>[] Commands(LeaseState state) => [Arrive(state), Lose(state)];
 
     public GuardedCommand<LeaseState> Arrive(LeaseState state)
     {
         var accepts = state.Storage.Accepts(Token);
-        var awaits = Kind != StorageStepKind.Write;
         var name = (Kind, accepts) switch
         {
             (StorageStepKind.Read, _) => $"storage shows {Name} {LeaseText.ValueOf(state.Storage.Value)}",
@@ -73,8 +54,8 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         };
         return new(name, Refusal: null, next, writer =>
         {
-            writer.Receive(Storage, Name, $"{char.ToUpperInvariant(name[0])}{name[1..]}.");
-            if (awaits)
+            writer.Receive(Storage, Name, Sentence(name));
+            if (AwaitsAnswer)
             {
                 writer.Send(Storage, "answer", "Storage answers B.");
                 writer.Receive(B, "answer", "B gets the answer.");
@@ -86,19 +67,42 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         });
     }
 
+    private static string Sentence(string name) => $"{char.ToUpperInvariant(name[0])}{name[1..]}.";
+
+    private GuardedCommand<LeaseState> Lose(LeaseState state)
+    {
+        var name = $"{Description} is lost on its way to storage";
+        if (state.Faults == 0)
+        {
+            return new(name, "This run allows only one fault.", state, _ => { });
+        }
+
+        var next = WithSenderAt(state, AwaitsAnswer ? HolderStep.Stuck : HolderStep.Done) with { Faults = 0 };
+        return new(name, Refusal: null, next, writer =>
+        {
+            writer.Drop(Storage, Name, Sentence(name));
+            if (AwaitsAnswer)
+            {
+                writer.AddEvent(B, "B waits for an answer that does not come.");
+            }
+        });
+    }
+
     private LeaseState ApplyWrite(LeaseState state)
     {
         var before = state.Storage;
-        var applied = before.Accepts(Token);
+        var overwrites = before.Accepts(Token) && before.Value is not null;
         var known = IsOfA ? null : state.Known;
-        var loses = applied && before.Value is { } old && old != known && old != Name ? old : null;
-        return state with
+        var overwritesUnread = overwrites && before.Value != known && before.Value != Name;
+        var lost = overwritesUnread ? before.Value : null;
+        return WithSenderAt(state, HolderStep.Done) with
         {
-            A = IsOfA ? HolderStep.Done : state.A,
-            B = IsOfA ? state.B : HolderStep.Done,
             Storage = before.Write(Token, Name),
-            IsOutOfOrder = state.IsOutOfOrder || (applied && before.Value is not null && before.HighestToken > Token),
-            Lost = state.Lost ?? loses,
+            IsOutOfOrder = state.IsOutOfOrder || (overwrites && before.HighestToken > Token),
+            Lost = state.Lost ?? lost,
         };
     }
+
+    private LeaseState WithSenderAt(LeaseState state, HolderStep step) =>
+        IsOfA ? state with { A = step } : state with { B = step };
 }

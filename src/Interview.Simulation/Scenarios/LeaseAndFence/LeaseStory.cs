@@ -111,8 +111,10 @@ public sealed class LeaseStory
             };
             var applied = kind == StorageStepKind.Write && storage.Accepts(token);
             var known = token == TokenOfB ? knownToB : null;
-            var loses = applied && storage.Value is { } old && old != known && old != NameOf(token) ? old : null;
-            var isStale = applied && storage.Value is not null && storage.HighestToken > token;
+            var overwrites = applied && storage.Value is not null;
+            var overwritesUnread = overwrites && storage.Value != known && storage.Value != NameOf(token);
+            var loses = overwritesUnread ? storage.Value : null;
+            var isStale = overwrites && storage.HighestToken > token;
             steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, loses));
             if (kind == StorageStepKind.Read)
             {

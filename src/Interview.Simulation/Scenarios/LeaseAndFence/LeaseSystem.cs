@@ -23,7 +23,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     private readonly LeaseTimes _times = new(story);
 
     public override LeaseState Initial { get; } = new(
-        0, HolderStep.Works, 0, HolderStep.Waits, Known: null,
+        AtMs: 0, A: HolderStep.Works, Renewals: 0, B: HolderStep.Waits, Known: null,
         story.Fences ? FencedStorage.Fenced : FencedStorage.Open, IsOutOfOrder: false, Lost: null, Faults: 1);
 
     public override ImmutableArray<Promise<LeaseState>> Promises { get; } =
@@ -71,11 +71,15 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         var dueA = _times.DueA(state);
         var dueB = _times.DueB(state);
         var isInFlight = LeaseRequest.Of(state) is not null;
-        var isA = dueA <= story.HorizonMs && (dueA < dueB || (dueA == dueB && state.B == HolderStep.Works));
-        var isB = (dueB <= story.HorizonMs || (state.HasDelay && dueB < long.MaxValue)) && !isA;
+        var isAFirst = dueA < dueB || (dueA == dueB && state.B == HolderStep.Works);
+        var isTurnOfA = dueA <= story.HorizonMs && isAFirst;
+
+        // After a delay of A's write, the run continues until B has written.
+        var canBAct = dueB <= story.HorizonMs || (state.HasDelay && dueB < long.MaxValue);
+        var isTurnOfB = canBAct && !isTurnOfA;
         var request = LeaseRequest.Of(state)?.Commands(state) ?? [];
-        var ofA = isA && !isInFlight ? ActA(state with { AtMs = dueA }) : LeaseText.WhyNotA(state, dueA);
-        var ofB = isB && !isInFlight ? ActB(state with { AtMs = dueB }) : LeaseText.WhyNotB(state, dueB);
+        var ofA = isTurnOfA && !isInFlight ? ActA(state with { AtMs = dueA }) : LeaseText.WhyNotA(state, dueA);
+        var ofB = isTurnOfB && !isInFlight ? ActB(state with { AtMs = dueB }) : LeaseText.WhyNotB(state, dueB);
         return [.. request, .. ofA, .. ofB, .. Crash(state, A, state.A), .. Crash(state, B, state.B), .. Delay(state)];
     }
 
@@ -181,21 +185,21 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
 
     private static IEnumerable<GuardedCommand<LeaseState>> Crash(LeaseState state, int client, HolderStep step)
     {
-        var isA = client == A;
-        var name = client == A ? "A crashes" : "B crashes";
-        if (step is not (HolderStep.Announces or HolderStep.Reads or HolderStep.Works or HolderStep.Paused
-            or HolderStep.Resumed))
+        var canCrash = step
+            is HolderStep.Announces or HolderStep.Reads or HolderStep.Works or HolderStep.Paused or HolderStep.Resumed;
+        if (!canCrash)
         {
             yield break;
         }
 
-        var after = state with { Faults = 0 };
-        yield return state.Faults == 0
-            ? Cannot(name, state, "This run allows only one fault.")
-            : Can(
-                name,
-                isA ? after with { A = HolderStep.Crashed } : after with { B = HolderStep.Crashed },
-                client,
-                TraceEventKind.Crash);
+        var name = client == A ? "A crashes" : "B crashes";
+        if (state.Faults == 0)
+        {
+            yield return Cannot(name, state, "This run allows only one fault.");
+            yield break;
+        }
+
+        var crashed = client == A ? state with { A = HolderStep.Crashed } : state with { B = HolderStep.Crashed };
+        yield return Can(name, crashed with { Faults = 0 }, client, TraceEventKind.Crash);
     }
 }

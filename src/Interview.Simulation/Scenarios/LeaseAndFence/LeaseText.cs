@@ -23,9 +23,9 @@ internal static class LeaseText
     public static IEnumerable<GuardedCommand<LeaseState>> WhyNotA(LeaseState state, long due) => state.A switch
     {
         HolderStep.Paused =>
-            [Not("A writes", $"A is paused until {Time(due)}: it can't tell whether its lease has expired.", state)],
-        HolderStep.Crashed => [Not("A writes", "A has crashed.", state)],
-        HolderStep.Works or HolderStep.Resumed => [Not("A writes", "Something else has to happen first.", state)],
+            [Cannot("A writes", $"A is paused until {Time(due)}: it can't tell whether its lease has expired.", state)],
+        HolderStep.Crashed => [Cannot("A writes", "A has crashed.", state)],
+        HolderStep.Works or HolderStep.Resumed => [Cannot("A writes", "Something else has to happen first.", state)],
         _ => [],
     };
 
@@ -33,16 +33,16 @@ internal static class LeaseText
     {
         HolderStep.Waits =>
         [
-            Not(
+            Cannot(
                 $"B acquires the lease with token {LeaseStory.TokenOfB}",
                 $"A's lease lasts until {Time(due)}.",
                 state),
         ],
-        HolderStep.Works => [Not("B writes", $"B is processing what it read until {Time(due)}.", state)],
-        HolderStep.Crashed => [Not("B writes", "B has crashed.", state)],
+        HolderStep.Works => [Cannot("B writes", $"B is processing what it read until {Time(due)}.", state)],
+        HolderStep.Crashed => [Cannot("B writes", "B has crashed.", state)],
         _ => [],
     };
 
-    private static GuardedCommand<LeaseState> Not(string name, string reason, LeaseState state) =>
+    private static GuardedCommand<LeaseState> Cannot(string name, string reason, LeaseState state) =>
         new(name, reason, state, _ => { });
 }

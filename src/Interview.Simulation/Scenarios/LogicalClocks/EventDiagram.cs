@@ -17,15 +17,18 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
     public static ImmutableArray<string> Processes { get; } = ["P1", "P2", "P3"];
 
     /// <summary>Returns the built-in or custom diagram that the <c>script</c> setting specifies.</summary>
-    public static EventDiagram FromSettings(Settings settings) => TryParse(
-        settings.Text(LogicalClocksScenario.Script) switch
+    public static EventDiagram FromSettings(Settings settings)
+    {
+        var text = settings.Text(LogicalClocksScenario.Script) switch
         {
             "ring" => "a1b3c8-d2e4f5-g3h6i7-be-fh-ic",
             "fan-out" => "a1b2c4-d1e3f7-g4h6i8-be-ch-gi",
             "relay" => "a2b5c7-d1e3f4-g5h6i8-ae-fg-hc",
             "crossing" => "a2b4c7-d2e4f5-g3h6i8-ae-db-fh",
             var custom => custom,
-        })!;
+        };
+        return TryParse(text)!;
+    }
 
     public static bool IsValid(string text) => TryParse(text) is not null;
 
@@ -42,8 +45,14 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
     private static EventDiagram? TryParse(string text)
     {
         var parts = text.Split('-');
-        if (parts.Length - Processes.Length is < 0 or > MaxMessages
-            || TryParseEvents(parts[..Processes.Length]) is not { Count: >= MinEvents } events)
+        var messageCount = parts.Length - Processes.Length;
+        if (messageCount is < 0 or > MaxMessages)
+        {
+            return null;
+        }
+
+        var events = TryParseEvents(parts[..Processes.Length]);
+        if (events is null || events.Count < MinEvents)
         {
             return null;
         }
@@ -52,9 +61,14 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
         foreach (var part in parts[Processes.Length..])
         {
             var ends = part.Select(name => events.FindIndex(item => item.Name[0] == name)).ToList();
-            if (ends is not [>= 0 and var from, >= 0 and var to]
-                || events[from].Column >= events[to].Column
-                || messages.Exists(message => message.To == to))
+            if (ends.Count != 2 || ends.Contains(-1))
+            {
+                return null;
+            }
+
+            var from = ends[0];
+            var to = ends[1];
+            if (events[from].Column >= events[to].Column || messages.Exists(message => message.To == to))
             {
                 return null;
             }
@@ -73,10 +87,13 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
             var previous = '0';
             foreach (var pair in text.Chunk(2))
             {
-                if (pair is not [>= 'a' and <= 'z' and var name, var digit]
-                    || digit <= previous
-                    || digit > '0' + Columns
-                    || events.Exists(item => item.Name[0] == name))
+                if (pair is not [var name, var digit] || !char.IsAsciiLetterLower(name))
+                {
+                    return null;
+                }
+
+                var isColumnValid = digit > previous && digit <= '0' + Columns;
+                if (!isColumnValid || events.Exists(item => item.Name[0] == name))
                 {
                     return null;
                 }

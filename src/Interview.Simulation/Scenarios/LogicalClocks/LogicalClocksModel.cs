@@ -107,9 +107,13 @@ internal sealed class LogicalClocksModel
             Record(writer, index);
         }
 
-        return Wrong.IsEmpty
-            ? writer.Build()
-            : writer.Build().With(Script.Events[Wrong[0].Second].Process, TraceEventKind.Violation, Mistake(Wrong[0]));
+        var trace = writer.Build();
+        if (Wrong.IsEmpty)
+        {
+            return trace;
+        }
+
+        return trace.With(Script.Events[Wrong[0].Second].Process, TraceEventKind.Violation, Mistake(Wrong[0]));
     }
 
     /// <summary>Adds an event to a trace: first what it receives, and then each message that it sends.</summary>
@@ -132,12 +136,20 @@ internal sealed class LogicalClocksModel
     }
 
     /// <summary>Describes an event's first action, such as "b: P1 sends m1".</summary>
-    public string Describe(int index) => (FindReceived(index), Diagram.ListOutgoing(index).FirstOrDefault()) switch
+    public string Describe(int index)
     {
-        ({ } received, _) => $"{FormatActor(index)} receives {received.Name}",
-        (_, { } sent) => $"{FormatActor(index)} sends {sent.Name}",
-        _ => $"{FormatActor(index)} does something by itself",
-    };
+        if (FindReceived(index) is { } received)
+        {
+            return $"{FormatActor(index)} receives {received.Name}";
+        }
+
+        if (Diagram.ListOutgoing(index).FirstOrDefault() is { } sent)
+        {
+            return $"{FormatActor(index)} sends {sent.Name}";
+        }
+
+        return $"{FormatActor(index)} does something by itself";
+    }
 
     public DiagramMessage? FindReceived(int index) =>
         Script.Sendings[index] is null ? null : Diagram.FindIncoming(index);

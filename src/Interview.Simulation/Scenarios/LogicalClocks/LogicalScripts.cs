@@ -15,9 +15,16 @@ public static class LogicalScripts
     /// <summary>Parses the named built-in script, omitting the delivery of lost messages.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>
     /// <param name="lost">The <see cref="Messages"/> that never arrive.</param>
-    public static EventScript Read(string name, IEnumerable<string> lost) => EventScript.Parse(lost.Aggregate(
-        Text(name),
-        (text, message) => text.Replace($"(receive {message})", string.Empty, StringComparison.Ordinal)));
+    public static EventScript Read(string name, IEnumerable<string> lost)
+    {
+        var text = Text(name);
+        foreach (var message in lost)
+        {
+            text = text.Replace($"(receive {message})", string.Empty, StringComparison.Ordinal);
+        }
+
+        return EventScript.Parse(text);
+    }
 
     /// <summary>Returns the text of the named built-in script.</summary>
     /// <param name="name">One of <see cref="Names"/>; any other gives the default script.</param>

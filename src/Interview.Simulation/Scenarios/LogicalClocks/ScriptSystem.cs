@@ -34,9 +34,16 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
         new("conclusion-holds", state => Mistakes(state).IsEmpty, state => GetModel(state).Mistake(Mistakes(state)[0])),
     ];
 
-    public override IEnumerable<StateChange> Shown(ScriptState state, int lane) => state.Done[lane] == 0
-        ? [new("L", "0"), new("V", $"{VectorClock.Zero(Lanes.Length)}")]
-        : GetModel(state).Stamps(EventsOf(lane)[state.Done[lane] - 1]);
+    public override IEnumerable<StateChange> Shown(ScriptState state, int lane)
+    {
+        if (state.Done[lane] == 0)
+        {
+            return [new("L", "0"), new("V", $"{VectorClock.Zero(Lanes.Length)}")];
+        }
+
+        var lastEvent = EventsOf(lane)[state.Done[lane] - 1];
+        return GetModel(state).Stamps(lastEvent);
+    }
 
     public override IEnumerable<GuardedCommand<ScriptState>> Commands(ScriptState state) =>
     [
@@ -48,22 +55,26 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
 
     private static int Bit(DiagramMessage message) => 1 << message.Index;
 
-    private static bool IsIn(int bits, DiagramMessage message) => (bits & Bit(message)) != 0;
+    private static bool IsLost(ScriptState state, DiagramMessage message) => (state.Lost & Bit(message)) != 0;
 
     private LogicalClocksModel GetModel(ScriptState state) =>
-        _models[state.Lost] ??= new LogicalClocksModel(_settings, message => IsIn(state.Lost, message));
+        _models[state.Lost] ??= new LogicalClocksModel(_settings, message => IsLost(state, message));
 
     private int[] EventsOf(int process) =>
         [.. Enumerable.Range(0, _diagram.Events.Length).Where(index => _diagram.Events[index].Process == process)];
 
-    private bool HasHappened(ScriptState state, int index) =>
-        Array.IndexOf(EventsOf(_diagram.Events[index].Process), index) < state.Done[_diagram.Events[index].Process];
+    private bool HasHappened(ScriptState state, int index)
+    {
+        var process = _diagram.Events[index].Process;
+        var positionInProcess = Array.IndexOf(EventsOf(process), index);
+        return positionInProcess < state.Done[process];
+    }
 
     private ImmutableArray<EventPair> Mistakes(ScriptState state) =>
         [.. GetModel(state).Wrong.Where(pair => HasHappened(state, pair.First) && HasHappened(state, pair.Second))];
 
     private bool IsInFlight(ScriptState state, DiagramMessage message) =>
-        !IsIn(state.Lost, message) && HasHappened(state, message.From) && !HasHappened(state, message.To);
+        !IsLost(state, message) && HasHappened(state, message.From) && !HasHappened(state, message.To);
 
     private GuardedCommand<ScriptState> Happen(ScriptState state, int process)
     {

@@ -42,14 +42,23 @@ internal static class LostUpdateFacts
 
         var refused = space.CountWhere(state => state.Threads.Any(thread => thread.End != ThreadEnd.None));
         var decided = space.ShortestWrong();
+        var mostLost = space.Distribution(LostUpdateProgram.Lost)[^1].Value;
         builder
             .Fact("refused", Whole(refused), ExplainCount("a client is rejected", refused))
-            .Fact("most-lost", Whole(Math.Max(0, space.Distribution(LostUpdateProgram.Lost)[^1].Value)))
+            .Fact("most-lost", Whole(Math.Max(0, mostLost)))
             .Fact("decided-after", decided is null ? new WordValue("never") : new WholeValue(decided.DecidedAfter));
     }
 
-    private static Fraction Mean(ImmutableArray<OutcomeCount> finals, BigInteger total) => Fraction.Of(
-        finals.Aggregate(BigInteger.Zero, (sum, one) => sum + (one.Value * one.Count)), total);
+    private static Fraction Mean(ImmutableArray<OutcomeCount> finals, BigInteger total)
+    {
+        var sum = BigInteger.Zero;
+        foreach (var final in finals)
+        {
+            sum += final.Value * final.Count;
+        }
+
+        return Fraction.Of(sum, total);
+    }
 
     private static FormulaStep MeanStep(ImmutableArray<OutcomeCount> finals, BigInteger total)
     {
@@ -59,8 +68,16 @@ internal static class LostUpdateFacts
             "Each final value times the interleavings that end with it.", $"({sum}) / {total} = {Mean(finals, total)}");
     }
 
-    private static BigInteger CountOf(ImmutableArray<OutcomeCount> finals, long value) =>
-        finals.Where(final => final.Value == value).Aggregate(BigInteger.Zero, (sum, one) => sum + one.Count);
+    private static BigInteger CountOf(ImmutableArray<OutcomeCount> finals, long value)
+    {
+        var count = BigInteger.Zero;
+        foreach (var final in finals.Where(final => final.Value == value))
+        {
+            count += final.Count;
+        }
+
+        return count;
+    }
 
     private static FormulaStep ExplainCount(string what, BigInteger count) =>
         new("Every interleaving is counted.", $"#({what}) = {count}");

@@ -136,10 +136,20 @@ public sealed class LostUpdateScenario : IPlayableScenario
         LostUpdateFacts.AddFacts(builder, space, settings, random);
         var first = space.ShortestWrong();
         builder.Verdict("value-is-acknowledged", first is null, Explain(space, first));
-        var run = first is null
-            ? ProgramRun.InTurn(system)
-            : ProgramRun.Of(system, settings.Text(View) == All ? space.Draw(random) : first.Turns);
+        var run = CreateExampleRun(space, first, settings, random);
         return builder.Build(run.Trace, run.Choices);
+    }
+
+    private static ProgramRun CreateExampleRun(
+        ScheduleSpace space, WrongSchedule? first, Settings settings, Xoshiro256 random)
+    {
+        if (first is null)
+        {
+            return ProgramRun.InTurn(space.System);
+        }
+
+        var turns = settings.Text(View) == All ? space.Draw(random) : first.Turns;
+        return ProgramRun.Of(space.System, turns);
     }
 
     private static string Explain(ScheduleSpace space, WrongSchedule? first)
