@@ -107,8 +107,11 @@ public abstract class SharedCounter
     /// <summary>How many threads have written.</summary>
     internal int Written(CounterState state) => state.Threads.Count(thread => thread.StepsDone >= _writeDone);
 
-    private CounterStep? NextOf(CounterState state, int thread) =>
-        state.Threads[thread].StepsDone is var done && done < _program.Length ? _program[done] : null;
+    private CounterStep? NextOf(CounterState state, int thread)
+    {
+        var done = state.Threads[thread].StepsDone;
+        return done < _program.Length ? _program[done] : null;
+    }
 
     private int? HolderIn(CounterState state)
     {

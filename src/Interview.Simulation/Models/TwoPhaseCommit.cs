@@ -112,14 +112,13 @@ public sealed class TwoPhaseCommit
     /// <inheritdoc/>
     public bool AreIndependent(in TwoPhaseAction one, in TwoPhaseAction other)
     {
-        var (lower, higher) = one.Kind <= other.Kind ? (one, other) : (other, one);
-        return lower.Kind switch
+        // A decision ends vote collection and sends a message, so it commutes only with casting votes.
+        if (IsDecision(one) || IsDecision(other))
         {
-            // A decision ends vote collection and sends a message, so it commutes only with casting votes.
-            TwoPhaseActionKind.DecideCommit or TwoPhaseActionKind.DecideAbort =>
-                higher.Kind is TwoPhaseActionKind.Prepare or TwoPhaseActionKind.ChooseAbort,
-            _ => lower.Manager != higher.Manager,
-        };
+            return IsVote(one) || IsVote(other);
+        }
+
+        return one.Manager != other.Manager;
     }
 
     /// <inheritdoc/>
@@ -131,6 +130,12 @@ public sealed class TwoPhaseCommit
 
     /// <inheritdoc/>
     public INarrator<TwoPhaseState, TwoPhaseAction> Narrate() => new TwoPhaseNarrator(Managers);
+
+    private static bool IsDecision(TwoPhaseAction action) =>
+        action.Kind is TwoPhaseActionKind.DecideCommit or TwoPhaseActionKind.DecideAbort;
+
+    private static bool IsVote(TwoPhaseAction action) =>
+        action.Kind is TwoPhaseActionKind.Prepare or TwoPhaseActionKind.ChooseAbort;
 
     private bool AllReceived(in TwoPhaseState state)
     {

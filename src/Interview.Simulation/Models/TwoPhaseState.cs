@@ -13,6 +13,8 @@ public readonly record struct TwoPhaseState
     private const ulong Sent = 0b0100;
     private const ulong Received = 0b1000;
     private const int CoordinatorShift = 60;
+    private const ulong CommitSent = 0b0100UL << CoordinatorShift;
+    private const ulong AbortSent = 0b1000UL << CoordinatorShift;
 
     private readonly ulong _bits;
 
@@ -25,10 +27,10 @@ public readonly record struct TwoPhaseState
     public CoordinatorStatus Coordinator => (CoordinatorStatus)((_bits >> CoordinatorShift) & 0b11);
 
     /// <summary>Whether Commit has been sent. Once sent, it stays deliverable forever.</summary>
-    public bool IsCommitSent => (_bits & (Sent << CoordinatorShift)) != 0;
+    public bool IsCommitSent => (_bits & CommitSent) != 0;
 
     /// <summary>Whether Abort has been sent. Once sent, it stays deliverable forever.</summary>
-    public bool IsAbortSent => (_bits & (Received << CoordinatorShift)) != 0;
+    public bool IsAbortSent => (_bits & AbortSent) != 0;
 
     /// <summary>Returns a resource manager's status.</summary>
     /// <param name="manager">The resource manager's zero-based index.</param>
@@ -44,16 +46,19 @@ public readonly record struct TwoPhaseState
 
     internal ulong Fingerprint => SplitMix64.Mix(_bits);
 
-    internal TwoPhaseState With(CoordinatorStatus coordinator) => new(
-        (_bits & ~(0b11UL << CoordinatorShift))
-        | ((ulong)coordinator << CoordinatorShift)
-        | ((coordinator == CoordinatorStatus.Committed ? Sent : Received) << CoordinatorShift));
+    internal TwoPhaseState With(CoordinatorStatus coordinator)
+    {
+        var withoutStatus = _bits & ~(0b11UL << CoordinatorShift);
+        var sent = coordinator == CoordinatorStatus.Committed ? CommitSent : AbortSent;
+        return new(withoutStatus | ((ulong)coordinator << CoordinatorShift) | sent);
+    }
 
     internal TwoPhaseState With(int manager, ManagerStatus status)
     {
         var shift = manager * BitsEach;
         var sent = status == ManagerStatus.Prepared ? Sent << shift : 0;
-        return new((_bits & ~(0b11UL << shift)) | ((ulong)status << shift) | sent);
+        var withoutStatus = _bits & ~(0b11UL << shift);
+        return new(withoutStatus | ((ulong)status << shift) | sent);
     }
 
     internal TwoPhaseState WithReceived(int manager) => new(_bits | (Received << (manager * BitsEach)));
@@ -74,7 +79,8 @@ public readonly record struct TwoPhaseState
         {
             for (var i = 0; i < counts[kind]; i++)
             {
-                bits |= (ulong)kind << (at++ * BitsEach);
+                bits |= (ulong)kind << (at * BitsEach);
+                at++;
             }
         }
 

@@ -52,8 +52,7 @@ public sealed class ConcurrentProgram
             throw new ProgramRuleException(fault, fault.Describe(this));
         }
 
-        _rowMasks = [.. variables.Select(own =>
-            variables.Select((other, index) => own.SharesRow(other) ? 1 << index : 0).Sum())];
+        _rowMasks = [.. variables.Select(variable => GetMask(variable.SharesRow))];
         Locals = [.. threads.Select(ProgramRules.LocalsOf)];
     }
 
@@ -102,23 +101,26 @@ public sealed class ConcurrentProgram
     internal int GetFirstColumn(int variable) => int.TrailingZeroCount(_rowMasks[variable]);
 
     /// <summary>Gets the rows that share a row's table, as bits.</summary>
-    internal int GetTableMask(int row) =>
-        Variables.Select((other, index) => other.Table == Variables[row].Table ? 1 << index : 0).Sum();
+    internal int GetTableMask(int row) => GetMask(variable => variable.Table == Variables[row].Table);
 
     /// <summary>Whether an invariant or a message can refer to a name.</summary>
-    internal bool HasValue(string name) =>
-        (Variable(name) >= 0 && name != Queue?.Name)
-        || Counters.Contains(name, StringComparer.Ordinal)
-        || (Queue is not null && EventQueue.Metrics.Contains(name, StringComparer.Ordinal));
+    internal bool HasValue(string name)
+    {
+        var isVariable = Variable(name) >= 0 && name != Queue?.Name;
+        var isCounter = Counters.Contains(name, StringComparer.Ordinal);
+        var isQueueMetric = Queue is not null && EventQueue.Metrics.Contains(name, StringComparer.Ordinal);
+        return isVariable || isCounter || isQueueMetric;
+    }
 
     internal bool HasEnded(ProgramState state, int thread) =>
         state.Threads[thread].End != ThreadEnd.None || state.Threads[thread].Next >= Threads[thread].Steps.Length;
 
     /// <summary>Gets a value that a thread reads without a query: one of its locals, or else a counter.</summary>
-    internal long GetLocal(ProgramState state, int thread, string name) =>
-        Locals[thread].IndexOf(name) is >= 0 and var local
-            ? state.Threads[thread].Locals[local]
-            : state.Counters[Counters.IndexOf(name)];
+    internal long GetLocal(ProgramState state, int thread, string name)
+    {
+        var local = Locals[thread].IndexOf(name);
+        return local >= 0 ? state.Threads[thread].Locals[local] : state.Counters[Counters.IndexOf(name)];
+    }
 
     internal int FindThread(string name) => Threads.Select(thread => thread.Name).ToList().IndexOf(name);
 
@@ -133,6 +135,21 @@ public sealed class ConcurrentProgram
         }
 
         return -1;
+    }
+
+    /// <summary>Gets the variables that match a predicate, with one bit for each index.</summary>
+    private int GetMask(Func<SharedVariable, bool> isMatch)
+    {
+        var mask = 0;
+        for (var index = 0; index < Variables.Length; index++)
+        {
+            if (isMatch(Variables[index]))
+            {
+                mask |= 1 << index;
+            }
+        }
+
+        return mask;
     }
 }
 

@@ -36,7 +36,8 @@ internal static class DeclarationParser
         if (storage != Storage.Row)
         {
             var hasValue = storage != Storage.Marker && line.TryTake("=");
-            return new SharedVariable(name, hasValue ? line.ReadLiteral().Number : 0)
+            var initial = hasValue ? line.ReadLiteral().Number : 0;
+            return new SharedVariable(name, initial)
             {
                 Storage = storage,
                 Table = name,
@@ -52,11 +53,14 @@ internal static class DeclarationParser
             return variable;
         }
 
-        return variable with
+        var table = line.ReadName("the name of a table");
+        string? column = null;
+        if (line.TryTake("."))
         {
-            Table = line.ReadName("the name of a table"),
-            Column = line.TryTake(".") ? line.ReadName("the name of a column") : null,
-        };
+            column = line.ReadName("the name of a column");
+        }
+
+        return variable with { Table = table, Column = column };
     }
 
     /// <summary>Adds the line's label, or returns null if the line doesn't declare one.</summary>
@@ -90,6 +94,14 @@ internal static class DeclarationParser
         return null;
     }
 
-    private static ProgramMessage ParseMessage(LineReader line) =>
-        new(line.ReadText(), line.TryTake("when") ? line.ReadCondition() : null);
+    private static ProgramMessage ParseMessage(LineReader line)
+    {
+        var text = line.ReadText();
+        if (line.TryTake("when"))
+        {
+            return new(text, line.ReadCondition());
+        }
+
+        return new(text, null);
+    }
 }

@@ -127,7 +127,13 @@ internal sealed class Declarations(SqlSchema schema)
     private void ParseCounter(LineReader line)
     {
         Counters.Add(ReadName(line, "the name of a counter"));
-        InitialCounters.Add(line.TryTake("=") ? line.ReadLiteral().Number : 0);
+        var initial = 0L;
+        if (line.TryTake("="))
+        {
+            initial = line.ReadLiteral().Number;
+        }
+
+        InitialCounters.Add(initial);
         if (line.TryTake("hidden"))
         {
             Labels = Labels with { HiddenCounters = Labels.HiddenCounters.Add(Counters[^1]) };
@@ -137,8 +143,9 @@ internal sealed class Declarations(SqlSchema schema)
     private string ReadName(LineReader line, string meaning)
     {
         var at = line.At;
-        _places.Add((line.ReadName(meaning), line, at));
-        return _places[^1].Name;
+        var name = line.ReadName(meaning);
+        _places.Add((name, line, at));
+        return name;
     }
 
     private void AddRows(SqlInsert insert, SourceStatement source)

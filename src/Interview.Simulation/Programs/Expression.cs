@@ -17,18 +17,50 @@ public abstract record Expression
     /// <summary>Replaces each name with the sum of one or more others.</summary>
     internal Expression ReplaceNames(Func<string, IEnumerable<string>> replace)
     {
-        return this switch
+        switch (this)
         {
-            Sum sum => Expand(sum.Right).Aggregate(sum.Left.ReplaceNames(replace), Add),
-            Difference difference => Expand(difference.Right).Aggregate(
-                difference.Left.ReplaceNames(replace), (left, term) => new Difference(left, term)),
-            _ => Expand((Term)this).Skip(1).Aggregate<Term, Expression>(Expand((Term)this).First(), Add),
-        };
+            case Sum sum:
+                var addends = Expand(sum.Right, replace);
+                return AddAll(sum.Left.ReplaceNames(replace), addends);
+            case Difference difference:
+                var subtrahends = Expand(difference.Right, replace);
+                return SubtractAll(difference.Left.ReplaceNames(replace), subtrahends);
+            default:
+                var terms = Expand((Term)this, replace);
+                return AddAll(terms[0], terms.Skip(1));
+        }
+    }
 
-        IEnumerable<Term> Expand(Term term) =>
-            term is Named named ? replace(named.Name).Select(name => new Named(name)) : [term];
+    private static List<Term> Expand(Term term, Func<string, IEnumerable<string>> replace)
+    {
+        if (term is Named named)
+        {
+            return [.. replace(named.Name).Select(name => new Named(name))];
+        }
 
-        static Expression Add(Expression left, Term term) => new Sum(left, term);
+        return [term];
+    }
+
+    private static Expression AddAll(Expression first, IEnumerable<Term> terms)
+    {
+        var result = first;
+        foreach (var term in terms)
+        {
+            result = new Sum(result, term);
+        }
+
+        return result;
+    }
+
+    private static Expression SubtractAll(Expression first, List<Term> terms)
+    {
+        var result = first;
+        foreach (var term in terms)
+        {
+            result = new Difference(result, term);
+        }
+
+        return result;
     }
 }
 

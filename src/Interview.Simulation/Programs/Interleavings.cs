@@ -12,8 +12,8 @@ public static class Interleavings
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<BigInteger> Count(int threads, int steps)
     {
-        var count = Factorial(Required.Within(threads, 1, 100) * Required.Within(steps, 1, 100))
-            / BigInteger.Pow(Factorial(steps), threads);
+        var totalSteps = Required.Within(threads, 1, 100) * Required.Within(steps, 1, 100);
+        var count = Factorial(totalSteps) / BigInteger.Pow(Factorial(steps), threads);
         return new(count,
         [
             new(
@@ -24,6 +24,14 @@ public static class Interleavings
         ]);
     }
 
-    private static BigInteger Factorial(int number) =>
-        Enumerable.Range(1, number).Aggregate(BigInteger.One, (product, factor) => product * factor);
+    private static BigInteger Factorial(int number)
+    {
+        var product = BigInteger.One;
+        for (var factor = 2; factor <= number; factor++)
+        {
+            product *= factor;
+        }
+
+        return product;
+    }
 }

@@ -9,6 +9,8 @@ namespace Interview.Simulation.Programs;
 /// <param name="texts">Collects the text literals.</param>
 internal sealed partial class LineReader(string line, int number, TextValues texts)
 {
+    private const int MaxExcerptLength = 12;
+
     private int _at;
 
     /// <summary>The locals of the line's thread, or null for a declaration.</summary>
@@ -51,7 +53,7 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
         {
             var end = At + word.Length;
             var isNext = line.AsSpan(_at).StartsWith(word, StringComparison.OrdinalIgnoreCase);
-            if (!isNext || (char.IsAsciiLetter(word[^1]) && end < line.Length && IsWordLetter(line[end])))
+            if (!isNext || ContinuesAsLongerWord(word, end))
             {
                 _at = start;
                 return false;
@@ -118,9 +120,9 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
             end++;
         }
 
-        if (!long.TryParse(
-                line.AsSpan(_at, end - _at), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
-            || ProgramRules.IsTooLarge(value))
+        var text = line.AsSpan(_at, end - _at);
+        var isNumber = long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value);
+        if (!isNumber || ProgramRules.IsTooLarge(value))
         {
             throw Expected($"a number from -{ProgramRules.MaxLiteral} to {ProgramRules.MaxLiteral}");
         }
@@ -137,7 +139,8 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
             return new Literal(word == "true" ? 1 : 0);
         }
 
-        if (TryTakeAny("'", "\"") is not { } quote)
+        var quote = TryTakeAny("'", "\"");
+        if (quote is null)
         {
             var value = ReadNumber();
             if (TryTake(FractionRegex()) is { } fraction && fraction.Value.Trim('.', '0').Length > 0)
@@ -148,7 +151,9 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
             return new Literal(value);
         }
 
-        var text = line[_at..].Split(quote, 2) is [var quoted, _] ? quoted : "";
+        // Without a closing quote, the text is empty, which is reported as invalid.
+        var end = line.IndexOf(quote, _at, StringComparison.Ordinal);
+        var text = end < 0 ? "" : line[_at..end];
         var literal = CreateText(text, _at);
         _at += text.Length + 1;
         return literal;
@@ -169,12 +174,13 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
     public long ReadPositiveNumber()
     {
         var at = At;
-        if (ReadNumber() is var number and > 0)
+        var value = ReadNumber();
+        if (value <= 0)
         {
-            return number;
+            throw Fault(at, "expected a number of 1 or more.");
         }
 
-        throw Fault(at, "expected a number of 1 or more.");
+        return value;
     }
 
     /// <summary>Reads text in double quotes, or returns null if none comes next.</summary>
@@ -234,12 +240,9 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
     public Condition ReadCondition(Func<Term> readTerm)
     {
         var left = ReadExpression(readTerm);
-        if (TryReadComparison() is not { } sign)
-        {
-            throw Expected("one of the operators = != < <= > >=");
-        }
-
-        return new Condition(left, sign, ReadExpression(readTerm));
+        var sign = TryReadComparison() ?? throw Expected("one of the operators = != < <= > >=");
+        var right = ReadExpression(readTerm);
+        return new Condition(left, sign, right);
     }
 
     public Comparison? TryReadComparison() =>
@@ -266,9 +269,16 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
         return LiteralStartRegex().IsMatch(line, At) ? ReadLiteral() : null;
     }
 
-    public FormatException Expected(string what) => At < line.Length
-        ? Fault(_at, $"expected {what}, found \"{line[_at..Math.Min(line.Length, _at + 12)]}\".")
-        : Fault(_at, $"expected {what}, found the end of the line.");
+    public FormatException Expected(string what)
+    {
+        if (At >= line.Length)
+        {
+            return Fault(_at, $"expected {what}, found the end of the line.");
+        }
+
+        var excerpt = line[_at..Math.Min(line.Length, _at + MaxExcerptLength)];
+        return Fault(_at, $"expected {what}, found \"{excerpt}\".");
+    }
 
     public FormatException Fault(int at, string text) => new(
         string.Create(CultureInfo.InvariantCulture, $"Line {number}, column {at + 1}: {text}"));
@@ -276,7 +286,8 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
     public Term ReadTerm()
     {
         // A released program can have a variable named "null" or "true".
-        var isDeclared = KeywordRegex().Match(line, At) is { Success: true } word && IsDeclared(word.Value);
+        var keyword = KeywordRegex().Match(line, At);
+        var isDeclared = keyword.Success && IsDeclared(keyword.Value);
         if (!isDeclared && TryReadLiteralOrParameter() is { } term)
         {
             return term;
@@ -298,6 +309,9 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
             _at++;
         }
     }
+
+    private bool ContinuesAsLongerWord(string word, int end) =>
+        char.IsAsciiLetter(word[^1]) && end < line.Length && IsWordLetter(line[end]);
 
     private static bool IsWordLetter(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 

@@ -49,17 +49,17 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         {
             case HappeningKind.Waits:
                 _waiting.Add(happened.Thread);
-                _trace.Receive(_store, Ask(happened), happened.Text);
+                _trace.Receive(_store, RecordRequest(happened), happened.Text);
                 break;
             case HappeningKind.Restarts:
-                Reply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text));
+                RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text));
                 _waiting.Remove(happened.Thread);
                 break;
             case HappeningKind.Runs when Crashes(happened):
-                _trace.Add(happened.Thread, TraceEventKind.Crash, happened.Text, Shared(happened));
+                _trace.Add(happened.Thread, TraceEventKind.Crash, happened.Text, SharedChanges(happened));
                 break;
             case HappeningKind.Runs when UsesStore(happened):
-                Work(happened);
+                RecordStoreStep(happened);
                 break;
             default:
                 _trace.Add(happened.Thread, TraceEventKind.Local, happened.Text, Locals(happened));
@@ -76,28 +76,28 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         _ => $"finishes step {happened.Step + 1}",
     };
 
-    private void Work(Happening happened)
+    private void RecordStoreStep(Happening happened)
     {
         if (_waiting.Remove(happened.Thread))
         {
-            Reply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text, Shared(happened)));
+            RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text, SharedChanges(happened)));
             return;
         }
 
-        _trace.Receive(_store, Ask(happened), happened.Text, Shared(happened));
-        Reply(happened, _trace.Add(_store, TraceEventKind.Send, $"The store answers {Name(happened)}."));
+        _trace.Receive(_store, RecordRequest(happened), happened.Text, SharedChanges(happened));
+        RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, $"The store answers {Name(happened)}."));
     }
 
-    private int Ask(Happening happened)
+    private int RecordRequest(Happening happened)
     {
         var step = _system.Program.Threads[happened.Thread].Steps[happened.Step];
-        var asked = _trace.Add(
+        var request = _trace.Add(
             happened.Thread, TraceEventKind.Send, $"{Name(happened)} asks: {ProgramText.Format(step)}.");
         _trace.Name($"starts step {happened.Step + 1}");
-        return asked;
+        return request;
     }
 
-    private void Reply(Happening happened, int sending)
+    private void RecordReply(Happening happened, int sending)
     {
         if (_system.Replies?.Invoke(happened) is { } reply)
         {
@@ -114,16 +114,27 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         }
 
         var locals = Locals(happened);
-        var text = happened switch
+        _trace.Receive(happened.Thread, sending, $"{Name(happened)} {DescribeReply(happened, locals)}.", locals);
+    }
+
+    private static string DescribeReply(Happening happened, ImmutableArray<StateChange> locals)
+    {
+        if (happened.Kind == HappeningKind.Restarts)
         {
-            { Kind: HappeningKind.Restarts } => "learns that it has to start again",
-            { After: var after } when after.Threads[happened.Thread].End != ThreadEnd.None =>
-                "learns that it has to give up",
-            _ when !locals.IsEmpty => "knows "
-                + string.Join(", ", locals.Select(local => $"{local.Variable} = {local.Value}")),
-            _ => "has its answer",
-        };
-        _trace.Receive(happened.Thread, sending, $"{Name(happened)} {text}.", locals);
+            return "learns that it has to start again";
+        }
+
+        if (happened.After.Threads[happened.Thread].End != ThreadEnd.None)
+        {
+            return "learns that it has to give up";
+        }
+
+        if (locals.IsEmpty)
+        {
+            return "has its answer";
+        }
+
+        return "knows " + string.Join(", ", locals.Select(local => $"{local.Variable} = {local.Value}"));
     }
 
     private string Name(Happening happened) => _system.Program.Threads[happened.Thread].Name;
@@ -134,7 +145,7 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
     private static bool Crashes(Happening happened) =>
         happened.After.Threads[happened.Thread].End == ThreadEnd.Crashed;
 
-    private ImmutableArray<StateChange> Shared(Happening happened) =>
+    private ImmutableArray<StateChange> SharedChanges(Happening happened) =>
     [
         .. Changes(
             [.. _system.Program.Variables.Select(variable => variable.Name)],
@@ -154,15 +165,14 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
             return [];
         }
 
-        var read = _system.Program.Threads[happened.Thread].Steps[happened.Step].Statements
+        var assigned = _system.Program.Threads[happened.Thread].Steps[happened.Step].Statements
             .Select(statement => statement.Target)
             .ToArray();
         return
         [
-            .. names.Index()
-                .Where(item => read.Contains(item.Item) || before.Locals[item.Index] != after.Locals[item.Index])
-                .Select(item => new StateChange(
-                    item.Item, after.Locals[item.Index].ToString(CultureInfo.InvariantCulture))),
+            .. Enumerable.Range(0, names.Length)
+                .Where(i => assigned.Contains(names[i]) || before.Locals[i] != after.Locals[i])
+                .Select(i => new StateChange(names[i], after.Locals[i].ToString(CultureInfo.InvariantCulture))),
         ];
     }
 

@@ -52,14 +52,15 @@ internal sealed partial class ProgramParser
     }
 
     /// <summary>Reads one statement or declaration. If that fails, it names any feature that isn't modeled.</summary>
-    private static void Explain(LineReader line, Action read)
+    private static void ReadOrExplain(LineReader line, Action read)
     {
         var at = line.At;
         var text = line.Rest;
         try
         {
             read();
-            if (!line.IsAtEnd && !line.Rest.StartsWith(';') && !IsBodyOfCondition(line, text))
+            var isAtSeparator = line.IsAtEnd || line.Rest.StartsWith(';');
+            if (!isAtSeparator && !TryTakeConditionEnd(line, text))
             {
                 throw line.Expected("\";\" and a statement, or the end of the line");
             }
@@ -71,7 +72,7 @@ internal sealed partial class ProgramParser
         }
     }
 
-    private static bool IsBodyOfCondition(LineReader line, string statement) =>
+    private static bool TryTakeConditionEnd(LineReader line, string statement) =>
         ConditionRegex().IsMatch(statement) && line.TryTakeAny(":", "then") is not null;
 
     private void ParseLine(LineReader line, int indent)
@@ -91,7 +92,7 @@ internal sealed partial class ProgramParser
         Statement? last = null;
         while (!line.IsAtEnd)
         {
-            Explain(line, () => last = ParseItem(line));
+            ReadOrExplain(line, () => last = ParseItem(line));
             line.TryTake(";");
         }
 
@@ -116,7 +117,8 @@ internal sealed partial class ProgramParser
         _thread = _threads.Find(thread => thread.Name == name);
         if (_thread is null)
         {
-            AddThread(name, client.Length > 2 ? $"{char.ToUpperInvariant(client[0])}{client[1..]}" : null, line);
+            var label = client.Length > 2 ? $"{char.ToUpperInvariant(client[0])}{client[1..]}" : null;
+            AddThread(name, label, line);
         }
     }
 
@@ -146,7 +148,7 @@ internal sealed partial class ProgramParser
             return null;
         }
 
-        if (_thread is null ? _declarations.TryParse(line) : _declarations.TryParsePromise(line))
+        if (TryParseDeclaration(line))
         {
             return null;
         }
@@ -158,7 +160,23 @@ internal sealed partial class ProgramParser
         }
 
         _isAfterDefinition = false;
-        return line.TryTake(EndOfBlockRegex()) is null ? ParseStatement(line, _thread) : null;
+        if (line.TryTake(EndOfBlockRegex()) is not null)
+        {
+            return null;
+        }
+
+        return ParseStatement(line, _thread);
+    }
+
+    /// <summary>Reads a declaration. Once the threads have begun, only the promise can still be declared.</summary>
+    private bool TryParseDeclaration(LineReader line)
+    {
+        if (_thread is null)
+        {
+            return _declarations.TryParse(line);
+        }
+
+        return _declarations.TryParsePromise(line);
     }
 
     private void ParseSetup(LineReader line)
@@ -184,11 +202,17 @@ internal sealed partial class ProgramParser
         }
 
         var at = line.At;
-        var isCommand = !ShortNotationRegex().IsMatch(line.Rest) || IsBesideCommands(line.Rest);
+        var hasCommandSyntax = !ShortNotationRegex().IsMatch(line.Rest) || IsBesideCommands(line.Rest);
         line.Locals = thread.Locals;
         var statement = new StatementParser(line, _schema, _text).Parse();
-        isCommand &= statement is SqlCommand or KeyStatement or QueueStatement or Begin or Commit or Rollback;
-        _hasCommands |= isCommand || statement.Target is [':', ..];
+        var isCommand = hasCommandSyntax
+            && statement is SqlCommand or KeyStatement or QueueStatement or Begin or Commit or Rollback;
+        var setsColumnLocal = statement.Target is [':', ..];
+        if (isCommand || setsColumnLocal)
+        {
+            _hasCommands = true;
+        }
+
         if (statement is SqlCommand command)
         {
             _schema.GetTable(command.Table).Commands.Add(command);
@@ -214,7 +238,8 @@ internal sealed partial class ProgramParser
         _schema.AddVariables(_declarations.Variables, (command, message) => FindSource(command).Fault(message));
         _declarations.ResolvePromise();
         var labels = _declarations.Labels;
-        if (labels.Example.Length == 0 && !_order.SequenceEqual(_order.Order()))
+        var isInterleaved = !_order.SequenceEqual(_order.Order());
+        if (labels.Example.Length == 0 && isInterleaved)
         {
             // A transcript opens in its own order.
             labels = labels with { Example = string.Concat(_order.Select(thread => (char)('A' + thread))) };
@@ -253,9 +278,13 @@ internal sealed partial class ProgramParser
         }
 
         var thread = _threads[place.Thread];
-        return place.Step >= 0 && thread.Steps[place.Step][place.Statement] is var source
-            ? (source.Line, source.At)
-            : thread.Place;
+        if (place.Step < 0)
+        {
+            return thread.Place;
+        }
+
+        var source = thread.Steps[place.Step][place.Statement];
+        return (source.Line, source.At);
     }
 
     // The short notation is lowercase, and differs from a real command in the ways that are listed here.

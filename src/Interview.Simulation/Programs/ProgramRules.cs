@@ -15,6 +15,8 @@ internal static class ProgramRules
     public const int MaxNameLength = 24;
     public const long MaxLiteral = 1_000_000;
 
+    private const string TextInArithmetic = "A text can't be added or subtracted.";
+
     private static readonly ImmutableArray<string> Reserved =
         ["and", "compare", "crash", "for", "from", "once", "or", "promise", "thread", "to", "when"];
 
@@ -37,8 +39,10 @@ internal static class ProgramRules
 
     private static IEnumerable<ProgramFault> Faults(ConcurrentProgram program)
     {
-        foreach (var fault in DeclarationFaults(program).Concat(StorageRules.FindFaults(program))
-            .Concat(PromiseFaults(program)))
+        var programFaults = DeclarationFaults(program)
+            .Concat(StorageRules.FindFaults(program))
+            .Concat(PromiseFaults(program));
+        foreach (var fault in programFaults)
         {
             yield return fault;
         }
@@ -77,7 +81,8 @@ internal static class ProgramRules
         for (var i = 0; i < names.Length; i++)
         {
             var place = new ProgramPlace(-1, i);
-            if (!IsName(names[i]) && !IsKeyName(program.Variables.ElementAtOrDefault(i)))
+            var declared = program.Variables.ElementAtOrDefault(i);
+            if (!IsName(names[i]) && !IsKeyName(declared))
             {
                 yield return new(place, InvalidNameMessage(names[i]));
             }
@@ -85,8 +90,9 @@ internal static class ProgramRules
             {
                 yield return new(place, $"\"{names[i]}\" is declared twice.");
             }
-            else if (program.Variables.ElementAtOrDefault(i)?.Initial is { } initial
-                && IsTooLarge(initial) && program.Labels.Texts.Find(initial) is null)
+            else if (declared is not null
+                && IsTooLarge(declared.Initial)
+                && program.Labels.Texts.Find(declared.Initial) is null)
             {
                 yield return new(place, TooLarge);
             }
@@ -116,13 +122,21 @@ internal static class ProgramRules
 
             foreach (var name in condition.Names.Where(name => !program.HasValue(name)))
             {
-                var known = program.Variables.Select(variable => variable.Name).Concat(program.Counters).ToList();
-                yield return new(
-                    place,
-                    $"The invariant refers to \"{name}\", which isn't a shared variable or a counter."
-                    + (known.Count > 0 ? $" This program has: {string.Join(", ", known)}." : ""));
+                yield return new(place, UnknownNameMessage(program, name));
             }
         }
+    }
+
+    private static string UnknownNameMessage(ConcurrentProgram program, string name)
+    {
+        var message = $"The invariant refers to \"{name}\", which isn't a shared variable or a counter.";
+        var known = program.Variables.Select(variable => variable.Name).Concat(program.Counters).ToList();
+        if (known.Count > 0)
+        {
+            message += $" This program has: {string.Join(", ", known)}.";
+        }
+
+        return message;
     }
 
     private static IEnumerable<ProgramFault> NameFaults(ConcurrentProgram program, int thread)
@@ -135,7 +149,7 @@ internal static class ProgramRules
         }
 
         // Schedules concatenate thread names with no separator, so no name can be a prefix of another.
-        var other = program.Threads.Where((_, i) => i < thread).FirstOrDefault(earlier =>
+        var other = program.Threads.Take(thread).FirstOrDefault(earlier =>
             earlier.Name.StartsWith(name, StringComparison.Ordinal)
             || name.StartsWith(earlier.Name, StringComparison.Ordinal));
         if (other is not null)
@@ -168,9 +182,8 @@ internal static class ProgramRules
     public static string? ExpressionFault(Expression expression) => expression switch
     {
         { Terms: > MaxTerms } => $"An expression can have at most {MaxTerms} terms, not {expression.Terms}.",
-        Sum { Left: Literal { Text: not null } } or Sum { Right: Literal { Text: not null } }
-            or Difference { Left: Literal { Text: not null } } or Difference { Right: Literal { Text: not null } } =>
-            "A text can't be added or subtracted.",
+        Sum sum when IsText(sum.Left) || IsText(sum.Right) => TextInArithmetic,
+        Difference difference when IsText(difference.Left) || IsText(difference.Right) => TextInArithmetic,
         Sum sum => ExpressionFault(sum.Left) ?? ExpressionFault(sum.Right),
         Difference difference => ExpressionFault(difference.Left) ?? ExpressionFault(difference.Right),
         Literal { Text: null } literal when IsTooLarge(literal.Number) => TooLarge,
@@ -182,6 +195,8 @@ internal static class ProgramRules
     public static string InvalidNameMessage(string text) =>
         $"\"{text}\" isn't a valid name. Start with a letter, use up to {MaxNameLength} letters, digits, and "
         + "underscores, and avoid keywords.";
+
+    private static bool IsText(Expression expression) => expression is Literal { Text: not null };
 
     private static string TooLarge => $"A number must be from -{MaxLiteral} to {MaxLiteral}.";
 }

@@ -37,9 +37,7 @@ public sealed class ProgramSystem
             [.. program.Locals.Select(names => new ThreadState(0, 0, 0, Zeros(names.Length)))],
             [])
         {
-            Ttls = program.Variables.Any(variable => variable.Storage == Storage.Key)
-                ? [.. program.Variables.Select(key => key.IsMissing ? RedisKeys.Missing : RedisKeys.NoExpiry)]
-                : [],
+            Ttls = GetInitialTtls(program),
             Events = program.Queue is { } queue ? EventQueue.Create((int)queue.Initial, program.Threads.Length) : null,
         };
     }
@@ -83,9 +81,15 @@ public sealed class ProgramSystem
     /// <inheritdoc/>
     public bool TryApply(in ProgramState state, in Turn action, out ProgramState next)
     {
-        var can = action.Thread >= 0 && action.Thread < state.Threads.Count && CanTake(state, action.Thread);
-        next = can ? Take(state, action.Thread, log: null) : state;
-        return can;
+        var isThread = action.Thread >= 0 && action.Thread < state.Threads.Count;
+        if (!isThread || !CanTake(state, action.Thread))
+        {
+            next = state;
+            return false;
+        }
+
+        next = Take(state, action.Thread, log: null);
+        return true;
     }
 
     /// <inheritdoc/>
@@ -169,8 +173,8 @@ public sealed class ProgramSystem
     {
         for (var thread = 0; thread < state.Threads.Count; thread++)
         {
-            if (!Program.HasEnded(state, thread) && !CanTake(state, thread)
-                && new TurnRun(this, state, log: null).HolderFor(thread) is { } holder)
+            var isBlocked = !Program.HasEnded(state, thread) && !CanTake(state, thread);
+            if (isBlocked && new TurnRun(this, state, log: null).HolderFor(thread) is { } holder)
             {
                 var name = Program.Threads[thread].Name;
                 var other = Program.Threads[holder].Name;
@@ -209,12 +213,33 @@ public sealed class ProgramSystem
         IsLast(state) && (Hangs(state) || !KeepsPromise(state) || !AlsoKeeps(state));
 
     /// <summary>Describes how a final state violates the postcondition.</summary>
-    internal string Broken(ProgramState state) => _broken?.Invoke(state) ?? (Hangs(state)
-        ? $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on."
-        : $"The promise that {ProgramText.Format(Program.Promise)} is broken: "
-            + $"{string.Join(", ", PromisedValues(state))}.");
+    internal string Broken(ProgramState state)
+    {
+        if (_broken?.Invoke(state) is { } description)
+        {
+            return description;
+        }
+
+        if (Hangs(state))
+        {
+            return $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on.";
+        }
+
+        return $"The promise that {ProgramText.Format(Program.Promise)} is broken: "
+            + $"{string.Join(", ", PromisedValues(state))}.";
+    }
 
     internal static Sequence<long> Zeros(int count) => Sequence.Repeat(count, 0L);
+
+    private static Sequence<long> GetInitialTtls(ConcurrentProgram program)
+    {
+        if (!program.Variables.Any(variable => variable.Storage == Storage.Key))
+        {
+            return [];
+        }
+
+        return [.. program.Variables.Select(key => key.IsMissing ? RedisKeys.Missing : RedisKeys.NoExpiry)];
+    }
 
     private ProgramState Take(ProgramState state, int thread, List<Happening>? log) => Counting switch
     {

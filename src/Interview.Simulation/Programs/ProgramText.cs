@@ -52,15 +52,19 @@ public static class ProgramText
         }
 
         var texts = program.Labels.Texts;
-        IEnumerable<string> lines =
+        List<string> lines =
         [
             .. program.Variables.Select(variable => Format(variable, texts.FormatLiteral(variable.Initial))),
             .. program.Mutexes.Select(name => $"mutex {name}"),
             .. program.Counters.Zip(program.InitialCounters, (name, initial) =>
                 initial == 0 ? $"counter {name}" : $"state {name} = {texts.FormatLiteral(initial)}"),
-            .. program.Promise.IsEmpty ? [] : (string[])[$"promise {Format(program.Promise)}"],
-            .. program.Threads.SelectMany(Lines),
         ];
+        if (!program.Promise.IsEmpty)
+        {
+            lines.Add($"promise {Format(program.Promise)}");
+        }
+
+        lines.AddRange(program.Threads.SelectMany(Lines));
         return string.Concat(lines.Select(line => $"{line}\n"));
     }
 
@@ -101,17 +105,27 @@ public static class ProgramText
     };
 
     /// <summary>Parses a program with threads A, B, and so on, generating each one's steps from its index.</summary>
-    internal static ConcurrentProgram Parse(string declarations, int threads, Func<int, string> steps) => Parse(
-        declarations + string.Concat(Enumerable.Range(0, threads).Select(thread =>
-            $"\nthread {(char)('A' + thread)}\n{steps(thread)}")));
+    internal static ConcurrentProgram Parse(string declarations, int threads, Func<int, string> steps)
+    {
+        var threadTexts = Enumerable.Range(0, threads)
+            .Select(thread => $"\nthread {(char)('A' + thread)}\n{steps(thread)}");
+        return Parse(declarations + string.Concat(threadTexts));
+    }
 
     internal static string Format(ProgramStep step) => string.Join("; ", step.Statements.Select(Print));
 
     internal static string Format(ImmutableArray<Condition> promise) => string.Join(" and ", promise.Select(Format));
 
-    internal static string Format(Condition condition) =>
-        $"{Format(condition.Left)} {Format(condition.Sign)} {Format(condition.Right)}"
-        + Optional(" or ", condition.Alternative is { } other ? Format(other) : null);
+    internal static string Format(Condition condition)
+    {
+        var text = $"{Format(condition.Left)} {Format(condition.Sign)} {Format(condition.Right)}";
+        if (condition.Alternative is { } alternative)
+        {
+            text += $" or {Format(alternative)}";
+        }
+
+        return text;
+    }
 
     internal static string Format(Expression expression) => expression switch
     {
@@ -127,8 +141,18 @@ public static class ProgramText
     {
         var columns = update.OtherColumns.Add(new Write(update.Variable, update.Value))
             .Select(column => $"{column.Variable} = {Format(column.Value)}");
-        var guard = update.When is null ? "" : $" when {Format(update.When)}";
-        return $"update {string.Join(", ", columns)}{guard}{(update.Continues ? " or continue" : "")}";
+        var text = $"update {string.Join(", ", columns)}";
+        if (update.When is not null)
+        {
+            text += $" when {Format(update.When)}";
+        }
+
+        if (update.Continues)
+        {
+            text += " or continue";
+        }
+
+        return text;
     }
 
     internal static string Format(IsolationLevel level) => level switch

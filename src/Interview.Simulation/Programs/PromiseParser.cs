@@ -52,11 +52,23 @@ internal sealed partial class PromiseParser(LineReader line)
     private Condition ReadAlternatives()
     {
         var condition = line.ReadCondition(ReadTerm);
-        return line.TryTake("or") ? condition with { Alternative = ReadAlternatives() } : condition;
+        if (line.TryTake("or"))
+        {
+            return condition with { Alternative = ReadAlternatives() };
+        }
+
+        return condition;
     }
 
-    private Term ReadTerm() =>
-        line.TryTake(RowCountRegex()) is { } count ? new Named(count.Groups["table"].Value) : line.ReadTerm();
+    private Term ReadTerm()
+    {
+        if (line.TryTake(RowCountRegex()) is { } count)
+        {
+            return new Named(count.Groups["table"].Value);
+        }
+
+        return line.ReadTerm();
+    }
 
     [GeneratedRegex(
         @"\Gno\s+(deadlock|error)s?(\s+(and|or)\s+(no\s+)?(deadlock|error)s?)?\b",

@@ -37,7 +37,7 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
     public ProgramState Schedule(int thread)
     {
         _state = _state.With(thread, _state.Threads[thread] with { Given = _state.Threads[thread].Given + 1 });
-        while (Enumerable.Range(0, _state.Threads.Count).FirstOrDefault(IsDue, -1) is >= 0 and var due)
+        while (FindDueThread() is { } due)
         {
             Take(due);
         }
@@ -45,8 +45,20 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
         return _state;
     }
 
-    private bool IsDue(int thread) =>
-        _state.Threads[thread] is { End: ThreadEnd.None } own && own.Next < own.Given && !_state.Queue.Contains(thread);
+    /// <summary>Finds the first thread that has a scheduled turn left and isn't waiting.</summary>
+    private int? FindDueThread()
+    {
+        for (var thread = 0; thread < _state.Threads.Count; thread++)
+        {
+            var own = _state.Threads[thread];
+            if (own.End == ThreadEnd.None && own.Next < own.Given && !_state.Queue.Contains(thread))
+            {
+                return thread;
+            }
+        }
+
+        return null;
+    }
 
     private void Finish(ActiveStep step)
     {
@@ -68,11 +80,12 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
         var ready = waiters.Select(Attempt)
             .Where(attempt => attempt.Result.Holder is null || attempt.Result.State.Queue != _state.Queue)
             .ToList();
-        if (ready is not [var first, ..])
+        if (ready.Count == 0)
         {
             return false;
         }
 
+        var first = ready[0];
         var isUncertain = first.Result.IsUncertain || ready.Skip(1).Any(other => AreRivals(first, other));
         Apply(Activate(first.Thread), first with { Result = first.Result with { IsUncertain = isUncertain } });
         return true;
@@ -81,17 +94,29 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
     /// <summary>Whether either of two waiters may go first, with different results.</summary>
     private bool AreRivals(ExecutedStatement first, ExecutedStatement second)
     {
-        var sharesRow = GetRow(first.Statement) == GetRow(second.Statement);
-        return (first, second) switch
+        if (first.Statement is Acquire or After)
         {
-            ({ Statement: Acquire or After }, _) => false,
-            ({ Statement: SumRows }, _) or (_, { Statement: SumRows }) => true,
-            ({ Result.Error: SqlError.ConcurrentUpdate }, { Result.Error: SqlError.ConcurrentUpdate }) => false,
+            return false;
+        }
 
+        if (first.Statement is SumRows || second.Statement is SumRows)
+        {
+            return true;
+        }
+
+        if (first.Result.Error == SqlError.ConcurrentUpdate && second.Result.Error == SqlError.ConcurrentUpdate)
+        {
+            return false;
+        }
+
+        var sharesRow = GetRow(first.Statement) == GetRow(second.Statement);
+        if (program.IsMySql)
+        {
             // MySQL grants a lock in arrival order, but favors a waiter that blocks others.
-            _ when program.IsMySql => sharesRow && _state.Threads[second.Thread].Open is { Locked: not 0 },
-            _ => sharesRow || _state.Threads[first.Thread].Open is { Level: IsolationLevel.Serializable },
-        };
+            return sharesRow && _state.Threads[second.Thread].Open is { Locked: not 0 };
+        }
+
+        return sharesRow || _state.Threads[first.Thread].Open is { Level: IsolationLevel.Serializable };
     }
 
     private int? GetRow(Statement statement) =>
@@ -105,8 +130,10 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
             return false;
         }
 
-        var victim = cycle.OrderByDescending(_state.Queue.IndexOf)
-            .MinBy(thread => program.IsMySql ? int.PopCount(_state.Threads[thread].Open!.Written) : 0);
+        var latestWaiterFirst = cycle.OrderByDescending(_state.Queue.IndexOf);
+        var victim = program.IsMySql
+            ? latestWaiterFirst.MinBy(thread => int.PopCount(_state.Threads[thread].Open!.Written))
+            : latestWaiterFirst.First();
         var result = StatementRun.Abort(_state, victim, SqlError.Deadlock);
         Apply(Activate(victim), Attempt(victim) with { Result = result });
         return true;
@@ -129,7 +156,8 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
 
     private void Apply(ActiveStep step, ExecutedStatement attempt)
     {
-        var (thread, _, _, result) = attempt;
+        var thread = attempt.Thread;
+        var result = attempt.Result;
         _attempts++;
         step.Statements.Add(attempt);
         _state = result.State with { Queue = _state.Queue.Without(thread) };
@@ -158,9 +186,16 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
 
     private Statement GetStatement(int thread) => GetStep(thread).Statements[_state.Threads[thread].Statement];
 
-    private string Describe(ActiveStep step) => step.Statements[^1].Result.Holder is { } holder
-        ? $"{program.Threads[step.Thread].Name} has to wait for {program.Threads[holder].Name}."
-        : $"{program.Threads[step.Thread].Name} {TurnRun.Sentence([.. step.Statements])}.";
+    private string Describe(ActiveStep step)
+    {
+        var name = program.Threads[step.Thread].Name;
+        if (step.Statements[^1].Result.Holder is { } holder)
+        {
+            return $"{name} has to wait for {program.Threads[holder].Name}.";
+        }
+
+        return $"{name} {TurnRun.Sentence([.. step.Statements])}.";
+    }
 
     /// <summary>A step that has started or resumed in this turn.</summary>
     private sealed record ActiveStep(int Thread, int Index, ProgramState Before)

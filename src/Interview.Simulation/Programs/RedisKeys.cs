@@ -20,11 +20,9 @@ internal static class RedisKeys
             GetKey => (state, exists ? [value] : []),
             SetKey { OnlyIfMissing: true } when exists => (state, []),
             SetKey set => (Put(state, key, set.Value.Evaluate(locals), set.TtlSeconds ?? NoExpiry), [1]),
-            IncrementKey { Amount: var amount } =>
-                (Put(state, key, value + amount, exists ? state.Ttls[key] : NoExpiry), [value + amount]),
+            IncrementKey increment => Increment(state, key, increment.Amount),
             ExpireKey expire when exists => (Put(state, key, value, expire.TtlSeconds), [1]),
-            DeleteKey delete when exists && (delete.Expected?.Evaluate(locals) ?? value) == value =>
-                (Put(state, key, 0, Missing), [1]),
+            DeleteKey delete when exists && IsExpected(value, delete, locals) => (Remove(state, key), [1]),
             _ => (state, [0]),
         };
     }
@@ -33,11 +31,23 @@ internal static class RedisKeys
     {
         foreach (var (key, ttl) in state.Ttls.Index().Where(entry => entry.Item > 0))
         {
-            state = ttl > seconds ? Put(state, key, state.Values[key], ttl - seconds) : Put(state, key, 0, Missing);
+            state = ttl > seconds ? Put(state, key, state.Values[key], ttl - seconds) : Remove(state, key);
         }
 
         return state;
     }
+
+    private static (ProgramState State, Sequence<long> Reply) Increment(ProgramState state, int key, long amount)
+    {
+        var value = state.Values[key] + amount;
+        var ttl = state.Ttls[key] == Missing ? NoExpiry : state.Ttls[key];
+        return (Put(state, key, value, ttl), [value]);
+    }
+
+    private static bool IsExpected(long value, DeleteKey delete, Func<string, long> locals) =>
+        delete.Expected is null || delete.Expected.Evaluate(locals) == value;
+
+    private static ProgramState Remove(ProgramState state, int key) => Put(state, key, 0, Missing);
 
     private static ProgramState Put(ProgramState state, int key, long value, long ttl) =>
         state with { Values = state.Values.With(key, value), Ttls = state.Ttls.With(key, ttl) };

@@ -24,8 +24,8 @@ internal sealed partial class RedisParser(LineReader line, string source)
         "set" => ParseSet(ReadKey()),
         "setnx" => new SetKey(ReadKey(), ReadValue(), OnlyIfMissing: true, TtlSeconds: null),
         "setex" => ParseSetWithTtl(ReadKey()),
-        "del" or "unlink" => new DeleteKey(ReadKey(), line.TryTake("if") ? line.ReadExpression() : null),
-        "incr" => Increment(ReadKey(), line.TryTake("by") ? line.ReadNumber() : 1),
+        "del" or "unlink" => ParseDelete(ReadKey()),
+        "incr" => Increment(ReadKey(), ReadAmount()),
         "incrby" => Increment(ReadKey(), line.ReadNumber()),
         "decr" => Increment(ReadKey(), -1),
         "decrby" => Increment(ReadKey(), -line.ReadNumber()),
@@ -42,12 +42,29 @@ internal sealed partial class RedisParser(LineReader line, string source)
 
     private GetKey ParseGet(string key) => new(key, ReadTarget() ?? LocalNames.FromColumn(key));
 
+    private DeleteKey ParseDelete(string key)
+    {
+        if (line.TryTake("if"))
+        {
+            return new DeleteKey(key, line.ReadExpression());
+        }
+
+        return new DeleteKey(key, Expected: null);
+    }
+
+    private long ReadAmount() => line.TryTake("by") ? line.ReadNumber() : 1;
+
     private IncrementKey Increment(string key, long amount)
     {
+        if (ReadTarget() is { } target)
+        {
+            return new IncrementKey(key, amount, target);
+        }
+
         // A local that's never read would only multiply the states.
         var local = LocalNames.FromColumn(key);
         var isRead = source.Contains(local, StringComparison.OrdinalIgnoreCase);
-        return new IncrementKey(key, amount, ReadTarget() ?? (isRead ? local : null));
+        return new IncrementKey(key, amount, isRead ? local : null);
     }
 
     private string? ReadTarget() => line.TryTake("->") ? line.ReadName("the name of a local variable") : null;

@@ -21,17 +21,14 @@ internal static class Rows
     public static ProgramState EnsureSnapshot(ProgramState state, int thread)
     {
         var own = state.Threads[thread];
-        if (own.Open is { HasSnapshot: false, Level: not IsolationLevel.ReadCommitted } open)
+        var open = own.Open;
+        if (open is null || open.HasSnapshot || open.Level == IsolationLevel.ReadCommitted)
         {
-            return SerializableRules.Begin(
-            state.With(thread, own with
-            {
-                Transaction = open with { HasSnapshot = true, Snapshot = state.Values },
-            }),
-            thread);
+            return state;
         }
 
-        return state;
+        var transaction = open with { HasSnapshot = true, Snapshot = state.Values };
+        return SerializableRules.Begin(state.With(thread, own with { Transaction = transaction }), thread);
     }
 
     /// <summary>Returns the value that a non-locking read sees.</summary>
@@ -47,19 +44,21 @@ internal static class Rows
         state.Threads[thread].Open is { } open && Has(open.Written, row) ? open.Pending[row] : state.Values[row];
 
     /// <summary>Whether writing a row must fail because it changed after the transaction's snapshot.</summary>
-    public static bool HasWriteConflict(ProgramState state, int thread, int row) => state.Threads[thread].Open is
-    {
-        Level: IsolationLevel.Snapshot or IsolationLevel.Serializable,
-    } open && Has(open.Changed, row);
+    public static bool HasWriteConflict(ProgramState state, int thread, int row) =>
+        state.Threads[thread].Open is { Level: IsolationLevel.Snapshot or IsolationLevel.Serializable } open
+        && Has(open.Changed, row);
 
     /// <summary>Locks an available row until the transaction ends. Does nothing outside a transaction.</summary>
     /// <param name="columns">The row's variables, as bits.</param>
     public static ProgramState Lock(ProgramState state, int thread, int columns)
     {
         var own = state.Threads[thread];
-        return own.Open is { } open
-            ? state.With(thread, own with { Transaction = open with { Locked = open.Locked | columns } })
-            : state;
+        if (own.Open is not { } open)
+        {
+            return state;
+        }
+
+        return state.With(thread, own with { Transaction = open with { Locked = open.Locked | columns } });
     }
 
     /// <summary>Writes a row that no other thread has locked.</summary>
@@ -80,10 +79,13 @@ internal static class Rows
         }
 
         var pending = open.Written == 0 ? state.Values : open.Pending;
-        for (var others = columns & ~open.Written & ~(1 << row); others != 0; others &= others - 1)
+        var unwrittenColumns = columns & ~open.Written;
+        for (var column = 0; column < state.Values.Count; column++)
         {
-            var column = int.TrailingZeroCount(others);
-            pending = pending.With(column, state.Values[column]);
+            if (column != row && Has(unwrittenColumns, column))
+            {
+                pending = pending.With(column, state.Values[column]);
+            }
         }
 
         return state.With(thread, own with
@@ -128,16 +130,17 @@ internal static class Rows
             .With(thread, state.Threads[thread] with { Transaction = null });
     }
 
-    public static bool Has(int bits, int index) => (bits >> index & 1) != 0;
+    public static bool Has(int bits, int index) => ((bits >> index) & 1) != 0;
 
     private static ProgramState Publish(ProgramState state, int thread, int rows)
     {
         state = SerializableRules.Replace(state, thread, rows);
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            if (other != thread && state.Threads[other] is { Open: { HasSnapshot: true } open } there)
+            if (other != thread && state.Threads[other].Open is { HasSnapshot: true } open)
             {
-                state = state.With(other, there with { Transaction = open with { Changed = open.Changed | rows } });
+                var transaction = open with { Changed = open.Changed | rows };
+                state = state.With(other, state.Threads[other] with { Transaction = transaction });
             }
         }
 

@@ -40,14 +40,14 @@ public sealed partial class ScheduleSpace
     public ImmutableArray<Turn> Draw(Xoshiro256 random)
     {
         var turns = ImmutableArray.CreateBuilder<Turn>();
-        Func<ScheduleNode, BigInteger> weight = Wrong.IsZero ? node => node.Total : node => node.Total - node.Right;
+        var hasFailures = !Wrong.IsZero;
         for (var node = Root; !node.IsLast;)
         {
-            var rest = BigRandom.Below(weight(node), random);
+            var rest = BigRandom.Below(Weight(node), random);
             var chosen = 0;
-            while (rest >= weight(_nodes[node.Next[chosen].Node]))
+            while (rest >= Weight(_nodes[node.Next[chosen].Node]))
             {
-                rest -= weight(_nodes[node.Next[chosen].Node]);
+                rest -= Weight(_nodes[node.Next[chosen].Node]);
                 chosen++;
             }
 
@@ -56,6 +56,8 @@ public sealed partial class ScheduleSpace
         }
 
         return turns.ToImmutable();
+
+        BigInteger Weight(ScheduleNode node) => hasFailures ? node.Total - node.Right : node.Total;
     }
 
     /// <summary>Estimates by sampling the fraction of schedules whose final state matches a predicate.</summary>
@@ -76,7 +78,7 @@ public sealed partial class ScheduleSpace
         for (var trial = 0; trial < trials; trial++)
         {
             random.Shuffle<int>(turns);
-            if (isHit[End(turns)])
+            if (isHit[FindFinalNode(turns)])
             {
                 hits++;
             }
@@ -125,7 +127,8 @@ public sealed partial class ScheduleSpace
         for (var node = Root; !node.IsLast;)
         {
             var previous = threads.LastOrDefault(-1);
-            var (turn, next) = node.Next.Where(edge => canReach[edge.Node]).MinBy(edge => edge.Turn.Thread <= previous);
+            var candidates = node.Next.Where(edge => canReach[edge.Node]).ToList();
+            var (turn, next) = candidates.FirstOrDefault(edge => edge.Turn.Thread > previous, candidates[0]);
             threads = threads.Add(turn.Thread);
             node = _nodes[next];
         }
@@ -133,11 +136,17 @@ public sealed partial class ScheduleSpace
         return threads;
     }
 
-    private IEnumerable<Sequence<int>> ListRuns(ScheduleNode node, Sequence<int> prefix) => node.IsLast
-        ? [prefix]
-        : node.Next.SelectMany(edge => ListRuns(_nodes[edge.Node], prefix.Add(edge.Turn.Thread)));
+    private IEnumerable<Sequence<int>> ListRuns(ScheduleNode node, Sequence<int> prefix)
+    {
+        if (node.IsLast)
+        {
+            return [prefix];
+        }
 
-    private int End(int[] turns)
+        return node.Next.SelectMany(edge => ListRuns(_nodes[edge.Node], prefix.Add(edge.Turn.Thread)));
+    }
+
+    private int FindFinalNode(int[] turns)
     {
         var at = _nodes.Length - 1;
         foreach (var turn in turns)

@@ -11,13 +11,13 @@ namespace Interview.Simulation.Programs;
 public sealed partial class ScheduleSpace
 {
     private readonly ImmutableArray<ScheduleNode> _nodes;
-    private readonly ImmutableArray<BigInteger> _ways;
+    private readonly ImmutableArray<BigInteger> _pathCounts;
 
     private ScheduleSpace(ProgramSystem system, ImmutableArray<ScheduleNode> nodes)
     {
         System = system;
         _nodes = nodes;
-        _ways = Ways(nodes);
+        _pathCounts = CountPaths(nodes);
     }
 
     /// <summary>The transition system whose runs are counted.</summary>
@@ -39,7 +39,7 @@ public sealed partial class ScheduleSpace
 
     /// <summary>The final states, each with the number of runs that end in it.</summary>
     internal IEnumerable<(ProgramState State, BigInteger Runs)> Endings =>
-        _nodes.Zip(_ways).Where(pair => pair.First.IsLast).Select(pair => (pair.First.State, pair.Second));
+        _nodes.Zip(_pathCounts).Where(pair => pair.First.IsLast).Select(pair => (pair.First.State, pair.Second));
 
     private ScheduleNode Root => _nodes[^1];
 
@@ -63,12 +63,8 @@ public sealed partial class ScheduleSpace
     /// <exception cref="InvalidOperationException">The program has too many states.</exception>
     public static ScheduleSpace Of(ProgramSystem system)
     {
-        if (Count(system) is not { Space: { } space })
-        {
-            throw new InvalidOperationException("The program has more than 200,000 states.");
-        }
-
-        return space;
+        var count = Count(system);
+        return count.Space ?? throw new InvalidOperationException("The program has more than 200,000 states.");
     }
 
     /// <summary>Counts the runs whose final state matches a predicate.</summary>
@@ -78,7 +74,10 @@ public sealed partial class ScheduleSpace
         var count = BigInteger.Zero;
         for (var i = 0; i < _nodes.Length; i++)
         {
-            count += _nodes[i].IsLast && which(_nodes[i].State) ? _ways[i] : BigInteger.Zero;
+            if (_nodes[i].IsLast && which(_nodes[i].State))
+            {
+                count += _pathCounts[i];
+            }
         }
 
         return count;
@@ -94,7 +93,10 @@ public sealed partial class ScheduleSpace
             foreach (var (turn, next) in _nodes[i].Next)
             {
                 var happens = System.Happenings(_nodes[i].State, turn).Any(happening => happening.Kind == kind);
-                without[i] += happens ? BigInteger.Zero : without[next];
+                if (!happens)
+                {
+                    without[i] += without[next];
+                }
             }
         }
 
@@ -111,7 +113,7 @@ public sealed partial class ScheduleSpace
             if (_nodes[i].IsLast)
             {
                 var key = value(_nodes[i].State);
-                counts[key] = counts.GetValueOrDefault(key) + _ways[i];
+                counts[key] = counts.GetValueOrDefault(key) + _pathCounts[i];
             }
         }
 
@@ -119,18 +121,18 @@ public sealed partial class ScheduleSpace
     }
 
     /// <summary>Counts the paths to each state. The nodes are in reverse topological order.</summary>
-    private static ImmutableArray<BigInteger> Ways(ImmutableArray<ScheduleNode> nodes)
+    private static ImmutableArray<BigInteger> CountPaths(ImmutableArray<ScheduleNode> nodes)
     {
-        var ways = new BigInteger[nodes.Length];
-        ways[^1] = BigInteger.One;
+        var counts = new BigInteger[nodes.Length];
+        counts[^1] = BigInteger.One;
         for (var i = nodes.Length - 1; i >= 0; i--)
         {
             foreach (var (_, next) in nodes[i].Next)
             {
-                ways[next] += ways[i];
+                counts[next] += counts[i];
             }
         }
 
-        return [.. ways];
+        return [.. counts];
     }
 }

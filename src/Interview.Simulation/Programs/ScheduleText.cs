@@ -16,7 +16,7 @@ public static class ScheduleText
     public static ImmutableArray<Turn> Parse(ConcurrentProgram program, string text)
     {
         var turns = ImmutableArray.CreateBuilder<Turn>();
-        var left = program.Threads.Select(thread => thread.Steps.Length).ToArray();
+        var stepsLeft = program.Threads.Select(thread => thread.Steps.Length).ToArray();
         for (var at = 0; at < text.Length;)
         {
             if (text[at] is ' ')
@@ -26,32 +26,35 @@ public static class ScheduleText
             }
 
             var thread = ThreadAt(program, text, at);
-            if (--left[thread] < 0)
+            if (stepsLeft[thread] == 0)
             {
                 var name = program.Threads[thread].Name;
                 var steps = program.Threads[thread].Steps.Length;
-                throw Fault(at, $"{name} has only {Count(steps)}.");
+                throw Fault(at, $"{name} has only {FormatSteps(steps)}.");
             }
 
+            stepsLeft[thread]--;
             turns.Add(new Turn(thread));
             at += program.Threads[thread].Name.Length;
         }
 
-        var unfinished = Array.FindIndex(left, steps => steps > 0);
-        if (unfinished < 0)
+        var unfinished = Array.FindIndex(stepsLeft, steps => steps > 0);
+        if (unfinished >= 0)
         {
-            return turns.ToImmutable();
+            var name = program.Threads[unfinished].Name;
+            throw Fault(text.Length, $"expected {FormatSteps(stepsLeft[unfinished])} more of {name}.");
         }
 
-        throw Fault(
-            text.Length, $"expected {Count(left[unfinished])} more of {program.Threads[unfinished].Name}.");
+        return turns.ToImmutable();
     }
 
     /// <summary>Formats a schedule as thread names, separated by spaces unless all are single letters.</summary>
     /// <param name="program">The program whose threads it names.</param>
-    public static string Print(ConcurrentProgram program, IEnumerable<Turn> turns) => string.Join(
-        program.Threads.All(thread => thread.Name.Length == 1) ? string.Empty : " ",
-        turns.Select(turn => program.Threads[turn.Thread].Name));
+    public static string Print(ConcurrentProgram program, IEnumerable<Turn> turns)
+    {
+        var separator = program.Threads.All(thread => thread.Name.Length == 1) ? string.Empty : " ";
+        return string.Join(separator, turns.Select(turn => program.Threads[turn.Thread].Name));
+    }
 
     private static int ThreadAt(ConcurrentProgram program, string text, int at)
     {
@@ -67,7 +70,7 @@ public static class ScheduleText
         throw Fault(at, $"expected one of the threads {string.Join(", ", names[..^1])} and {names[^1]}.");
     }
 
-    private static string Count(int steps) => steps == 1
+    private static string FormatSteps(int steps) => steps == 1
         ? "1 step"
         : string.Create(CultureInfo.InvariantCulture, $"{steps} steps");
 

@@ -10,6 +10,9 @@ namespace Interview.Simulation.Programs;
 /// </remarks>
 internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, CancellationToken cancel)
 {
+    /// <summary>Returned in place of a node's index once the visit is over its limit or canceled.</summary>
+    private const int Stopped = -1;
+
     private readonly Dictionary<ProgramState, int> _known = [];
     private readonly ImmutableArray<ScheduleNode>.Builder _nodes = ImmutableArray.CreateBuilder<ScheduleNode>();
 
@@ -19,7 +22,11 @@ internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, Cancell
     /// <summary>
     /// Returns the states in post-order, with the initial state last, or null if the visit ends early.
     /// </summary>
-    public ImmutableArray<ScheduleNode>? Nodes() => Visit(system.Initial) < 0 ? null : _nodes.ToImmutable();
+    public ImmutableArray<ScheduleNode>? Nodes()
+    {
+        var root = Visit(system.Initial);
+        return root == Stopped ? null : _nodes.ToImmutable();
+    }
 
     private int Visit(ProgramState state)
     {
@@ -35,19 +42,32 @@ internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, Cancell
         {
             system.TryApply(state, turn, out var after);
             var node = Visit(after);
-            if (node < 0)
+            if (node == Stopped)
             {
-                return -1;
+                return Stopped;
             }
 
             next.Add((turn, node));
         }
 
-        return _nodes.Count == maxStates || cancel.IsCancellationRequested ? -1 : Add(state, next.MoveToImmutable());
+        if (_nodes.Count == maxStates || cancel.IsCancellationRequested)
+        {
+            return Stopped;
+        }
+
+        var index = _nodes.Count;
+        _nodes.Add(CreateNode(state, next.MoveToImmutable()));
+        _known.Add(state, index);
+        return index;
     }
 
-    private int Add(ProgramState state, ImmutableArray<(Turn Turn, int Node)> next)
+    private ScheduleNode CreateNode(ProgramState state, ImmutableArray<(Turn Turn, int Node)> next)
     {
+        if (next.IsEmpty)
+        {
+            return new ScheduleNode(state, next, Total: 1, Right: system.IsBroken(state) ? 0 : 1);
+        }
+
         var total = BigInteger.Zero;
         var right = BigInteger.Zero;
         foreach (var (_, node) in next)
@@ -56,10 +76,6 @@ internal sealed class ScheduleVisit(ProgramSystem system, int maxStates, Cancell
             right += _nodes[node].Right;
         }
 
-        _nodes.Add(next.IsEmpty
-            ? new ScheduleNode(state, next, BigInteger.One, system.IsBroken(state) ? 0 : 1)
-            : new ScheduleNode(state, next, total, right));
-        _known.Add(state, _nodes.Count - 1);
-        return _nodes.Count - 1;
+        return new ScheduleNode(state, next, total, right);
     }
 }

@@ -24,10 +24,10 @@ internal static class SerializableRules
         var concurrent = 0;
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            if (other != thread && Find(state, other) is { IsOpen: true, HasSnapshot: true } there)
+            if (other != thread && Find(state, other) is { IsOpen: true, HasSnapshot: true } peer)
             {
                 concurrent |= 1 << other;
-                state = Put(state, other, there with { Concurrent = there.Concurrent | 1 << thread });
+                state = Put(state, other, peer with { Concurrent = peer.Concurrent | (1 << thread) });
             }
         }
 
@@ -38,7 +38,8 @@ internal static class SerializableRules
     /// <summary>Records a read, and its conflict with the writer of the row's next version.</summary>
     public static ProgramState Read(ConcurrentProgram program, ProgramState state, int thread, int row)
     {
-        if (Find(state, thread) is not { IsOpen: true } own || Rows.Has(own.Written, row))
+        var own = Find(state, thread);
+        if (own is null || !own.IsOpen || Rows.Has(own.Written, row))
         {
             return state;
         }
@@ -46,16 +47,21 @@ internal static class SerializableRules
         var overtaken = own.Overtaken;
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            var isWriting = Find(state, other) is { IsOpen: true } there && Rows.Has(there.Written & ~own.Changed, row);
+            var isWriting = Find(state, other) is { IsOpen: true } peer && Rows.Has(peer.Written & ~own.Changed, row);
             if (isWriting || Rows.Has((int)own.ReplacedBy[other], row))
             {
                 overtaken |= 1 << other;
             }
         }
 
-        var reads = own.Reads | 1 << row;
+        var reads = own.Reads | (1 << row);
         var page = program.GetTableMask(row);
-        var pageReads = int.PopCount(reads & page) > MaxRowLocksPerPage ? own.PageReads | page : own.PageReads;
+        var pageReads = own.PageReads;
+        if (int.PopCount(reads & page) > MaxRowLocksPerPage)
+        {
+            pageReads |= page;
+        }
+
         return Doom(
             Put(state, thread, own with { Reads = reads & ~pageReads, PageReads = pageReads, Overtaken = overtaken }));
     }
@@ -74,7 +80,7 @@ internal static class SerializableRules
                 && Find(state, other) is { } reader
                 && Rows.Has((reader.Reads & ~reader.Changed) | reader.PageReads, row))
             {
-                state = Put(state, other, reader with { Overtaken = reader.Overtaken | 1 << thread });
+                state = Put(state, other, reader with { Overtaken = reader.Overtaken | (1 << thread) });
             }
         }
 
@@ -86,13 +92,16 @@ internal static class SerializableRules
     {
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            state = Find(state, other) switch
+            var reader = Find(state, other);
+            if (reader is { IsOpen: false })
             {
-                { IsOpen: false } reader => Put(state, other, reader with { Reads = reader.Reads & ~rows }),
-                { HasSnapshot: true } reader when Find(state, thread) is { IsOpen: true } => Put(
-                    state, other, reader with { ReplacedBy = reader.ReplacedBy.With(thread, rows & ~reader.Changed) }),
-                _ => state,
-            };
+                state = Put(state, other, reader with { Reads = reader.Reads & ~rows });
+            }
+            else if (reader is { HasSnapshot: true } && Find(state, thread) is { IsOpen: true })
+            {
+                var replacedBy = reader.ReplacedBy.With(thread, rows & ~reader.Changed);
+                state = Put(state, other, reader with { ReplacedBy = replacedBy });
+            }
         }
 
         return state;
@@ -101,12 +110,11 @@ internal static class SerializableRules
     public static bool IsDoomed(ProgramState state, int thread) => state.Threads[thread].Open is { IsDoomed: true };
 
     /// <summary>Marks each transaction that has to abort as T1 or T2 (see the class remarks).</summary>
-    public static ProgramState Doom(ProgramState state) =>
-        Enumerable.Range(0, state.Threads.Count).Aggregate(state, DoomIfDangerous);
+    public static ProgramState Doom(ProgramState state) => DoomInOrder(state, Enumerable.Range(0, state.Threads.Count));
 
     /// <summary>Whether dooming one transaction spares another, so that the order of the checks matters.</summary>
     public static bool HasChoiceOfVictims(ProgramState state) =>
-        Doom(state) != Enumerable.Range(0, state.Threads.Count).Reverse().Aggregate(state, DoomIfDangerous);
+        Doom(state) != DoomInOrder(state, Enumerable.Range(0, state.Threads.Count).Reverse());
 
     /// <summary>Whether a transaction read a version that a committed one replaced, and so could become T2.</summary>
     public static bool IsOvertaken(ProgramState state, int thread) => Find(state, thread) is { IsOpen: true } own
@@ -138,14 +146,24 @@ internal static class SerializableRules
     {
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            if (other != thread && Find(state, other) is { } there)
+            if (other != thread && Find(state, other) is { } peer)
             {
-                state = Put(state, other, there with
+                state = Put(state, other, peer with
                 {
-                    Concurrent = there.Concurrent & ~(1 << thread),
-                    Overtaken = there.Overtaken & ~(1 << thread),
+                    Concurrent = peer.Concurrent & ~(1 << thread),
+                    Overtaken = peer.Overtaken & ~(1 << thread),
                 });
             }
+        }
+
+        return state;
+    }
+
+    private static ProgramState DoomInOrder(ProgramState state, IEnumerable<int> threads)
+    {
+        foreach (var thread in threads)
+        {
+            state = DoomIfDangerous(state, thread);
         }
 
         return state;
@@ -163,13 +181,31 @@ internal static class SerializableRules
     }
 
     /// <summary>Whether this thread is the pivot T2, where T3 has committed and T1 didn't commit before it.</summary>
-    private static bool ClosesAsSecond(ProgramState state, int thread, int last) =>
-        Find(state, last) is { IsOpen: false } third
-        && Enumerable.Range(0, state.Threads.Count).Any(first =>
-            Find(state, first) is { IsDoomed: false } reader
-            && Rows.Has(reader.Overtaken, thread)
-            && (reader.IsOpen || reader.Rank >= third.Rank)
-            && (reader.IsOpen || reader.Written != 0 || !Rows.Has(reader.Concurrent, last)));
+    private static bool ClosesAsSecond(ProgramState state, int thread, int last)
+    {
+        if (Find(state, last) is not { IsOpen: false } third)
+        {
+            return false;
+        }
+
+        for (var first = 0; first < state.Threads.Count; first++)
+        {
+            var reader = Find(state, first);
+            if (reader is null || reader.IsDoomed || !Rows.Has(reader.Overtaken, thread))
+            {
+                continue;
+            }
+
+            var hasCommittedBeforeThird = !reader.IsOpen && reader.Rank < third.Rank;
+            var isSafeReadOnly = !reader.IsOpen && reader.Written == 0 && Rows.Has(reader.Concurrent, last);
+            if (!hasCommittedBeforeThird && !isSafeReadOnly)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Whether this thread is T1, where the pivot T2 has committed after T3.</summary>
     private static bool ClosesAsFirst(ProgramState state, int second) =>

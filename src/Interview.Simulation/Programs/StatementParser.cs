@@ -27,12 +27,14 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
             ?? new RedisParser(line, source).TryParse()
             ?? ParseShortNotation(line);
         line.TryTake(SemicolonBeforeLabelRegex());
-        return statement with
+        var label = line.TryReadText();
+        string? failureLabel = null;
+        if (line.TryTake("else"))
         {
-            IsHighlighted = isHighlighted,
-            Label = line.TryReadText(),
-            FailureLabel = line.TryTake("else") ? line.ReadText() : null,
-        };
+            failureLabel = line.ReadText();
+        }
+
+        return statement with { IsHighlighted = isHighlighted, Label = label, FailureLabel = failureLabel };
     }
 
     /// <summary>Reads the application's code as a card shows it, such as <c>m.lock()</c> or <c>w = v + 1</c>.</summary>
@@ -44,11 +46,13 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
             return call.Groups["un"].Success ? new Release(mutex) : new Acquire(mutex);
         }
 
-        if (line.TryTake(AssignmentRegex())?.Groups["name"].Value is not { } name)
+        var assignment = line.TryTake(AssignmentRegex());
+        if (assignment is null)
         {
             return null;
         }
 
+        var name = assignment.Groups["name"].Value;
         return line.Locals!.IsCounter(name)
             ? new Assign(name, line.ReadExpression())
             : new Compute(LocalNames.FromColumn(name), line.ReadExpression());
@@ -56,9 +60,9 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
 
     private static Statement ParseShortNotation(LineReader line) => line.TryTakeAny(Keywords) switch
     {
-        "read" => Read(line),
+        "read" => ParseRead(line),
         "write" => new Write(line.ReadName(Variable), ReadNewValue(line)),
-        "update" => Update(line),
+        "update" => ParseUpdate(line),
         "compare-and-set" => ParseSwap(line),
         "compute" => ParseCompute(line),
         "require" or "check" => new Require(ReadArgument(line, line.ReadCondition)),
@@ -69,7 +73,7 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
         "count" => ParseCount(line),
         "crash" => new Crash(),
         "skip" => new Skip(),
-        "sum" => new SumRows(line.ReadName("the name of a table"), ReadTarget(line), Locks(line)),
+        "sum" => new SumRows(line.ReadName("the name of a table"), ReadTarget(line), TryTakeForUpdate(line)),
         "insert" => new Insert(line.ReadName("the name of a marker"), line.TryTake("or continue")),
         "after" => new After(line.ReadName("the name of a thread")),
         "restart" => new Restart(),
@@ -109,11 +113,12 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
         return new PublishEvents();
     }
 
-    private static Statement Read(LineReader line)
+    private static Statement ParseRead(LineReader line)
     {
         var variable = line.ReadName(Variable);
         var local = ReadTarget(line);
-        return Locks(line) ? new LockingRead(variable, local) : new Read(variable, local);
+        var locks = TryTakeForUpdate(line);
+        return locks ? new LockingRead(variable, local) : new Read(variable, local);
     }
 
     private static string ReadTarget(LineReader line)
@@ -122,7 +127,7 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
         return line.ReadName(Local);
     }
 
-    private static bool Locks(LineReader line)
+    private static bool TryTakeForUpdate(LineReader line)
     {
         if (!line.TryTake("for"))
         {
@@ -154,7 +159,7 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
     }
 
     /// <summary>The last column is the one that the condition can refer to.</summary>
-    private static Update Update(LineReader line)
+    private static Update ParseUpdate(LineReader line)
     {
         Sequence<Write> others = [];
         var last = new Write(line.ReadName(Variable), ReadNewValue(line));
@@ -164,12 +169,15 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
             last = new Write(line.ReadName(Variable), ReadNewValue(line));
         }
 
-        var guard = line.TryTakeAny("when", "where") is null ? null : line.ReadCondition();
-        return new Update(last.Variable, last.Value, guard)
+        var update = new Update(last.Variable, last.Value, When: null) { OtherColumns = others };
+        if (line.TryTakeAny("when", "where") is null)
         {
-            OtherColumns = others,
-            Continues = guard is not null && line.TryTake("or continue"),
-        };
+            return update;
+        }
+
+        var guard = line.ReadCondition();
+        var continues = line.TryTake("or continue");
+        return update with { When = guard, Continues = continues };
     }
 
     private static CompareAndSet ParseSwap(LineReader line)
@@ -183,11 +191,9 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
         var resends = line.TryTake("resend");
         if (resends || line.TryTake("retry"))
         {
-            return new CompareAndSet(variable, expected, value, Loss.Retry)
-            {
-                Resends = resends,
-                MaxRetries = resends || line.IsAtDigit ? (int)line.ReadPositiveNumber() : null,
-            };
+            var hasLimit = resends || line.IsAtDigit;
+            int? limit = hasLimit ? (int)line.ReadPositiveNumber() : null;
+            return new CompareAndSet(variable, expected, value, Loss.Retry) { Resends = resends, MaxRetries = limit };
         }
 
         line.Expect("stop", "or \"retry\"");
@@ -204,7 +210,12 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
     private static Statement ParseCount(LineReader line)
     {
         var counter = line.ReadName("the name of a counter");
-        return line.TryTake("once") ? new CountOnce(counter) : new Count(counter) { Amount = ReadAmount(line) };
+        if (line.TryTake("once"))
+        {
+            return new CountOnce(counter);
+        }
+
+        return new Count(counter) { Amount = ReadAmount(line) };
     }
 
     [GeneratedRegex(@"\G;(?=\s*(""|else\b))", SqlTermReader.Options, Timeout.Infinite)]

@@ -40,9 +40,13 @@ internal sealed partial class StatementRun
         var text = Describe($"reads {variable} = {value}");
 
         // A doomed transaction fails only when it comes across a row, though a rolled-back one may count.
-        return IsMarker(row) && Rows.Newest(seen, thread, row) == 0 && Rows.Holder(seen, thread, row) is null
-            ? new(next, text) { Values = [value], IsUncertain = SerializableRules.IsDoomed(seen, thread) }
-            : CheckSerializable(next, thread, value, text);
+        var isAbsent = IsMarker(row) && Rows.Newest(seen, thread, row) == 0 && Rows.Holder(seen, thread, row) is null;
+        if (isAbsent)
+        {
+            return new(next, text) { Values = [value], IsUncertain = SerializableRules.IsDoomed(seen, thread) };
+        }
+
+        return CheckSerializable(next, thread, value, text);
     }
 
     private StatementResult LockingRead(ProgramState state, int thread, LockingRead read)
@@ -85,17 +89,29 @@ internal sealed partial class StatementRun
 
             var endsWait = result.State.Threads[thread].Open?.Locked != state.Threads[thread].Open?.Locked;
             state = endsWait ? result.State with { Queue = state.Queue.Without(thread) } : result.State;
-            if (locks ? Matches(state, thread, cell, Rows.Newest) : isFound)
+            var isIncluded = locks ? Matches(state, thread, cell, Rows.Newest) : isFound;
+            if (isIncluded)
             {
                 values = values.Add(sum.Query?.CountsRows == true ? 1 : result.Values[0]);
             }
         }
 
-        var total = values.Aggregate(0L, (left, right) => unchecked(left + right));
+        var total = SumUnchecked(values);
         return new(Set(state, thread, sum.Local, total), Describe($"sums {sum.Table} to {total}"))
         {
             Values = sum.Query?.IsAggregate == true ? [total] : values,
         };
+    }
+
+    private static long SumUnchecked(Sequence<long> values)
+    {
+        var total = 0L;
+        foreach (var value in values)
+        {
+            total = unchecked(total + value);
+        }
+
+        return total;
     }
 
     private bool Matches(ProgramState state, int thread, RowCell cell, Func<ProgramState, int, int, long> read) =>
@@ -151,7 +167,12 @@ internal sealed partial class StatementRun
             return Abort(state, thread, hasLooked && !exists ? SqlError.ReadWriteDependencies : SqlError.DuplicateKey);
         }
 
-        return insert.Continues && exists ? result with { State = Rows.EnsureSnapshot(state, thread) } : result;
+        if (insert.Continues && exists)
+        {
+            return result with { State = Rows.EnsureSnapshot(state, thread) };
+        }
+
+        return result;
     }
 
     private StatementResult Swap(ProgramState state, int thread, CompareAndSet swap)
@@ -159,14 +180,15 @@ internal sealed partial class StatementRun
         var guard = swap.Guard;
         var own = state.Threads[thread];
         var result = Store(state, thread, swap.Variable, swap.Value, guard);
-        if (result.State.Threads[thread] is not { End: ThreadEnd.NoRow } loser)
+        var after = result.State.Threads[thread];
+        if (after.End != ThreadEnd.NoRow)
         {
             return result;
         }
 
         if (swap.OnLoss == Loss.Stop || own.Retries >= swap.MaxRetries)
         {
-            return result with { State = result.State.With(thread, loser with { HasConflict = true }) };
+            return result with { State = result.State.With(thread, after with { HasConflict = true }) };
         }
 
         var row = program.Variable(swap.Variable);
@@ -180,9 +202,12 @@ internal sealed partial class StatementRun
             return new(state.With(thread, back), Describe($"{lost}, and {action}"), HasJumped: true);
         }
 
-        var again = RetryPath.Find(program.Threads[thread], swap).Aggregate(
-            state.With(thread, own with { Retries = retries }),
-            (before, statement) => Execute(before, thread, statement).State);
+        var again = state.With(thread, own with { Retries = retries });
+        foreach (var statement in RetryPath.Find(program.Threads[thread], swap))
+        {
+            again = Execute(again, thread, statement).State;
+        }
+
         var won = Store(again, thread, swap.Variable, swap.Value, guard);
         return swap.Resends ? won : won with { Text = Describe($"{lost}, reads again and {won.Text}") };
     }
@@ -242,7 +267,12 @@ internal sealed partial class StatementRun
             return Abort(state, thread, SqlError.ConcurrentUpdate);
         }
 
-        return Rows.Holder(state, thread, row) is { } holder ? new(state, string.Empty, holder) : null;
+        if (Rows.Holder(state, thread, row) is { } holder)
+        {
+            return new(state, string.Empty, holder);
+        }
+
+        return null;
     }
 
     private bool IsMarker(int row) => program.Variables[row].Storage == Storage.Marker;
@@ -253,8 +283,13 @@ internal sealed partial class StatementRun
     private StatementResult NoRow(ProgramState state, int thread, Condition guard) => Stop(
         state, thread, ThreadEnd.NoRow, Describe($"changes no row, since {FormatCondition(guard)} is false"));
 
-    private static StatementResult CheckSerializable(ProgramState state, int thread, long value, string text) =>
-        SerializableRules.IsDoomed(state, thread)
-            ? Abort(state, thread, SqlError.ReadWriteDependencies)
-            : new(state, text) { Values = [value] };
+    private static StatementResult CheckSerializable(ProgramState state, int thread, long value, string text)
+    {
+        if (SerializableRules.IsDoomed(state, thread))
+        {
+            return Abort(state, thread, SqlError.ReadWriteDependencies);
+        }
+
+        return new(state, text) { Values = [value] };
+    }
 }

@@ -24,13 +24,7 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         Compute compute => Compute(state, thread, compute),
         Assign assign => Assign(state, thread, assign),
         Branch branch => Branch(state, thread, branch.Condition),
-        Require require => require.Condition.Holds(Locals(state, thread))
-            ? new(state, Describe($"finds that {FormatCondition(require.Condition)}"))
-            : Stop(
-                state,
-                thread,
-                ThreadEnd.CheckFailed,
-                Describe($"finds that {FormatCondition(require.Condition)} is false")),
+        Require require => Require(state, thread, require.Condition),
         Acquire take => Take(state, thread, program.Mutexes.IndexOf(take.Mutex)),
         Release release => Release(state, thread, program.Mutexes.IndexOf(release.Mutex)),
         Begin begin => Begin(state, thread, begin.Level),
@@ -78,10 +72,18 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
     private StatementResult RunOnQueue(ProgramState state, int thread, QueueStatement statement)
     {
         var (queue, ids) = state.Events!.Execute(thread, statement);
-        var next = state with { Events = state.Threads[thread].Open is null ? queue.Commit(thread) : queue };
-        return statement is ClaimEvents && ids.Count == 0
-            ? Stop(next, thread, ThreadEnd.CheckFailed, "finds no event to claim")
-            : new(next, Describe(statement)) { Values = ids };
+        if (state.Threads[thread].Open is null)
+        {
+            queue = queue.Commit(thread);
+        }
+
+        var next = state with { Events = queue };
+        if (statement is ClaimEvents && ids.Count == 0)
+        {
+            return Stop(next, thread, ThreadEnd.CheckFailed, "finds no event to claim");
+        }
+
+        return new(next, Describe(statement)) { Values = ids };
     }
 
     private StatementResult Compute(ProgramState state, int thread, Compute compute)
@@ -106,6 +108,17 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
             : new(state.With(thread, atNextStep), Describe($"{text} is false"), HasJumped: true);
     }
 
+    private StatementResult Require(ProgramState state, int thread, Condition condition)
+    {
+        if (condition.Holds(Locals(state, thread)))
+        {
+            return new(state, Describe($"finds that {FormatCondition(condition)}"));
+        }
+
+        var text = Describe($"finds that {FormatCondition(condition)} is false");
+        return Stop(state, thread, ThreadEnd.CheckFailed, text);
+    }
+
     private StatementResult Take(ProgramState state, int thread, int mutex)
     {
         for (var other = 0; other < state.Threads.Count; other++)
@@ -118,7 +131,8 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
 
         var own = state.Threads[thread];
         return new(
-            state.With(thread, own with { Held = own.Held | 1 << mutex }), Describe($"locks {program.Mutexes[mutex]}"));
+            state.With(thread, own with { Held = own.Held | (1 << mutex) }),
+            Describe($"locks {program.Mutexes[mutex]}"));
     }
 
     private StatementResult Release(ProgramState state, int thread, int mutex)
@@ -156,9 +170,11 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
     /// <summary>Evaluates names as locals, or as the columns of the row that a statement is about.</summary>
     /// <param name="read">Returns a column's value in the version that the statement sees.</param>
     private Func<string, long> LocalsWithRow(ProgramState state, int thread, Func<ProgramState, int, int, long> read) =>
-        name => program.Variable(name) is >= 0 and var column
-            ? read(state, thread, column)
-            : program.GetLocal(state, thread, name);
+        name =>
+        {
+            var column = program.Variable(name);
+            return column >= 0 ? read(state, thread, column) : program.GetLocal(state, thread, name);
+        };
 
     private string FormatCondition(Condition condition) => describes ? ProgramText.Format(condition) : string.Empty;
 

@@ -15,24 +15,64 @@ internal static class StorageRules
         where text is not null
         select new ProgramFault(new ProgramPlace(-1, entry.Index), text);
 
-    private static string? FindFault(ConcurrentProgram program, SharedVariable variable) => variable.Storage switch
+    private static string? FindFault(ConcurrentProgram program, SharedVariable variable)
     {
-        Storage.Key => null,
-        Storage.Marker when program.IsMySql && !program.Statements.OfType<Insert>().Any() => MySqlInsertMessage,
-        _ when variable.Key is not null => null,
-        _ when program.Variables.TakeWhile(other => other != variable).Any(other => Conflicts(variable, other)) =>
-            $"The table \"{variable.Table}\" is already in use. Rows that share a table need the same table.column.",
-        Storage.Row when HasSeveralColumns(program, variable) && program.Statements.Any(IsPlainSum) =>
-            $"The table \"{variable.Table}\" has several columns, so the program can't use sum.",
-        Storage.Row when IsPrimaryKey(variable) => "That column is the table's primary key. Choose another name.",
-        Storage.Queue => FindQueueFault(program, variable),
-        _ => null,
-    };
+        if (variable.Storage == Storage.Key)
+        {
+            return null;
+        }
 
-    private static bool Conflicts(SharedVariable variable, SharedVariable other) =>
-        other.Storage != Storage.Key
-        && string.Equals(other.Table, variable.Table, StringComparison.OrdinalIgnoreCase)
-        && (other.Table != variable.Table || other.Column != variable.Column || !CanShareTable(variable, other));
+        if (variable.Storage == Storage.Marker && program.IsMySql && !program.Statements.OfType<Insert>().Any())
+        {
+            return MySqlInsertMessage;
+        }
+
+        var isFromTypedSql = variable.Key is not null;
+        if (isFromTypedSql)
+        {
+            return null;
+        }
+
+        var earlier = program.Variables.TakeWhile(other => other != variable);
+        if (earlier.Any(other => Conflicts(variable, other)))
+        {
+            return $"The table \"{variable.Table}\" is already in use. "
+                + "Rows that share a table need the same table.column.";
+        }
+
+        return variable.Storage switch
+        {
+            Storage.Row => FindRowFault(program, variable),
+            Storage.Queue => FindQueueFault(program, variable),
+            _ => null,
+        };
+    }
+
+    private static string? FindRowFault(ConcurrentProgram program, SharedVariable row)
+    {
+        if (HasSeveralColumns(program, row) && program.Statements.Any(IsPlainSum))
+        {
+            return $"The table \"{row.Table}\" has several columns, so the program can't use sum.";
+        }
+
+        if (IsPrimaryKey(row))
+        {
+            return "That column is the table's primary key. Choose another name.";
+        }
+
+        return null;
+    }
+
+    private static bool Conflicts(SharedVariable variable, SharedVariable other)
+    {
+        var isSameTable = string.Equals(other.Table, variable.Table, StringComparison.OrdinalIgnoreCase);
+        if (other.Storage == Storage.Key || !isSameTable)
+        {
+            return false;
+        }
+
+        return other.Table != variable.Table || other.Column != variable.Column || !CanShareTable(variable, other);
+    }
 
     /// <summary>They're rows with the same column, or columns of one row, which need different names.</summary>
     private static bool CanShareTable(SharedVariable variable, SharedVariable other)
@@ -50,8 +90,11 @@ internal static class StorageRules
 
     private static bool IsPlainSum(Statement statement) => statement is SumRows { Query: null };
 
-    private static bool IsPrimaryKey(SharedVariable row) => string.Equals(
-        row.Column ?? row.Name, row.Column is null ? "id" : "name", StringComparison.OrdinalIgnoreCase);
+    private static bool IsPrimaryKey(SharedVariable row)
+    {
+        var keyColumn = row.Column is null ? "id" : "name";
+        return string.Equals(row.Column ?? row.Name, keyColumn, StringComparison.OrdinalIgnoreCase);
+    }
 
     private static string? FindQueueFault(ConcurrentProgram program, SharedVariable queue)
     {

@@ -34,7 +34,10 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
     {
         _blocks.RemoveAll(block => block.Indent >= indent);
         _blocks.Add((indent, []));
-        _startsStep |= !_isInMulti;
+        if (!_isInMulti)
+        {
+            _startsStep = true;
+        }
     }
 
     /// <summary>Only an <c>if</c> at the end of a line applies to the indented lines below it.</summary>
@@ -49,8 +52,14 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
     public void SetMulti(bool isInMulti)
     {
         _isInMulti = isInMulti;
-        _startsStep |= isInMulti && _hasCommand;
-        _hasCommand |= !isInMulti;
+        if (!isInMulti)
+        {
+            _hasCommand = true;
+        }
+        else if (_hasCommand)
+        {
+            _startsStep = true;
+        }
     }
 
     /// <summary>Adds a statement to the current step, or starts a new one.</summary>
@@ -71,7 +80,8 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
             isCommand = false;
         }
 
-        if (_startsStep || (isCommand && _hasCommand && !_isInMulti))
+        var isSecondCommand = isCommand && _hasCommand && !_isInMulti;
+        if (_startsStep || isSecondCommand)
         {
             // An "if" that has a line to itself isn't a step: the first statement below it joins it.
             if (Steps.Count == 0 || !Steps[^1].SequenceEqual(Conditions))
@@ -129,9 +139,10 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
 
     private void SetLevel(IsolationLevel level, SourceStatement source)
     {
-        if (Steps is [.., [.., { Statement: Begin begin } previous] step])
+        var previous = Steps.LastOrDefault()?.LastOrDefault();
+        if (previous is { Statement: Begin begin })
         {
-            step[^1] = previous with { Statement = ChangeLevel(begin, level, source) };
+            Steps[^1][^1] = previous with { Statement = ChangeLevel(begin, level, source) };
         }
         else
         {

@@ -23,25 +23,37 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         {
             for (var statement = 0; statement < steps[step].Statements.Length; statement++)
             {
-                if (Fault(steps[step].Statements[statement], steps[step].Statements[..statement]) is { } text)
+                if (CheckStatement(steps[step].Statements[statement], steps[step].Statements[..statement]) is { } text)
                 {
                     return new ProgramFault(new ProgramPlace(thread, step, statement), text);
                 }
             }
         }
 
-        return AtEnd() is { } unfinished ? new ProgramFault(new ProgramPlace(thread), unfinished) : null;
+        return CheckEnd() is { } unfinished ? new ProgramFault(new ProgramPlace(thread), unfinished) : null;
     }
 
-    private string? AtEnd() => (_crashed, _isOpen, _held.Count) switch
+    private string? CheckEnd()
     {
-        (true, _, _) => null,
-        (_, true, _) => "The transaction is never committed.",
-        (_, _, > 0) => $"The mutex \"{program.Mutexes.First(_held.Contains)}\" is never released.",
-        _ => null,
-    };
+        if (_crashed)
+        {
+            return null;
+        }
 
-    private string? Fault(Statement statement, IEnumerable<Statement> earlierInStep)
+        if (_isOpen)
+        {
+            return "The transaction is never committed.";
+        }
+
+        if (_held.Count > 0)
+        {
+            return $"The mutex \"{program.Mutexes.First(_held.Contains)}\" is never released.";
+        }
+
+        return null;
+    }
+
+    private string? CheckStatement(Statement statement, IEnumerable<Statement> earlierInStep)
     {
         if (_crashed)
         {
@@ -53,35 +65,26 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             Begin or Commit or Rollback or Acquire or Release or Crash or Restart or QueueStatement
                 when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\" in a step.",
             Branch branch => CheckNames(branch.Condition, own: null),
-            Assign assign => Counter(assign.Name) ?? CheckNames(assign.Value, own: null),
+            Assign assign => CheckCounter(assign.Name) ?? CheckNames(assign.Value, own: null),
             Read read when Has(read.Variable, Storage.Marker) => Set(read.Local, read.Variable),
-            Read read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
-            LockingRead read => Variable(read.Variable) ?? Set(read.Local, read.Variable),
-            Write write => Variable(write.Variable) ?? CheckNames(write.Value, own: null),
-            Update update => Variable(update.Variable)
-                ?? CheckOtherColumns(update)
-                ?? CheckNames(update.Value, update.Variable)
-                ?? (update.When is { } guard ? CheckNames(guard, update.Variable) : null),
-            CompareAndSet swap => Swap(swap),
+            Read read => CheckVariable(read.Variable) ?? Set(read.Local, read.Variable),
+            LockingRead read => CheckVariable(read.Variable) ?? Set(read.Local, read.Variable),
+            Write write => CheckVariable(write.Variable) ?? CheckNames(write.Value, own: null),
+            Update update => CheckUpdate(update),
+            CompareAndSet swap => CheckSwap(swap),
             Compute compute => CheckNames(compute.Value, own: null) ?? Set(compute.Local, variable: null),
             Require require => CheckNames(require.Condition, own: null),
-            Acquire take => Take(take.Mutex),
-            Release release => _held.Remove(release.Mutex) ? null : $"The mutex \"{release.Mutex}\" is not held here.",
+            Acquire take => Lock(take.Mutex),
+            Release release => Unlock(release.Mutex),
             Begin begin => Open(begin.Level),
             Commit or Rollback => Close(),
-            Count count => Counter(count.Counter),
-            CountOnce count => Counter(count.Counter),
+            Count count => CheckCounter(count.Counter),
+            CountOnce count => CheckCounter(count.Counter),
             Crash => MarkCrashed(),
             Restart => Reset(),
-            SumRows { Query: { } query } sum =>
-                query.Cells.Select(CheckFilter).FirstOrDefault(fault => fault is not null) ?? Set(sum.Local, null),
-            SumRows sum when !program.ListRows(sum.Table).Any() => $"There is no table \"{sum.Table}\".",
-            SumRows { Locks: true } when !_isOpen => "A sum can lock its rows only in a transaction.",
-            SumRows sum => Set(sum.Local, variable: null),
+            SumRows sum => CheckSum(sum) ?? Set(sum.Local, variable: null),
             Insert insert => CheckInsert(insert),
-            After after when earlierInStep.Any(earlier => earlier is not After)
-                || !program.Threads.Take(thread).Any(other => other.Name == after.Thread) =>
-                "\"after\" has to start its step, and name an earlier thread.",
+            After after => CheckAfter(after, earlierInStep),
             KeyStatement command => CheckCommand(command),
             QueueStatement queued => CheckQueue(queued),
             _ => null,
@@ -91,7 +94,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
     private bool Has(string name, Storage storage) =>
         program.Variables.Any(variable => variable.Name == name && variable.Storage == storage);
 
-    private string? Variable(string name)
+    private string? CheckVariable(string name)
     {
         if (Has(name, Storage.Row))
         {
@@ -110,6 +113,13 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 
         return $"There is no shared variable \"{name}\".";
     }
+
+    private string? CheckUpdate(Update update) => CheckVariable(update.Variable)
+        ?? CheckOtherColumns(update)
+        ?? CheckNames(update.Value, update.Variable)
+        ?? CheckGuard(update);
+
+    private string? CheckGuard(Update update) => update.When is { } guard ? CheckNames(guard, update.Variable) : null;
 
     private string? CheckOtherColumns(Update update)
     {
@@ -148,16 +158,55 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
+    private string? CheckAfter(After after, IEnumerable<Statement> earlierInStep)
+    {
+        var startsStep = earlierInStep.All(earlier => earlier is After);
+        var namesEarlierThread = program.Threads.Take(thread).Any(other => other.Name == after.Thread);
+        if (!startsStep || !namesEarlierThread)
+        {
+            return "\"after\" has to start its step, and name an earlier thread.";
+        }
+
+        return null;
+    }
+
+    private string? CheckSum(SumRows sum)
+    {
+        if (sum.Query is { } query)
+        {
+            return query.Cells.Select(CheckFilter).FirstOrDefault(fault => fault is not null);
+        }
+
+        if (!program.ListRows(sum.Table).Any())
+        {
+            return $"There is no table \"{sum.Table}\".";
+        }
+
+        if (sum.Locks && !_isOpen)
+        {
+            return "A sum can lock its rows only in a transaction.";
+        }
+
+        return null;
+    }
+
     private string? CheckFilter(RowCell cell) => cell.Filter is { } filter ? CheckNames(filter, cell.Variable) : null;
 
-    private string? CheckCommand(KeyStatement command) => command switch
+    private string? CheckCommand(KeyStatement command)
     {
-        _ when !Has(command.Key, Storage.Key) => $"There is no key \"{command.Key}\".",
-        SetKey set => CheckNames(set.Value, own: null),
-        DeleteKey { Expected: { } expected } => CheckNames(expected, own: null),
-        { Target: { } local } => Set(local, variable: null),
-        _ => null,
-    };
+        if (!Has(command.Key, Storage.Key))
+        {
+            return $"There is no key \"{command.Key}\".";
+        }
+
+        return command switch
+        {
+            SetKey set => CheckNames(set.Value, own: null),
+            DeleteKey { Expected: { } expected } => CheckNames(expected, own: null),
+            { Target: { } local } => Set(local, variable: null),
+            _ => null,
+        };
+    }
 
     private string? CheckQueue(QueueStatement statement)
     {
@@ -171,7 +220,15 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return "A delete has to follow a claim in the same transaction.";
         }
 
-        _hasClaim = statement is ClaimEvents || (_hasClaim && statement is PublishEvents or AppendEvent);
+        if (statement is ClaimEvents)
+        {
+            _hasClaim = true;
+        }
+        else if (statement is not (PublishEvents or AppendEvent))
+        {
+            _hasClaim = false;
+        }
+
         return null;
     }
 
@@ -183,7 +240,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
-    private string? Counter(string name) =>
+    private string? CheckCounter(string name) =>
         program.Counters.Contains(name, StringComparer.Ordinal) ? null : $"There is no counter \"{name}\".";
 
     private string? Set(string local, string? variable)
@@ -212,25 +269,43 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             !_locals.Contains(name)
             && !IsColumn(name, own)
             && !program.Counters.Contains(name, StringComparer.Ordinal));
-        return unknown is null
-            ? ProgramRules.ExpressionFault(expression)
-            : $"\"{unknown}\" isn't a local variable that has been assigned.{DescribeLocals()}";
+        if (unknown is null)
+        {
+            return ProgramRules.ExpressionFault(expression);
+        }
+
+        var message = $"\"{unknown}\" isn't a local variable that has been assigned.";
+        if (_locals.Count > 0)
+        {
+            message += $" This thread has: {string.Join(", ", _locals.Order(StringComparer.Ordinal))}.";
+        }
+
+        return message;
     }
 
-    private string DescribeLocals() =>
-        _locals.Count == 0 ? "" : $" This thread has: {string.Join(", ", _locals.Order(StringComparer.Ordinal))}.";
+    private bool IsColumn(string name, string? own)
+    {
+        if (own is null)
+        {
+            return false;
+        }
 
-    private bool IsColumn(string name, string? own) => own is not null
-        && program.Variable(name) is >= 0 and var index
-        && program.Variables[index].SharesRow(program.Variables[program.Variable(own)]);
+        var index = program.Variable(name);
+        return index >= 0 && program.Variables[index].SharesRow(program.Variables[program.Variable(own)]);
+    }
 
-    private string? Swap(CompareAndSet swap) => Variable(swap.Variable)
+    private string? CheckSwap(CompareAndSet swap) => CheckVariable(swap.Variable)
         ?? CheckNames(new Named(swap.Expected), own: null)
         ?? CheckNames(swap.Value, own: null)
-        ?? (swap.OnLoss == Loss.Retry ? Retry(swap) : null);
+        ?? CheckRetry(swap);
 
-    private string? Retry(CompareAndSet swap)
+    private string? CheckRetry(CompareAndSet swap)
     {
+        if (swap.OnLoss != Loss.Retry)
+        {
+            return null;
+        }
+
         if (swap.MaxRetries > ProgramRules.MaxRetries)
         {
             return $"A retry limit can be at most {ProgramRules.MaxRetries}.";
@@ -246,19 +321,30 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"\"{swap.Expected}\" must come from a read of \"{swap.Variable}\" to be read again.";
         }
 
-        return RetryPath.Find(program.Threads[thread], swap).All(statement => statement is Read or Compute or Skip)
-            ? null
-            : "Only read, compute, and skip are allowed between a read and the compare-and-set that retries it.";
+        var repeated = RetryPath.Find(program.Threads[thread], swap);
+        if (!repeated.All(statement => statement is Read or Compute or Skip))
+        {
+            return "Only read, compute, and skip are allowed between a read and the compare-and-set that retries it.";
+        }
+
+        return null;
     }
 
-    private string? Take(string mutex)
+    private string? Lock(string mutex)
     {
         if (!program.Mutexes.Contains(mutex, StringComparer.Ordinal))
         {
             return $"There is no mutex \"{mutex}\".";
         }
 
-        return _held.Add(mutex) ? null : $"The mutex \"{mutex}\" is already held.";
+        var wasFree = _held.Add(mutex);
+        return wasFree ? null : $"The mutex \"{mutex}\" is already held.";
+    }
+
+    private string? Unlock(string mutex)
+    {
+        var wasHeld = _held.Remove(mutex);
+        return wasHeld ? null : $"The mutex \"{mutex}\" is not held here.";
     }
 
     private string? Open(IsolationLevel level)

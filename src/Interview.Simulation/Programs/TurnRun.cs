@@ -49,16 +49,24 @@ internal sealed class TurnRun
     /// <summary>Resumes waiting threads in FIFO order until none can proceed.</summary>
     private void ResumeWaiters()
     {
+        while (FindUnblockedWaiter() is { } waiter)
+        {
+            _state = _state with { Queue = _state.Queue.Without(waiter) };
+            Advance(waiter);
+        }
+    }
+
+    private int? FindUnblockedWaiter()
+    {
         for (var i = 0; i < _state.Queue.Count; i++)
         {
-            var waiting = _state.Queue[i];
-            if (Step(waiting).Holder is null)
+            if (HolderFor(_state.Queue[i]) is null)
             {
-                _state = _state with { Queue = _state.Queue.Without(waiting) };
-                Advance(waiting);
-                i = -1;
+                return _state.Queue[i];
             }
         }
+
+        return null;
     }
 
     /// <summary>Runs a thread's pending steps until it blocks.</summary>
@@ -165,10 +173,18 @@ internal sealed class TurnRun
     /// <summary>Aborts the highest-numbered thread in each wait-for cycle.</summary>
     private void BreakDeadlock()
     {
-        while (WaitCycle.Find(_state.Threads.Count, WaitsFor) is { } circle)
+        while (WaitCycle.Find(_state.Threads.Count, WaitsFor) is { } cycle)
         {
-            var victim = circle.Max();
-            var others = circle.Where(thread => thread != victim).Aggregate(0, (bits, thread) => bits | 1 << thread);
+            var victim = cycle.Max();
+            var others = 0;
+            foreach (var thread in cycle)
+            {
+                if (thread != victim)
+                {
+                    others |= 1 << thread;
+                }
+            }
+
             var rolledBack = Rows.RollBack(_state, victim);
             var own = rolledBack.Threads[victim];
             var again = new ThreadState(own.Given, 0, 0, ProgramSystem.Zeros(own.Locals.Count))

@@ -84,8 +84,9 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
     {
         const string IgnoreConflict = "ON CONFLICT DO NOTHING";
         var values = "VALUES (1)";
-        if (marker.Key is { Values: var parts })
+        if (marker.Key is not null)
         {
+            var parts = marker.Key.Values;
             var columns = string.Join(", ", parts.Select(part => Quote(part.Column)));
             values = $"({columns}) VALUES ({string.Join(", ", parts.Select(part => part.Value))})";
         }
@@ -117,12 +118,20 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
         return Sql(query.IsAggregate ? $"SELECT {total} FROM ({locked}) AS locked" : locked, ForUpdate);
     }
 
-    private string Select(SharedVariable row) =>
-        $"SELECT {(row.Storage == Storage.Marker ? "count(*)" : GetColumn(row))} FROM {Quote(row.Table)} {Where(row)}";
+    private string Select(SharedVariable row)
+    {
+        var value = row.Storage == Storage.Marker ? "count(*)" : GetColumn(row);
+        return $"SELECT {value} FROM {Quote(row.Table)} {Where(row)}";
+    }
 
     private Command SelectAll(SharedVariable row, bool locks)
     {
-        var select = $"SELECT {GetColumn(row)} FROM {Quote(row.Table)}{(row.Column is null ? "" : " ORDER BY name")}";
+        var select = $"SELECT {GetColumn(row)} FROM {Quote(row.Table)}";
+        if (row.Column is not null)
+        {
+            select += " ORDER BY name";
+        }
+
         return locks ? Sql($"{select} {ForUpdate}", ForUpdate) : Sql(select);
     }
 
@@ -137,9 +146,9 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
     private Command Update(SharedVariable row, Expression value, Condition? guard, Sequence<Write> others = default)
     {
         var newValue = Format(value, row);
-        var first = string.Concat(
+        var otherAssignments = string.Concat(
             others.Select(other => $"{GetColumn(Find(other.Variable))} = {Format(other.Value, row)}, "));
-        var update = $"UPDATE {Quote(row.Table)} SET {first}{GetColumn(row)} = {newValue} {Where(row)}";
+        var update = $"UPDATE {Quote(row.Table)} SET {otherAssignments}{GetColumn(row)} = {newValue} {Where(row)}";
         if (guard is null)
         {
             return Sql(update, $"{GetColumn(row)} = {newValue}");
@@ -152,9 +161,7 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
     private Command FormatRedis(KeyStatement command) => command switch
     {
         GetKey => Redis($"GET {command.Key}"),
-        SetKey set => Redis(
-            $"SET {set.Key} {Format(set.Value, row: null)}{(set.OnlyIfMissing ? " NX" : "")}"
-            + (set.TtlSeconds is { } ttl ? $" EX {Format(ttl * TimeScale)}" : "")),
+        SetKey set => FormatSet(set),
         IncrementKey { Amount: 1 } => Redis($"INCR {command.Key}"),
         IncrementKey increment => Redis($"INCRBY {command.Key} {Format(increment.Amount)}"),
         ExpireKey expire => Redis($"EXPIRE {command.Key} {Format(expire.TtlSeconds * TimeScale)}"),
@@ -162,6 +169,22 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
             Redis($"EVAL \"{DeleteIfEqual}\" 1 {command.Key} {Format(expected, row: null)}", "== ARGV[1]"),
         _ => Redis($"DEL {command.Key}"),
     };
+
+    private Command FormatSet(SetKey set)
+    {
+        var text = $"SET {set.Key} {Format(set.Value, row: null)}";
+        if (set.OnlyIfMissing)
+        {
+            text += " NX";
+        }
+
+        if (set.TtlSeconds is { } ttl)
+        {
+            text += $" EX {Format(ttl * TimeScale)}";
+        }
+
+        return Redis(text);
+    }
 
     private Command FormatQueue(QueueStatement statement, QueueClient client)
     {
@@ -189,14 +212,21 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
         $"{Format(condition.Left, row)} {ProgramText.Format(condition.Sign)} {Format(condition.Right, row)}";
 
     /// <summary>The client computes whatever doesn't depend on the row.</summary>
-    private string Format(Expression expression, SharedVariable? row) => expression switch
+    private string Format(Expression expression, SharedVariable? row)
     {
-        _ when row is null || !expression.Names.Any(name => program.Variable(name) >= 0) =>
-            Format(expression.Evaluate(GetLocal)),
-        Sum sum => $"{Format(sum.Left, row)} + {Format(sum.Right, row)}",
-        Difference difference => $"{Format(difference.Left, row)} - {Format(difference.Right, row)}",
-        _ => GetColumn(Find(expression.Names.Single())),
-    };
+        var dependsOnRow = row is not null && expression.Names.Any(name => program.Variable(name) >= 0);
+        if (!dependsOnRow)
+        {
+            return Format(expression.Evaluate(GetLocal));
+        }
+
+        return expression switch
+        {
+            Sum sum => $"{Format(sum.Left, row)} + {Format(sum.Right, row)}",
+            Difference difference => $"{Format(difference.Left, row)} - {Format(difference.Right, row)}",
+            _ => GetColumn(Find(expression.Names.Single())),
+        };
+    }
 
     private long GetLocal(string name) => program.GetLocal(executed.Before, executed.Thread, name);
 

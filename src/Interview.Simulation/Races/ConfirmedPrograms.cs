@@ -40,16 +40,14 @@ internal static class ConfirmedPrograms
     /// <summary>Names the servers that confirm a program, or returns null if it isn't confirmed.</summary>
     public static string? Find(ConcurrentProgram program)
     {
-        if (!IsDecidedByServers(program))
+        if (!IsDecidedByServers(program) || !Fingerprints.Contains(GetFingerprint(program), StringComparison.Ordinal))
         {
             return null;
         }
 
         var database = program.IsMySql ? "MySQL 9" : "PostgreSQL 15";
         var servers = program.Variables.Select(variable => variable.Storage == Storage.Key ? "Redis 7" : database);
-        return Fingerprints.Contains(GetFingerprint(program), StringComparison.Ordinal)
-            ? string.Join(" and ", servers.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))
-            : null;
+        return string.Join(" and ", servers.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
     }
 
     /// <summary>A replay can't confirm what a script or a mutex decides, because neither reaches a server.</summary>

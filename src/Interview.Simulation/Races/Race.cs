@@ -36,12 +36,14 @@ internal sealed class Race
         [
             .. endings.OrderBy(group => group.Key.Outcome).Select(group => new OrderGroup(
                 group.Key,
-                group.Aggregate(BigInteger.Zero, (sum, ending) => sum + ending.Runs),
+                Sum(group.Select(ending => ending.Runs)),
                 space.FindRun(group.Select(ending => ending.State).ToHashSet()))),
         ];
-        Orders = Total > MaxListedOrders
-            ? []
-            : [.. space.ListRuns().Select(order => new OrderGroup(GetResult(Run(order).Last), 1, order))];
+        if (Total <= MaxListedOrders)
+        {
+            Orders = [.. space.ListRuns().Select(order => new OrderGroup(GetResult(Run(order).Last), 1, order))];
+        }
+
         Example = space.FindRun(
             space.Endings.Select(ending => ending.State).Where(state => GetOutcome(state) == Outcome).ToHashSet());
     }
@@ -53,7 +55,7 @@ internal sealed class Race
     public BigInteger Total { get; }
 
     /// <summary>Each order on its own. Empty if there are too many to list.</summary>
-    public ImmutableArray<OrderGroup> Orders { get; }
+    public ImmutableArray<OrderGroup> Orders { get; } = [];
 
     /// <summary>The orders by final values, or only by outcome if too many differ. The worst come first.</summary>
     public ImmutableArray<OrderGroup> Groups { get; }
@@ -70,8 +72,8 @@ internal sealed class Race
 
     public RaceRun Run(IEnumerable<int> order) => RaceRun.Start(System, order).Finish();
 
-    public BigInteger Count(RaceOutcome outcome) => Groups.Where(group => group.Result.Outcome == outcome)
-        .Aggregate(BigInteger.Zero, (sum, group) => sum + group.Count);
+    public BigInteger Count(RaceOutcome outcome) =>
+        Sum(Groups.Where(group => group.Result.Outcome == outcome).Select(group => group.Count));
 
     public RaceOutcome GetOutcome(ProgramState state)
     {
@@ -108,6 +110,17 @@ internal sealed class Race
 
     public string? FindMessage(IEnumerable<ProgramMessage> messages, ProgramState state) =>
         messages.FirstOrDefault(message => message.When?.Holds(name => System.ValueOf(state, name)) ?? true)?.Text;
+
+    private static BigInteger Sum(IEnumerable<BigInteger> counts)
+    {
+        var sum = BigInteger.Zero;
+        foreach (var count in counts)
+        {
+            sum += count;
+        }
+
+        return sum;
+    }
 }
 
 /// <summary>How an order ends, from worst to best.</summary>

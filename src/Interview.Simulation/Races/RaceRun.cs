@@ -21,7 +21,16 @@ internal sealed record RaceRun(ProgramSystem System, Sequence<int> Order, Progra
         new RaceRun(system, [], system.Initial).Continue(order);
 
     /// <summary>Runs the remaining steps, with the clients taking turns.</summary>
-    public RaceRun Finish() => IsComplete ? this : Continue(Enumerable.Range(0, Program.Threads.Length)).Finish();
+    public RaceRun Finish()
+    {
+        var run = this;
+        while (!run.IsComplete)
+        {
+            run = run.Continue(Enumerable.Range(0, Program.Threads.Length));
+        }
+
+        return run;
+    }
 
     /// <summary>Lists what each turn causes, starting with the sender's own step.</summary>
     public IEnumerable<ImmutableArray<Happening>> ListTurns()
@@ -68,13 +77,20 @@ internal sealed record RaceRun(ProgramSystem System, Sequence<int> Order, Progra
     {
         var run = this;
         var wanted = order.ToList();
-        for (var i = 0; i < wanted.Count; i++)
+        var i = 0;
+        while (i < wanted.Count)
         {
             if (System.TryApply(run.Last, new Turn(wanted[i]), out var next))
             {
                 run = new RaceRun(System, run.Order.Add(wanted[i]), next);
                 wanted.RemoveAt(i);
-                i = -1;
+
+                // This step may have unblocked a postponed turn, so start over.
+                i = 0;
+            }
+            else
+            {
+                i++;
             }
         }
 

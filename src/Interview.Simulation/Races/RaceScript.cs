@@ -53,15 +53,30 @@ internal sealed class RaceScript
     /// <summary>The simulator treats NULL as 0, so a column can go from a number to a text. A real one can't.</summary>
     private static bool MixesTypes(ConcurrentProgram program) => program.Statements.OfType<Update>()
         .SelectMany(update => update.OtherColumns.Add(new Write(update.Variable, update.Value)))
-        .Any(write => write.Value is Literal literal
-            && program.Variables[program.Variable(write.Variable)] is { Key: not null } column
-            && (literal.Text is null) != (program.Labels.Texts.Find(column.Initial) is null));
+        .Any(write => ChangesType(program, write));
+
+    private static bool ChangesType(ConcurrentProgram program, Write write)
+    {
+        if (write.Value is not Literal literal)
+        {
+            return false;
+        }
+
+        var column = program.Variables[program.Variable(write.Variable)];
+        var startsAsText = program.Labels.Texts.Find(column.Initial) is not null;
+        var becomesText = literal.Text is not null;
+        return column.Key is not null && startsAsText != becomesText;
+    }
 
     private IEnumerable<ScriptStep> ListSetup()
     {
-        for (var thread = 0; HasTables && thread < Program.Threads.Length; thread++)
+        if (HasTables)
         {
-            yield return Sql(thread, thread == 0 ? string.Join('\n', _setup.ListStatements()) : _setup.UseSchema);
+            yield return Sql(0, string.Join('\n', _setup.ListStatements()));
+            for (var thread = 1; thread < Program.Threads.Length; thread++)
+            {
+                yield return Sql(thread, _setup.UseSchema);
+            }
         }
 
         foreach (var key in _keys)
@@ -82,7 +97,7 @@ internal sealed class RaceScript
                 isWaiting[step.Thread] = executed.Result.Holder is not null;
             }
 
-            foreach (var rollback in HasTables ? ListRollback(executed) : [])
+            foreach (var rollback in ListRollback(executed))
             {
                 yield return rollback;
             }
@@ -91,20 +106,23 @@ internal sealed class RaceScript
 
     private IEnumerable<ScriptStep> ListRollback(ExecutedStatement executed)
     {
+        if (!HasTables)
+        {
+            yield break;
+        }
+
         var thread = executed.Thread;
         var endsTransaction =
             executed.Before.Threads[thread].Open is not null && executed.Result.State.Threads[thread].Open is null;
-        return executed.Statement switch
+        if (executed.Statement is Crash or Restart)
         {
-            Crash or Restart =>
-            [
-                Sql(thread, Program.IsMySql ? "connect" : "\\connect", "(reconnects, as after a crash)"),
-                Sql(thread, _setup.UseSchema),
-            ],
-            not (Commit or Rollback) when endsTransaction =>
-                [Sql(thread, "ROLLBACK;", Program.IsMySql ? ReplyFormatter.MySqlOk : "ROLLBACK")],
-            _ => [],
-        };
+            yield return Sql(thread, Program.IsMySql ? "connect" : "\\connect", "(reconnects, as after a crash)");
+            yield return Sql(thread, _setup.UseSchema);
+        }
+        else if (endsTransaction && executed.Statement is not (Commit or Rollback))
+        {
+            yield return Sql(thread, "ROLLBACK;", Program.IsMySql ? ReplyFormatter.MySqlOk : "ROLLBACK");
+        }
     }
 
     private IEnumerable<ScriptStep> ListEnding()
@@ -137,7 +155,8 @@ internal sealed class RaceScript
 
         Statement read = variable.Storage == Storage.Key ? new GetKey(variable.Name, "") : new Read(variable.Name, "");
         var isMissing = read is GetKey && last.Ttls[index] == RedisKeys.Missing;
-        return CreateStep(new(0, read, last, new(last, "") { Values = isMissing ? [] : [last.Values[index]] }))!;
+        var result = new StatementResult(last, "") { Values = isMissing ? [] : [last.Values[index]] };
+        return CreateStep(new ExecutedStatement(0, read, last, result))!;
     }
 
     private ScriptStep? CreateStep(ExecutedStatement executed)

@@ -16,16 +16,36 @@ internal static class ReplyFormatter
             return $"(waits for {program.Labels.Threads.GetValueOrDefault(name, name)})";
         }
 
+        if (new CommandFormatter(program, executed).Error is { } error)
+        {
+            return error;
+        }
+
         var values = executed.Result.Values;
-        var count = values.Count.ToString(CultureInfo.InvariantCulture);
-        return new CommandFormatter(program, executed).Error ?? executed.Statement switch
+        return executed.Statement switch
         {
             KeyStatement when values.Count == 0 => "(nil)",
             SetKey => "OK",
             GetKey => $"\"{FormatRows(program, values)}\"",
             KeyStatement => $"(integer) {FormatRows(program, values)}",
             Read or LockingRead or SumRows or AppendEvent or ClaimEvents or PollEvents => FormatRows(program, values),
-            _ when program.IsMySql => ChangesRow(program, executed) ? "Query OK, 1 row affected" : MySqlOk,
+            _ => FormatStatus(program, executed),
+        };
+    }
+
+    public static string FormatRows(ConcurrentProgram program, IEnumerable<long> values) =>
+        string.Join(", ", values.Select(program.Labels.Texts.Format).DefaultIfEmpty("(0 rows)"));
+
+    private static string FormatStatus(ConcurrentProgram program, ExecutedStatement executed)
+    {
+        if (program.IsMySql)
+        {
+            return ChangesRow(program, executed) ? "Query OK, 1 row affected" : MySqlOk;
+        }
+
+        var count = executed.Result.Values.Count.ToString(CultureInfo.InvariantCulture);
+        return executed.Statement switch
+        {
             Begin => "BEGIN",
             Commit => "COMMIT",
             Rollback => "ROLLBACK",
@@ -34,9 +54,6 @@ internal static class ReplyFormatter
             _ => $"UPDATE {count}",
         };
     }
-
-    public static string FormatRows(ConcurrentProgram program, IEnumerable<long> values) =>
-        string.Join(", ", values.Select(program.Labels.Texts.Format).DefaultIfEmpty("(0 rows)"));
 
     private static bool ChangesRow(ConcurrentProgram program, ExecutedStatement executed) =>
         executed is { Statement.LockedVariable: { } variable, Result.Values: [var written] }

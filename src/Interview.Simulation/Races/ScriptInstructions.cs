@@ -13,9 +13,14 @@ internal static class ScriptInstructions
             ? "overwrites the keys that it names, so use a throwaway Redis"
             : $"replaces the schema {ScriptSetup.Schema}");
         var caveats = string.Join("; ", ListCaveats(run, steps).Where(item => item.Applies).Select(item => item.Text));
-        return $"Open {string.Join(" and ", terminals)} for each client, and paste the commands in order. "
-            + $"The setup {string.Join(" and ", effects)}."
-            + (caveats.Length == 0 ? "" : $" {char.ToUpperInvariant(caveats[0])}{caveats[1..]}.");
+        var text = $"Open {string.Join(" and ", terminals)} for each client, and paste the commands in order. "
+            + $"The setup {string.Join(" and ", effects)}.";
+        if (caveats.Length > 0)
+        {
+            text += $" {char.ToUpperInvariant(caveats[0])}{caveats[1..]}.";
+        }
+
+        return text;
     }
 
     private static IEnumerable<(bool Applies, string Text)> ListCaveats(RaceRun run, ImmutableArray<ScriptStep> steps)

@@ -32,7 +32,7 @@ internal sealed class ScriptSetup(ConcurrentProgram program)
         var column = SqlNames.Quote(program, first.Column ?? first.Name);
 
         // These collations are case-sensitive, and sort as the simulator does.
-        var name = program.IsMySql ? "varchar(24) COLLATE utf8mb4_bin" : "text COLLATE \"C\"";
+        var nameType = program.IsMySql ? "varchar(24) COLLATE utf8mb4_bin" : "text COLLATE \"C\"";
         var texts = program.Labels.Texts;
         var rows = program.ListRows(first.Table).Select(row => $"('{row.Name}', {texts.FormatLiteral(row.Initial)})");
         return first switch
@@ -43,7 +43,7 @@ internal sealed class ScriptSetup(ConcurrentProgram program)
             { Column: null } => CreateSingleRow([.. program.ListRows(first.Table)], table),
             _ =>
             [
-                $"CREATE TABLE {table} (name {name} PRIMARY KEY, {column} {GetSqlType(first)});",
+                $"CREATE TABLE {table} (name {nameType} PRIMARY KEY, {column} {GetSqlType(first)});",
                 $"INSERT INTO {table} VALUES {string.Join(", ", rows)};",
             ],
         };
@@ -54,7 +54,7 @@ internal sealed class ScriptSetup(ConcurrentProgram program)
         var variables = program.Variables.Where(other => other.Table == first.Table && other.Key is not null).ToList();
         var valueColumns = variables.Where(other => other.Storage == Storage.Row && other.Key == key).ToList();
         var definitions = key.Values
-            .Select(part => $"{Quote(part.Column)} {(part.Value.StartsWith('\'') ? "varchar(64)" : "bigint")}")
+            .Select(part => $"{Quote(part.Column)} {GetKeyType(part.Value)}")
             .Concat(valueColumns.Select(column => $"{Quote(column.Column!)} {GetSqlType(column)}"))
             .ToList();
         if (key.UniqueCount > 0)
@@ -87,6 +87,8 @@ internal sealed class ScriptSetup(ConcurrentProgram program)
         yield return $"CREATE TABLE {table} (id int PRIMARY KEY, {string.Join(", ", definitions)});";
         yield return $"INSERT INTO {table} VALUES (1, {string.Join(", ", values)});";
     }
+
+    private static string GetKeyType(string literal) => literal.StartsWith('\'') ? "varchar(64)" : "bigint";
 
     private string GetSqlType(SharedVariable variable) =>
         program.Labels.Texts.Find(variable.Initial) is null ? "bigint" : "text";

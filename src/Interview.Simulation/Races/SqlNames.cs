@@ -40,12 +40,15 @@ internal static class SqlNames
     private static readonly HashSet<string> SystemColumns =
         Split("cmax cmin ctid tableoid xmax xmin db_roll_ptr db_row_id db_trx_id fts_doc_id");
 
-    public static string Quote(ConcurrentProgram program, string name) => program.IsMySql switch
+    public static string Quote(ConcurrentProgram program, string name)
     {
-        true when MySqlKeywords.Contains(name) => $"`{name}`",
-        false when PostgreSqlKeywords.Contains(name) => $"\"{name}\"",
-        _ => name,
-    };
+        if (program.IsMySql)
+        {
+            return MySqlKeywords.Contains(name) ? $"`{name}`" : name;
+        }
+
+        return PostgreSqlKeywords.Contains(name) ? $"\"{name}\"" : name;
+    }
 
     /// <summary>Whether a name could refer to a system table or column, even in quotes.</summary>
     public static bool UsesSystemName(ConcurrentProgram program) => program.Variables.Any(variable =>

@@ -11,7 +11,8 @@ public sealed record FactDefinition(string Name, string Label, string Meaning, s
     /// <param name="number">The formatted number.</param>
     public string UnitOf(string number)
     {
-        if (number != "1" || Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal))
+        var isSymbol = Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal);
+        if (number != "1" || isSymbol)
         {
             return Unit;
         }

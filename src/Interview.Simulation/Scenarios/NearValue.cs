@@ -56,9 +56,10 @@ internal sealed record NearValue(string Text, decimal Distance)
     private static decimal RoundStep(decimal range)
     {
         var step = 0.000_001m;
-        for (var digit = 0; range / step > MaxSteps; digit++)
+        for (var i = 0; range / step > MaxSteps; i++)
         {
-            step *= digit % 3 == 1 ? 2.5m : 2;
+            // The factors 2, 2.5, and 2 lead from 1 to 2, 5, and 10.
+            step *= i % 3 == 1 ? 2.5m : 2;
         }
 
         return step;

@@ -55,7 +55,8 @@ public sealed record NearestSettings(Settings? Settings, ImmutableArray<SettingC
 
             tried++;
             var value = scenario.Run(other, Seed).Find(fact)!.Value;
-            if (value.IsSaidBy(said) && (value is not WordValue word || words.Contains(word.Word)))
+            var isAnswer = value is not WordValue word || words.Contains(word.Word);
+            if (value.IsSaidBy(said) && isAnswer)
             {
                 return new(other, changes, tried);
             }

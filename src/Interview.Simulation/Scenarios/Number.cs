@@ -8,10 +8,11 @@ internal static class Number
     /// <summary>Converts a decimal to an exact fraction.</summary>
     public static Fraction ToFraction(decimal number)
     {
+        // A decimal is a 96-bit integer, stored low part first, divided by a power of ten.
         Span<int> parts = stackalloc int[4];
         decimal.GetBits(number, parts);
-        var digits = new BigInteger((uint)parts[2]) << 64 | new BigInteger((uint)parts[1]) << 32 | (uint)parts[0];
-        return Fraction.Of(parts[3] < 0 ? -digits : digits, BigInteger.Pow(10, (parts[3] >> 16) & 0x7F));
+        var digits = (new BigInteger((uint)parts[2]) << 64) | (new BigInteger((uint)parts[1]) << 32) | (uint)parts[0];
+        return Fraction.Of(number < 0 ? -digits : digits, BigInteger.Pow(10, number.Scale));
     }
 
     /// <summary>Converts a percentage to an exact fraction of 1.</summary>

@@ -16,14 +16,14 @@ public static class Playing
     public static IPlayback Recorded(this ScenarioRun run)
     {
         var last = run.Trace.Events.Length;
-        var broken = run.Trace.FirstViolation() + 1 ?? last;
+        var brokenAt = run.Trace.FirstViolation() is { } violation ? violation + 1 : last;
         var playback = new RecordedPlayback(
             run.Trace,
             [
                 .. run.Verdicts.Select(verdict => new PropertyStatus(
                     new ModelProperty(verdict.Invariant.Name, PropertyKind.Always),
                     verdict.Holds ? PropertyStanding.Open : PropertyStanding.Broken,
-                    verdict.Holds ? null : broken)),
+                    verdict.Holds ? null : brokenAt)),
             ]);
         playback.GoTo(last);
         return playback;

@@ -80,10 +80,14 @@ public sealed class Settings : IEquatable<Settings>
     /// <inheritdoc/>
     public override int GetHashCode() => unchecked((int)Fingerprint.Of(Query));
 
-    internal SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes, SettingWords? words) =>
-        new SettingsReader(_scenario, words).Read(changes.Concat(_scenario.Parameters
-            .Where(kept => !changes.Any(change => string.Equals(change.Key, kept.Name, StringComparison.Ordinal)))
-            .Select(kept => KeyValuePair.Create(kept.Name, Text(kept.Name)))));
+    internal SettingsReading With(IReadOnlyCollection<KeyValuePair<string, string>> changes, SettingWords? words)
+    {
+        var unchanged = _scenario.Parameters
+            .Select(parameter => parameter.Name)
+            .Where(name => !changes.Any(change => string.Equals(change.Key, name, StringComparison.Ordinal)))
+            .Select(name => KeyValuePair.Create(name, Text(name)));
+        return new SettingsReader(_scenario, words).Read(changes.Concat(unchanged));
+    }
 
     private static string Unescape(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));
 

@@ -12,13 +12,24 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
         [.. scenario.Parameters.Select(parameter => NearValue.Of(parameter, settings.Text(parameter.Name)))];
 
     /// <summary>Returns the nearby settings, smallest change first. Ties go to the earlier parameter.</summary>
-    public IEnumerable<(Settings Settings, ImmutableArray<SettingChange> Changes)> Nearest() =>
-        Singles().OrderBy(change => change.Value.Distance).Select(change => (IEnumerable<Change>)[change])
-            .Concat(Pairs()
-                .OrderBy(pair => pair.First.Value.Distance + pair.Second.Value.Distance)
-                .Select(pair => (IEnumerable<Change>)[pair.First, pair.Second]))
-            .Select(TryApply)
-            .OfType<(Settings, ImmutableArray<SettingChange>)>();
+    public IEnumerable<(Settings Settings, ImmutableArray<SettingChange> Changes)> Nearest()
+    {
+        foreach (var change in Singles().OrderBy(change => change.Value.Distance))
+        {
+            if (TryApply([change]) is { } nearby)
+            {
+                yield return nearby;
+            }
+        }
+
+        foreach (var (first, second) in Pairs().OrderBy(pair => pair.First.Value.Distance + pair.Second.Value.Distance))
+        {
+            if (TryApply([first, second]) is { } nearby)
+            {
+                yield return nearby;
+            }
+        }
+    }
 
     private IEnumerable<Change> Singles() => Enumerable.Range(0, _values.Length)
         .SelectMany(parameter => _values[parameter].Select(value => new Change(parameter, value)));
@@ -26,21 +37,22 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
     private IEnumerable<(Change First, Change Second)> Pairs() =>
         from first in Enumerable.Range(0, _values.Length)
         from second in Enumerable.Range(first + 1, _values.Length - first - 1)
-        from one in _values[first].Take(MaxValuesInPairs)
-        from other in _values[second].Take(MaxValuesInPairs)
-        select (new Change(first, one), new Change(second, other));
+        from firstValue in _values[first].Take(MaxValuesInPairs)
+        from secondValue in _values[second].Take(MaxValuesInPairs)
+        select (new Change(first, firstValue), new Change(second, secondValue));
 
     /// <summary>Applies changes to the settings, or returns null if the values are incompatible.</summary>
     private (Settings Settings, ImmutableArray<SettingChange> Changes)? TryApply(IEnumerable<Change> changes)
     {
-        ImmutableArray<SettingChange> made =
-        [
-            .. changes.Select(change => (Parameter: scenario.Parameters[change.Parameter], change.Value)).Select(
-                change => new SettingChange(
-                    change.Parameter, settings.Text(change.Parameter.Name), change.Value.Text)),
-        ];
+        ImmutableArray<SettingChange> made = [.. changes.Select(ToSettingChange)];
         var reading = settings.With([.. made.Select(change => KeyValuePair.Create(change.Parameter.Name, change.To))]);
         return reading.Notices.IsEmpty ? (reading.Settings, made) : null;
+    }
+
+    private SettingChange ToSettingChange(Change change)
+    {
+        var parameter = scenario.Parameters[change.Parameter];
+        return new SettingChange(parameter, settings.Text(parameter.Name), change.Value.Text);
     }
 
     private sealed record Change(int Parameter, NearValue Value);

@@ -26,7 +26,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             var text = _given.TryGetValue(parameter.Name, out var found) ? found.Trim() : null;
             values.Add(parameter switch
             {
-                WholeNumber whole => Whole(whole, text),
+                WholeNumber whole => ReadWhole(whole, text),
                 DecimalNumber number => ReadDecimal(number, text),
                 Switch option => ReadOption(option, [Switch.Of(option.Default), Switch.Of(!option.Default)], text),
                 OneOf { IsValidCustomValue: { } isValid } when text is not null && isValid(text) => text,
@@ -51,7 +51,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         }
     }
 
-    private string Whole(WholeNumber parameter, string? text)
+    private string ReadWhole(WholeNumber parameter, string? text)
     {
         var bound = parameter.AtMost is { } other && _wholes[other] < parameter.Max ? other : null;
         var largest = bound is null ? parameter.Max : _wholes[bound];
@@ -64,21 +64,21 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     private int ParseAndClamp(WholeNumber parameter, int largest, string? bound, int fallback, string text)
     {
         var name = GetDisplayName(parameter.Name);
-        if (ReadWhole(text) is not { } number)
+        if (ParseWhole(text) is not { } number)
         {
             _notices.Add($"{name} was {Quote(text)}, which is not a whole number, so {fallback} is used.");
             return fallback;
         }
 
         var value = (int)Math.Clamp(number, parameter.Min, largest);
-        var beside = bound is null ? string.Empty : $"with {GetDisplayName(bound)} = {largest} ";
+        var boundText = bound is null ? string.Empty : $"with {GetDisplayName(bound)} = {largest} ";
         if (value != number && words is not null)
         {
-            _notices.Add($"{name} was {Truncate(text)}; {beside}{DescribeRange(parameter.Min, largest, value)}");
+            _notices.Add($"{name} was {Truncate(text)}; {boundText}{DescribeRange(parameter.Min, largest, value)}");
         }
         else if (value < number)
         {
-            _notices.Add($"{name} was {Truncate(text)}; {beside}it can be at most {largest}, so {value} is used.");
+            _notices.Add($"{name} was {Truncate(text)}; {boundText}it can be at most {largest}, so {value} is used.");
         }
         else if (value > number)
         {
@@ -99,18 +99,18 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
             _notices.Add($"{name} was {Quote(text)}, which is not a number, so {FormatNumber(value)} is used.");
         }
 
-        var within = Math.Clamp(value, parameter.Min, parameter.Max);
-        if (within != value && words is not null)
+        var clamped = Math.Clamp(value, parameter.Min, parameter.Max);
+        if (clamped != value && words is not null)
         {
-            _notices.Add($"{name} was {Truncate(text!)}; {DescribeRange(parameter.Min, parameter.Max, within)}");
+            _notices.Add($"{name} was {Truncate(text!)}; {DescribeRange(parameter.Min, parameter.Max, clamped)}");
         }
-        else if (within != value)
+        else if (clamped != value)
         {
-            var bound = within < value ? "at most" : "at least";
-            _notices.Add($"{name} was {Truncate(text!)}; it must be {bound} {FormatNumber(within)}, so that is used.");
+            var bound = clamped < value ? "at most" : "at least";
+            _notices.Add($"{name} was {Truncate(text!)}; it must be {bound} {FormatNumber(clamped)}, so that is used.");
         }
 
-        return FormatNumber(within);
+        return FormatNumber(clamped);
     }
 
     private static string DescribeRange(decimal min, decimal max, decimal used) => string.Create(
@@ -123,9 +123,14 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 
     private string ReadOption(Parameter parameter, ImmutableArray<string> values, string? text)
     {
-        if (text is null || values.Contains(text, StringComparer.Ordinal))
+        if (text is null)
         {
-            return text ?? values[0];
+            return values[0];
+        }
+
+        if (values.Contains(text, StringComparer.Ordinal))
+        {
+            return text;
         }
 
         var labels = values.Select(value => words is null ? value : $"“{words.ValueOf(parameter, value)}”").ToArray();
@@ -143,7 +148,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         scenario.Parameters.First(parameter => string.Equals(parameter.Name, name, StringComparison.Ordinal));
 
     /// <summary>Parses an integer, saturating on overflow, or returns null if the text isn't an integer.</summary>
-    private static long? ReadWhole(string text)
+    private static long? ParseWhole(string text)
     {
         var digits = text.StartsWith('-') ? text.AsSpan(1) : text;
         if (digits.IsEmpty || digits.ContainsAnyExceptInRange('0', '9'))

@@ -24,16 +24,23 @@ internal static class TraceExcerpt
             var happened = trace.Events[i];
             if (broken is { } before && happened.AtMicroseconds >= before.AtMicroseconds)
             {
-                Break(builder, before);
+                AddViolation(builder, before);
                 broken = null;
             }
 
             builder.AtMicroseconds = happened.AtMicroseconds;
-            places[i] = happened.Cause is { } cause
-                ? places[cause] is { } sending ? Arrive(builder, happened, sending) : null
-                : isShown(happened, arrivals[i])
-                    ? builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes)
-                    : null;
+            if (happened.Cause is { } cause)
+            {
+                if (places[cause] is { } sending)
+                {
+                    places[i] = AddArrival(builder, happened, sending);
+                }
+            }
+            else if (isShown(happened, arrivals[i]))
+            {
+                places[i] = builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes);
+            }
+
             if (places[i] is not null && happened.Name is not null)
             {
                 builder.Name(happened.Name);
@@ -42,7 +49,7 @@ internal static class TraceExcerpt
 
         if (broken is { } after)
         {
-            Break(builder, after);
+            AddViolation(builder, after);
         }
 
         return builder.Build();
@@ -62,12 +69,17 @@ internal static class TraceExcerpt
         return arrivals;
     }
 
-    private static int Arrive(TraceBuilder builder, TraceEvent happened, int sending) =>
-        happened.Kind == TraceEventKind.Drop
-            ? builder.Drop(happened.Lane, sending, happened.Text)
-            : builder.Receive(happened.Lane, sending, happened.Text, happened.Changes);
+    private static int AddArrival(TraceBuilder builder, TraceEvent happened, int sending)
+    {
+        if (happened.Kind == TraceEventKind.Drop)
+        {
+            return builder.Drop(happened.Lane, sending, happened.Text);
+        }
 
-    private static void Break(TraceBuilder builder, (long AtMicroseconds, int Lane, string Text) broken)
+        return builder.Receive(happened.Lane, sending, happened.Text, happened.Changes);
+    }
+
+    private static void AddViolation(TraceBuilder builder, (long AtMicroseconds, int Lane, string Text) broken)
     {
         builder.AtMicroseconds = broken.AtMicroseconds;
         builder.Add(broken.Lane, TraceEventKind.Violation, broken.Text);

@@ -137,10 +137,10 @@ internal abstract class BreadthFirst<TState, TAction>(
             Deadlock = part.Deadlock;
         }
 
-        if (part.Fault is var (thrown, index))
+        if (part.Fault is { } fault)
         {
-            Expanding = index;
-            thrown.Throw();
+            Expanding = fault.Index;
+            fault.Thrown.Throw();
         }
 
         if (cancel.IsCancellationRequested)
@@ -168,9 +168,10 @@ internal abstract class BreadthFirst<TState, TAction>(
 
             steps++;
             Generated++;
-            var known = Seen.Count;
-            Edge(index, Discover(space.Canonicalize(next), index), action);
-            Sleep?.Record(state, action, isNew: Seen.Count > known);
+            var countBefore = Seen.Count;
+            var target = Discover(space.Canonicalize(next), index);
+            Edge(index, target, action);
+            Sleep?.Record(state, action, isNew: Seen.Count > countBefore);
         }
 
         if (_end is null)
@@ -189,8 +190,15 @@ internal abstract class BreadthFirst<TState, TAction>(
     private bool IsDeadlock(in TState state) => Sleep is null ? !space.System.MayEnd(state) : space.IsDeadlock(state);
 
     /// <summary>Finds or adds a state and returns its index, or None if it is excluded or over budget.</summary>
-    private int Discover(in TState state, int parent) =>
-        Admits(state) ? Discover(state, space.System.Fingerprint(state), parent) : SeenStates.None;
+    private int Discover(in TState state, int parent)
+    {
+        if (!Admits(state))
+        {
+            return SeenStates.None;
+        }
+
+        return Discover(state, space.System.Fingerprint(state), parent);
+    }
 
     private int Discover(in TState state, ulong fingerprint, int parent, int? measured = null)
     {

@@ -45,8 +45,8 @@ public sealed record Exploration<TState, TAction>(
     /// <summary>Returns this result, or rethrows a step's exception for callers that can't display it.</summary>
     internal Exploration<TState, TAction> OrThrow()
     {
-        if ((Failure ?? Verdicts.Select(verdict => verdict.Failure)
-            .FirstOrDefault(failure => failure is not null)) is { } failure)
+        var failure = Failure ?? Verdicts.FirstOrDefault(verdict => verdict.Failure is not null)?.Failure;
+        if (failure is not null)
         {
             ExceptionDispatchInfo.Throw(failure.Exception);
         }

@@ -54,26 +54,31 @@ public static class Explorer
         var space = new StateSpace<TState, TAction>(system, begin, options.Pruning);
         var search = new StateSearch<TState, TAction>(
             space, properties.Where(property => property.Kind != PropertyKind.Eventually), options, cancel);
-        var ended = SearchResult<TState, TAction>.Run(space, search);
-        return new(
-            search.Seen.Count,
-            search.Generated,
-            search.Depth,
-            ended.Extent.End,
-            search.Seen.Bytes,
-            [
-                .. properties.Select(property => property.Kind == PropertyKind.Eventually
-                    ? Liveness(space, property, options, cancel)
-                    : ended.Verdict(property, ended.PathTo(search.Deciding(property, ended.Extent.End)))),
-            ])
+        var result = SearchResult<TState, TAction>.Run(space, search);
+        var verdicts = new List<Verdict<TState, TAction>>();
+        foreach (var property in properties)
         {
-            Failure = ended.Failure,
-            IsOutOfMemory = ended.Extent.End == SearchEnd.Budget && search.Seen.Count < options.MaxStates,
-            OnDeadlocks = ended.Deadlocks(),
+            if (property.Kind == PropertyKind.Eventually)
+            {
+                verdicts.Add(CheckLiveness(space, property, options, cancel));
+            }
+            else
+            {
+                var decidingState = search.Deciding(property, result.Extent.End);
+                verdicts.Add(result.Verdict(property, result.PathTo(decidingState)));
+            }
+        }
+
+        return new(
+            search.Seen.Count, search.Generated, search.Depth, result.Extent.End, search.Seen.Bytes, [.. verdicts])
+        {
+            Failure = result.Failure,
+            IsOutOfMemory = result.Extent.End == SearchEnd.Budget && search.Seen.Count < options.MaxStates,
+            OnDeadlocks = result.Deadlocks(),
         };
     }
 
-    private static Verdict<TState, TAction> Liveness<TState, TAction>(
+    private static Verdict<TState, TAction> CheckLiveness<TState, TAction>(
         StateSpace<TState, TAction> space,
         Property<TState> property,
         ExploreOptions options,
@@ -87,19 +92,21 @@ public static class Explorer
         }
 
         var search = new LassoSearch<TState, TAction>(space, property, options, cancel);
-        var ended = SearchResult<TState, TAction>.Run(space, search);
+        var result = SearchResult<TState, TAction>.Run(space, search);
         return search.Counterexample() is { } path
-            ? new(property, Outcome.Violated, path, ended.Extent)
-            : ended.Verdict(property, way: null);
+            ? new(property, Outcome.Violated, path, result.Extent)
+            : result.Verdict(property, way: null);
     }
 
     private static void ValidateProperties<TState>(IReadOnlyList<Property<TState>> properties)
     {
-        if (properties.FirstOrDefault(property => property.Kind != PropertyKind.Eventually
-            && (property.Whenever is not null || property.Fairness != Fairness.None)) is { } stray)
+        var invalid = properties
+            .Where(property => property.Kind != PropertyKind.Eventually)
+            .FirstOrDefault(property => property.Whenever is not null || property.Fairness != Fairness.None);
+        if (invalid is not null)
         {
             throw new ArgumentException(
-                $"\"{stray.Name}\" is of the kind {stray.Kind}, but Whenever and Fairness are only for Eventually.",
+                $"\"{invalid.Name}\" is of the kind {invalid.Kind}, but Whenever and Fairness are only for Eventually.",
                 nameof(properties));
         }
     }

@@ -48,10 +48,11 @@ internal sealed class FairLoops
                 return loop;
             }
 
-            loop.AddRange(_graph.ShortestPath(
+            var path = _graph.ShortestPath(
                 [at],
                 state => _components[state] == _components[start],
-                step => ignored.Count == 0 ? step.Target == start : Settles(step, ignored))!.Value.Steps);
+                step => ignored.Count == 0 ? step.Target == start : Settles(step, ignored));
+            loop.AddRange(path!.Value.Steps);
         }
     }
 
@@ -72,13 +73,16 @@ internal sealed class FairLoops
         }
 
         var isAnyUnfair = false;
-        foreach (var states in Enumerable.Range(0, _within.Length).Where(Contains)
-            .ToLookup(value => _components[value]))
+        var statesByComponent = Enumerable.Range(0, _within.Length)
+            .Where(Contains)
+            .ToLookup(state => _components[state]);
+        foreach (var states in statesByComponent)
         {
             var ignored = Ignored([.. states], states.SelectMany(StepsWithin));
             foreach (var state in states.Where(state => ignored.Overlaps(_graph.Movers(state))))
             {
-                (_within[state], isAnyUnfair) = (false, true);
+                _within[state] = false;
+                isAnyUnfair = true;
             }
         }
 
@@ -91,21 +95,26 @@ internal sealed class FairLoops
     /// <summary>Returns the processes that a loop unfairly starves.</summary>
     private HashSet<int> Ignored(int[] states, IEnumerable<Step> steps)
     {
-        HashSet<int> owed = _fairness == Fairness.None ? [] : [.. _graph.Movers(states[0])];
+        if (_fairness == Fairness.None)
+        {
+            return [];
+        }
+
+        HashSet<int> starved = [.. _graph.Movers(states[0])];
         foreach (var state in states.Skip(1))
         {
             if (_fairness == Fairness.Strong)
             {
-                owed.UnionWith(_graph.Movers(state));
+                starved.UnionWith(_graph.Movers(state));
             }
             else
             {
-                owed.IntersectWith(_graph.Movers(state));
+                starved.IntersectWith(_graph.Movers(state));
             }
         }
 
-        owed.ExceptWith(steps.Select(step => step.Process));
-        return owed;
+        starved.ExceptWith(steps.Select(step => step.Process));
+        return starved;
     }
 
     /// <summary>Whether a step runs a starved process or, under weak fairness, disables it.</summary>

@@ -9,13 +9,7 @@ internal sealed class LassoSearch<TState, TAction>(
     where TState : IEquatable<TState>
 {
     private readonly StateGraph _graph = new();
-    private readonly IProcesses<TAction>? _processes = property.Fairness == Fairness.None
-        ? null
-        : space.System as IProcesses<TAction>
-            ?? throw new ArgumentException(
-                "Fairness needs to know which process takes each action: implement "
-                + $"IProcesses<{typeof(TAction).Name}>.",
-                nameof(property));
+    private readonly IProcesses<TAction>? _processes = GetProcesses(space.System, property);
 
     /// <summary>For each state, whether the property is false in it.</summary>
     private readonly List<bool> _isUnmet = [];
@@ -42,9 +36,19 @@ internal sealed class LassoSearch<TState, TAction>(
         // Whether a loop is fair depends on all steps of its states, so these have to be known.
         bool[] within = [.. _isUnmet.Select((isUnmet, state) => isUnmet && (_processes is null || state < _expanded))];
         var loops = new FairLoops(_graph, within, property.Fairness);
-        return !loops.IsEmpty && PathTo(loops.Contains) is { } way
-            ? Follow([.. way, .. loops.Through(way[^1].Target)], loopStart: way.Count - 1)
-            : null;
+        if (loops.IsEmpty)
+        {
+            return null;
+        }
+
+        var prefix = PathTo(loops.Contains);
+        if (prefix is null)
+        {
+            return null;
+        }
+
+        var loop = loops.Through(prefix[^1].Target);
+        return Follow([.. prefix, .. loop], loopStart: prefix.Count - 1);
     }
 
     protected override bool Admits(in TState state) => property.Whenever is not null || !property.Holds(state);
@@ -52,7 +56,7 @@ internal sealed class LassoSearch<TState, TAction>(
     protected override void Found(in TState state, int index)
     {
         _isUnmet.Add(property.Whenever is null || !property.Holds(state));
-        if (_isUnmet[index] && (property.Whenever?.Invoke(state) ?? index == 0))
+        if (_isUnmet[index] && IsTrigger(state, index))
         {
             _triggers.Add(index);
         }
@@ -73,11 +77,37 @@ internal sealed class LassoSearch<TState, TAction>(
     protected override void Expanded(int index, int steps)
     {
         _expanded = index + 1;
-        if (_isUnmet[index] && (_processes is null ? steps == 0 : !_graph.Movers(index).Any()))
+        if (_isUnmet[index] && CanEndIn(index, steps))
         {
             _ends.Add(index);
         }
     }
+
+    /// <summary>Returns the system's processes if the property needs them for fairness, or null.</summary>
+    private static IProcesses<TAction>? GetProcesses(ISystem<TState, TAction> system, Property<TState> property)
+    {
+        if (property.Fairness == Fairness.None)
+        {
+            return null;
+        }
+
+        if (system is not IProcesses<TAction> processes)
+        {
+            throw new ArgumentException(
+                "Fairness needs to know which process takes each action: implement "
+                + $"IProcesses<{typeof(TAction).Name}>.",
+                nameof(property));
+        }
+
+        return processes;
+    }
+
+    /// <summary>Whether a state triggers the property. Without a condition, only the initial state does.</summary>
+    private bool IsTrigger(in TState state, int index) =>
+        property.Whenever is null ? index == 0 : property.Whenever(state);
+
+    /// <summary>Whether a run can end in a state: it has no step or, with fairness, no forced step.</summary>
+    private bool CanEndIn(int index, int steps) => _processes is null ? steps == 0 : !_graph.Movers(index).Any();
 
     private int ProcessOf(in TAction action) =>
         _processes!.IsOptional(action) ? Step.Unforced : _processes.ProcessOf(action);
@@ -85,17 +115,29 @@ internal sealed class LassoSearch<TState, TAction>(
     /// <summary>Returns a path to a goal on which the property stays false after its trigger, or null.</summary>
     private List<Step>? PathTo(Func<int, bool> isGoal)
     {
-        var owed = _triggers.FindIndex(state => isGoal(state)) is >= 0 and var place
-            ? (From: _triggers[place], Steps: [])
-            : _graph.ShortestPath(_triggers, state => _isUnmet[state], step => isGoal(step.Target));
-        return owed is var (from, steps)
-            ? [.. Seen.PathTo(from).Select(state => new Step(state, Step.Unforced)), .. steps]
-            : null;
+        var goalIndex = _triggers.FindIndex(state => isGoal(state));
+        if (goalIndex >= 0)
+        {
+            return StepsTo(_triggers[goalIndex]);
+        }
+
+        var fromTrigger = _graph.ShortestPath(_triggers, state => _isUnmet[state], step => isGoal(step.Target));
+        if (fromTrigger is null)
+        {
+            return null;
+        }
+
+        var (trigger, steps) = fromTrigger.Value;
+        return [.. StepsTo(trigger), .. steps];
     }
 
-    private Path<TState, TAction> Follow(List<Step> way, int? loopStart) => Space.Follow(
-        [.. way.Select(step => Seen.FingerprintOf(step.Target))],
+    private List<Step> StepsTo(int index) => [.. Seen.PathTo(index).Select(state => new Step(state, Step.Unforced))];
+
+    private Path<TState, TAction> Follow(List<Step> steps, int? loopStart) => Space.Follow(
+        [.. steps.Select(step => Seen.FingerprintOf(step.Target))],
         loopStart,
-        (taken, action) => _processes is null || way[taken + 1].Process is var process
-            && (process == Step.Unforced || process == ProcessOf(action)));
+        (taken, action) => _processes is null || MatchesProcess(steps[taken + 1], action));
+
+    private bool MatchesProcess(Step step, in TAction action) =>
+        step.Process == Step.Unforced || step.Process == ProcessOf(action);
 }

@@ -42,35 +42,53 @@ internal sealed class LevelExpander<TState, TAction>(
             return 0;
         }
 
-        var spaces = _spaces ??= CreateWorkers();
-        var all = ((level.Count - 1) / StatesPerPart) + 1;
-        var taken = 0;
-        var given = 0;
-        var goesOn = true;
-        while (goesOn && taken < all)
+        _spaces ??= CreateWorkers();
+        var spaces = _spaces;
+        var partCount = ((level.Count - 1) / StatesPerPart) + 1;
+        var merged = 0;
+        var assigned = 0;
+        var shouldContinue = true;
+        while (shouldContinue && merged < partCount)
         {
-            var ready = given;
-            var before = known();
-            given = Math.Min(given + (_parts.Length / 2), all);
-            var batch = new Batch(level, index, ready, given, room() / _parts.Length);
+            var ready = assigned;
+            var knownBefore = known();
+            assigned = Math.Min(assigned + (_parts.Length / 2), partCount);
+            var batch = new Batch(level, index, ready, assigned, room() / _parts.Length);
             Processors.RunWithWorkers(
                 () =>
                 {
-                    while (goesOn && taken < ready)
-                    {
-                        goesOn = !PartOf(taken).IsFull && merge(PartOf(taken++));
-                    }
-
-                    if (goesOn)
+                    shouldContinue = TryMergeParts(ref merged, ready, merge);
+                    if (shouldContinue)
                     {
                         Work(batch, spaces[0], known(), cancel);
                     }
                 },
-                helpers: given > ready ? spaces.Length - 1 : 0,
-                helper => Work(batch, spaces[helper + 1], before, cancel));
+                helpers: assigned > ready ? spaces.Length - 1 : 0,
+                helper => Work(batch, spaces[helper + 1], knownBefore, cancel));
         }
 
-        return Math.Min(taken * StatesPerPart, level.Count);
+        return Math.Min(merged * StatesPerPart, level.Count);
+    }
+
+    /// <summary>Merges the chunks that are ready, in order. Returns false if one is full or ends the search.</summary>
+    private bool TryMergeParts(ref int merged, int ready, Func<LevelPart<TState, TAction>, bool> merge)
+    {
+        while (merged < ready)
+        {
+            var part = PartOf(merged);
+            if (part.IsFull)
+            {
+                return false;
+            }
+
+            merged++;
+            if (!merge(part))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private void Work(Batch batch, StateSpace<TState, TAction> own, KnownStates<TState> found, CancellationToken cancel)
@@ -107,6 +125,10 @@ internal sealed class LevelExpander<TState, TAction>(
     {
         private int _claimed;
 
-        public int? Claim() => First + Interlocked.Increment(ref _claimed) - 1 is var part && part < End ? part : null;
+        public int? Claim()
+        {
+            var part = First + Interlocked.Increment(ref _claimed) - 1;
+            return part < End ? part : null;
+        }
     }
 }

@@ -99,8 +99,11 @@ internal sealed class LevelPart<TState, TAction>
             if (!IsFull && system.TryApply(state, action, out var next))
             {
                 next = _space.Canonicalize(next);
-                var fingerprint = _fingerprints[_waitingCount] = system.Fingerprint(next);
-                _waiting[_waitingCount++] = new(next, fingerprint, index, ++Generated);
+                var fingerprint = system.Fingerprint(next);
+                Generated++;
+                _fingerprints[_waitingCount] = fingerprint;
+                _waiting[_waitingCount] = new(next, fingerprint, index, Generated);
+                _waitingCount++;
                 if (_waitingCount == _batchSize)
                 {
                     LookUp();
@@ -118,11 +121,12 @@ internal sealed class LevelPart<TState, TAction>
     {
         Span<int> indexes = stackalloc int[_waitingCount];
         _known.Seen.Find(_fingerprints, indexes);
-        (_waitingCount, _batchSize) = (0, Math.Min(2 * _batchSize, MaxBatchSize));
+        _waitingCount = 0;
+        _batchSize = Math.Min(2 * _batchSize, MaxBatchSize);
         for (var i = 0; i < indexes.Length; i++)
         {
             ref readonly var next = ref _waiting[i];
-            if (indexes[i] == SeenStates.None ? IsNewHere(next) : _known.Kept.Differs(indexes[i], next.State))
+            if (IsNew(next, indexes[i]))
             {
                 var bytes = _space.System.BytesOf(next.State);
                 _room -= bytes;
@@ -138,9 +142,16 @@ internal sealed class LevelPart<TState, TAction>
         _waiting.AsSpan(0, indexes.Length).Clear();
     }
 
-    private bool IsNewHere(in Reached<TState> next)
+    /// <summary>Whether a state differs from those found so far. Records its fingerprint if that is new.</summary>
+    private bool IsNew(in Reached<TState> next, int knownIndex)
     {
-        if (_foundHere.Find(next.Fingerprint) is not SeenStates.None and var localIndex)
+        if (knownIndex != SeenStates.None)
+        {
+            return _known.Kept.Differs(knownIndex, next.State);
+        }
+
+        var localIndex = _foundHere.Find(next.Fingerprint);
+        if (localIndex != SeenStates.None)
         {
             return !Found[_foundHere.ParentOf(localIndex)].State.Equals(next.State);
         }

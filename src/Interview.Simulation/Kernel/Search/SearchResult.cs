@@ -69,10 +69,16 @@ internal sealed class SearchResult<TState, TAction>
             return new(property, isReachable ? Outcome.Witness : Outcome.Violated, space.Follow(way, null), extent);
         }
 
-        var outcome = failure is not null ? Outcome.Failed
-            : !extent.Complete ? Outcome.Unknown
-            : isReachable ? Outcome.Violated
-            : Outcome.Holds;
-        return new(property, outcome, failure?.Path, extent) { Failure = failure };
+        if (failure is not null)
+        {
+            return new(property, Outcome.Failed, failure.Path, extent) { Failure = failure };
+        }
+
+        if (!extent.Complete)
+        {
+            return new(property, Outcome.Unknown, null, extent);
+        }
+
+        return new(property, isReachable ? Outcome.Violated : Outcome.Holds, null, extent);
     }
 }

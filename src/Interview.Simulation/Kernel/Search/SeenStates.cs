@@ -9,12 +9,17 @@ internal sealed class SeenStates
 {
     public const int None = -1;
 
+    /// <summary>2^64 divided by the golden ratio, the multiplier for Fibonacci hashing.</summary>
     private const ulong Golden = 0x9E3779B97F4A7C15;
 
-    private int _slotBits = 8;
-    private int[] _slots = new int[1 << 8];
-    private ulong[] _fingerprints = new ulong[Capacity(8)];
-    private int[] _parents = new int[Capacity(8)];
+    private const int InitialSlotBits = 8;
+
+    private int _slotBits = InitialSlotBits;
+
+    /// <summary>For each slot, a state's index plus one, or zero if the slot is empty.</summary>
+    private int[] _slots = new int[1 << InitialSlotBits];
+    private ulong[] _fingerprints = new ulong[Capacity(InitialSlotBits)];
+    private int[] _parents = new int[Capacity(InitialSlotBits)];
 
     public int Count { get; private set; }
 
@@ -39,10 +44,12 @@ internal sealed class SeenStates
             Grow();
         }
 
-        _fingerprints[Count] = fingerprint;
-        _parents[Count] = parent;
-        _slots[SlotOf(fingerprint)] = ++Count;
-        return Count - 1;
+        var index = Count;
+        _fingerprints[index] = fingerprint;
+        _parents[index] = parent;
+        _slots[SlotOf(fingerprint)] = index + 1;
+        Count++;
+        return index;
     }
 
     public void Clear()
@@ -88,7 +95,8 @@ internal sealed class SeenStates
         _slotBits++;
         Array.Resize(ref _fingerprints, Capacity(_slotBits));
         Array.Resize(ref _parents, Capacity(_slotBits));
-        var slots = _slots = new int[1 << _slotBits];
+        var slots = new int[1 << _slotBits];
+        _slots = slots;
         for (var index = 0; index < Count; index++)
         {
             var slot = HomeOf(_fingerprints[index], _slotBits);
@@ -122,25 +130,45 @@ internal sealed class SeenStates
 
             for (var i = 0; i < indexes.Length; i++)
             {
-                firsts[i] = _fingerprints[(indexes[i] - 1) & ~((indexes[i] - 1) >> 31)];
+                // An empty slot gives -1, which the mask turns into 0 without a branch.
+                var index = indexes[i] - 1;
+                firsts[i] = _fingerprints[index & ~(index >> 31)];
             }
 
             for (var i = 0; i < indexes.Length; i++)
             {
-                indexes[i] = (uint)(indexes[i] - 1) >= (uint)_count ? None
-                    : firsts[i] == fingerprints[i] ? indexes[i] - 1
-                    : Probe(fingerprints[i]);
+                var index = indexes[i] - 1;
+                if (!Contains(index))
+                {
+                    indexes[i] = None;
+                }
+                else if (firsts[i] == fingerprints[i])
+                {
+                    indexes[i] = index;
+                }
+                else
+                {
+                    indexes[i] = Probe(fingerprints[i]);
+                }
             }
         }
+
+        /// <summary>Whether an index is in this snapshot. The unsigned comparison also rejects -1.</summary>
+        private bool Contains(int index) => (uint)index < (uint)_count;
 
         private int Probe(ulong fingerprint)
         {
             for (var slot = HomeOf(fingerprint, _slotBits); ; slot = (slot + 1) & (_slots.Length - 1))
             {
                 var index = _slots[slot] - 1;
-                if ((uint)index >= (uint)_count || _fingerprints[index] == fingerprint)
+                if (!Contains(index))
                 {
-                    return (uint)index < (uint)_count ? index : None;
+                    return None;
+                }
+
+                if (_fingerprints[index] == fingerprint)
+                {
+                    return index;
                 }
             }
         }

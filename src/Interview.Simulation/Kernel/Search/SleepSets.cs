@@ -21,8 +21,8 @@ internal sealed class SleepSets<TState, TAction>
     {
         _areIndependent = system switch
         {
-            IIndependence<TAction> always => (_, one, other) => always.AreIndependent(one, other),
-            IIndependenceIn<TState, TAction> there => there.AreIndependent,
+            IIndependence<TAction> always => (_, first, second) => always.AreIndependent(first, second),
+            IIndependenceIn<TState, TAction> perState => perState.AreIndependent,
             _ => throw new ArgumentException(
                 "The system does not say which of its actions are independent.", nameof(system)),
         };

@@ -66,17 +66,17 @@ internal sealed class StateGraph
     public int FirstTrapped(int states, HashSet<int> goals)
     {
         var components = Components(states);
-        var isOpen = new bool[states + 1];
+        var hasGoalOrExit = new bool[states + 1];
         for (var state = 0; state < states; state++)
         {
-            isOpen[components[state]] |= goals.Contains(state);
+            hasGoalOrExit[components[state]] |= goals.Contains(state);
             foreach (var target in Targets(state))
             {
-                isOpen[components[state]] |= components[target] != components[state];
+                hasGoalOrExit[components[state]] |= components[target] != components[state];
             }
         }
 
-        return Array.FindIndex(components, component => !isOpen[component]);
+        return Array.FindIndex(components, component => !hasGoalOrExit[component]);
     }
 
     /// <summary>Returns a shortest non-empty path from any source state, or null.</summary>

@@ -9,7 +9,7 @@ internal sealed class StateSample<TState>(ExploreOptions options)
     where TState : IEquatable<TState>
 {
     private const int MaxStates = 4_096;
-    private const long MaxBytes = 4 << 20;
+    private const long MaxBytes = 4 * 1024 * 1024;
 
     private readonly long _maxBytes = Math.Min(MaxBytes, options.MaxBytes / 16);
     private List<(TState State, int Bytes)> _states = [];
@@ -24,15 +24,15 @@ internal sealed class StateSample<TState>(ExploreOptions options)
     /// <summary>Keeps a newly found state if it belongs to the sample.</summary>
     public void Add(in TState state, int index, int bytes)
     {
-        if (options.DigestCheck == DigestCheck.None || (long)_states.Count << _shift != index)
+        var nextSampledIndex = (long)_states.Count << _shift;
+        if (options.DigestCheck == DigestCheck.None || index != nextSampledIndex)
         {
             return;
         }
 
         _states.Add((state, bytes));
         _bytes += bytes;
-        while (options.DigestCheck == DigestCheck.Sample
-            && (_states.Count > MaxStates || (_bytes > _maxBytes && _states.Count > 1)))
+        while (options.DigestCheck == DigestCheck.Sample && IsOverLimit)
         {
             Thin();
         }
@@ -41,6 +41,8 @@ internal sealed class StateSample<TState>(ExploreOptions options)
     public Snapshot Now => new(_states, _states.Count, _shift);
 
     public TState this[int index] => _states[index >> _shift].State;
+
+    private bool IsOverLimit => _states.Count > MaxStates || (_bytes > _maxBytes && _states.Count > 1);
 
     private void Thin()
     {
@@ -53,7 +55,12 @@ internal sealed class StateSample<TState>(ExploreOptions options)
     internal readonly struct Snapshot(List<(TState State, int Bytes)> kept, int count, int shift)
     {
         /// <summary>Whether the state at an index is kept and differs from the given state.</summary>
-        public bool Differs(int index, in TState state) =>
-            (index & ((1 << shift) - 1)) == 0 && index >> shift < count && !kept[index >> shift].State.Equals(state);
+        public bool Differs(int index, in TState state)
+        {
+            var lowBits = index & ((1 << shift) - 1);
+            var position = index >> shift;
+            var isKept = lowBits == 0 && position < count;
+            return isKept && !kept[position].State.Equals(state);
+        }
     }
 }

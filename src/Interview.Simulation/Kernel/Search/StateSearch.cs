@@ -11,7 +11,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     /// <summary>For each AlwaysReachable property, the states that satisfy it.</summary>
     private readonly HashSet<int>?[] _goals;
     private readonly StateGraph? _graph;
-    private int _open;
+    private int _undecidedCount;
     private bool _isViolated;
 
     public StateSearch(
@@ -25,7 +25,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
         _options = options;
         _deciding = new int[_properties.Length];
         _goals = [.. _properties.Select(each => each.Kind == PropertyKind.AlwaysReachable ? new HashSet<int>() : null)];
-        _open = _properties.Length;
+        _undecidedCount = _properties.Length;
         Array.Fill(_deciding, SeenStates.None);
         if (_goals.Any(goal => goal is not null))
         {
@@ -43,7 +43,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     }
 
     protected override bool IsDecided =>
-        (_options.StopWhenDecided && _open == 0) || (_options.StopAtViolation && _isViolated);
+        (_options.StopWhenDecided && _undecidedCount == 0) || (_options.StopAtViolation && _isViolated);
 
     protected override long OtherBytes => _graph?.Bytes ?? 0;
 
@@ -51,14 +51,18 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     public int Deciding(Property<TState> property, SearchEnd end)
     {
         var i = Array.IndexOf(_properties, property);
-        return _deciding[i] == SeenStates.None && end == SearchEnd.Exhausted && _goals[i] is { } goal
-            ? _graph!.FirstTrapped(Seen.Count, goal)
-            : _deciding[i];
+        var goals = _goals[i];
+        if (goals is not null && _deciding[i] == SeenStates.None && end == SearchEnd.Exhausted)
+        {
+            return _graph!.FirstTrapped(Seen.Count, goals);
+        }
+
+        return _deciding[i];
     }
 
     protected override void Found(in TState state, int index)
     {
-        for (var i = 0; i < _properties.Length && _open > 0; i++)
+        for (var i = 0; i < _properties.Length && _undecidedCount > 0; i++)
         {
             if (_goals[i] is { } goal && _properties[i].Holds(state))
             {
@@ -93,6 +97,6 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     private void Decide(int property, int state)
     {
         _deciding[property] = state;
-        _open--;
+        _undecidedCount--;
     }
 }

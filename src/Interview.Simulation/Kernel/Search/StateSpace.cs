@@ -12,11 +12,11 @@ internal sealed class StateSpace<TState, TAction>
         System = system;
         Begin = begin;
         _pruning = pruning;
-        _symmetry = pruning == Pruning.Symmetry
-            ? system as ICanonical<TState>
-                ?? throw new ArgumentException(
-                    "The system does not say which of its states are symmetric.", nameof(system))
-            : null;
+        if (pruning == Pruning.Symmetry)
+        {
+            _symmetry = system as ICanonical<TState> ?? throw new ArgumentException(
+                "The system does not say which of its states are symmetric.", nameof(system));
+        }
     }
 
     public StateSpace(ISystem<TState, TAction> system, Pruning pruning)
@@ -116,8 +116,10 @@ internal sealed class StateSpace<TState, TAction>
     {
         foreach (var fingerprint in fingerprints)
         {
-            if (!path.TryStep((action, next) =>
-                System.Fingerprint(Canonicalize(next)) == fingerprint && isMeant?.Invoke(path.Length, action) != false))
+            var hasStepped = path.TryStep((action, next) =>
+                System.Fingerprint(Canonicalize(next)) == fingerprint
+                && (isMeant is null || isMeant(path.Length, action)));
+            if (!hasStepped)
             {
                 throw new InvalidOperationException(
                     $"The system is not a pure function or not symmetric: step {path.Length + 1} of a path found "

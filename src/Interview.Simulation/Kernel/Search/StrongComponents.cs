@@ -46,7 +46,9 @@ internal sealed class StrongComponents
 
     private void Enter(int state)
     {
-        _order[state] = _low[state] = ++_visited;
+        _visited++;
+        _order[state] = _visited;
+        _low[state] = _visited;
         _unassigned.Push(state);
         _path.Push((state, 0));
     }

@@ -34,7 +34,7 @@ internal sealed class WaitingList<TState> : WaitingStates<TState>
     where TState : IEquatable<TState>
 {
     /// <summary>The approximate extra bytes per state without compact storage.</summary>
-    private const int Unpacked = 256;
+    private const int UnpackedBytes = 256;
 
     private readonly List<TState> _states = [];
 
@@ -44,7 +44,7 @@ internal sealed class WaitingList<TState> : WaitingStates<TState>
 
     /// <summary>Returns a state's size in this list, in bytes.</summary>
     public static int BytesOf<TAction>(ISystem<TState, TAction> system, in TState state) =>
-        system.BytesOf(state) + (system is ICompactStates<TState> ? Unpacked : 0);
+        system.BytesOf(state) + (system is ICompactStates<TState> ? UnpackedBytes : 0);
 
     public override void Add(in TState state) => _states.Add(state);
 

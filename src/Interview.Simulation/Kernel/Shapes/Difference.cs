@@ -12,7 +12,7 @@ internal sealed class Difference
     private const int MaxDepth = 64;
 
     /// <summary>The objects currently being compared, to detect cycles.</summary>
-    private readonly HashSet<object> _open = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<object> _inProgress = new(ReferenceEqualityComparer.Instance);
 
     private Difference()
     {
@@ -23,61 +23,88 @@ internal sealed class Difference
     /// </summary>
     public static string? Between(object? left, object? right) => new Difference().Find(left, right);
 
-    private static bool IsUnordered(Type type) => type.GetInterfaces().Any(each => each.IsGenericType
-        && each.GetGenericTypeDefinition() is var open
-        && (open == typeof(IReadOnlySet<>) || open == typeof(IReadOnlyDictionary<,>)));
+    private static bool IsUnordered(Type type) => type.GetInterfaces()
+        .Where(implemented => implemented.IsGenericType)
+        .Select(implemented => implemented.GetGenericTypeDefinition())
+        .Any(definition => definition == typeof(IReadOnlySet<>) || definition == typeof(IReadOnlyDictionary<,>));
+
+    private static bool AreEqualArrays(object? left, object? right) =>
+        left is int[] leftItems && right is int[] rightItems && leftItems.AsSpan().SequenceEqual(rightItems);
 
     /// <summary>Returns a field's source name, unwrapping compiler-generated backing field names.</summary>
-    private static string Plain(string name) =>
+    private static string GetSourceName(string name) =>
         name.StartsWith('<') ? name[1..name.IndexOf('>', StringComparison.Ordinal)] : name;
 
-    private string? Find(object? one, object? other)
+    private string? Find(object? left, object? right)
     {
-        if (Equals(one, other) || (one is int[] left && other is int[] right && left.AsSpan().SequenceEqual(right)))
+        if (Equals(left, right) || AreEqualArrays(left, right))
         {
             return null;
         }
 
-        if (one?.GetType() is not { } type || type != other?.GetType() || one is IConvertible)
+        if (left is null or IConvertible || right is null || left.GetType() != right.GetType())
         {
-            return $" ({one ?? "null"} and {other ?? "null"})";
+            return $" ({left ?? "null"} and {right ?? "null"})";
         }
 
-        if (_open.Count == MaxDepth || !_open.Add(one))
+        if (_inProgress.Count == MaxDepth || !_inProgress.Add(left))
         {
             return null;
         }
 
         // A default struct such as ImmutableArray may not be enumerable, and only wraps its items anyway.
+        var type = left.GetType();
         var isCollection = type.IsArray || (!type.IsValueType && type.Namespace?.Split('.')[0] == nameof(System));
-        var found = isCollection && one is IEnumerable items
-            ? CompareItems([.. items.Cast<object?>()], [.. ((IEnumerable)other).Cast<object?>()], type)
-            : CompareFields(one, other, Shape.Of(type));
-        _open.Remove(one);
+        var found = isCollection && left is IEnumerable items
+            ? CompareItems([.. items.Cast<object?>()], [.. ((IEnumerable)right).Cast<object?>()], type)
+            : CompareFields(left, right, Shape.Of(type));
+        _inProgress.Remove(left);
         return found;
     }
 
-    private string? CompareFields(object left, object right, Shape shape) => shape.Fields
-        .Where(field => !field.IsDefined(typeof(NonSerializedAttribute), inherit: false))
-        .Select(field => Find(field.GetValue(left), field.GetValue(right)) is { } rest
-            ? left is IEnumerable ? rest : $".{Plain(field.Name)}{rest}"
-            : null)
-        .FirstOrDefault(found => found is not null);
-
-    private string? CompareItems(List<object?> ones, List<object?> others, Type type)
+    private string? CompareFields(object left, object right, Shape shape)
     {
-        if (ones.Count != others.Count)
+        foreach (var field in shape.Fields)
         {
-            return $" ({ones.Count} and {others.Count} items)";
+            if (field.IsDefined(typeof(NonSerializedAttribute), inherit: false))
+            {
+                continue;
+            }
+
+            var rest = Find(field.GetValue(left), field.GetValue(right));
+            if (rest is not null)
+            {
+                return left is IEnumerable ? rest : $".{GetSourceName(field.Name)}{rest}";
+            }
+        }
+
+        return null;
+    }
+
+    private string? CompareItems(List<object?> leftList, List<object?> rightList, Type type)
+    {
+        if (leftList.Count != rightList.Count)
+        {
+            return $" ({leftList.Count} and {rightList.Count} items)";
         }
 
         if (IsUnordered(type))
         {
-            return ones.Where(item => !others.Exists(right => Find(item, right) is null))
-                .Select(item => $" (only one has {item})").FirstOrDefault();
+            return leftList
+                .Where(item => !rightList.Exists(candidate => Find(item, candidate) is null))
+                .Select(item => $" (only one has {item})")
+                .FirstOrDefault();
         }
 
-        return ones.Select((item, i) => Find(item, others[i]) is { } rest ? $"[{i}]{rest}" : null)
-            .FirstOrDefault(found => found is not null);
+        for (var i = 0; i < leftList.Count; i++)
+        {
+            var rest = Find(leftList[i], rightList[i]);
+            if (rest is not null)
+            {
+                return $"[{i}]{rest}";
+            }
+        }
+
+        return null;
     }
 }

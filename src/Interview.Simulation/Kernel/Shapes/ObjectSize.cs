@@ -6,6 +6,7 @@ namespace Interview.Simulation.Kernel.Shapes;
 internal static class ObjectSize
 {
     private const int Header = 16;
+    private const int WordBytes = 8;
 
     /// <summary>Up to here, it's cheaper to count a shared object twice than to find out that it's shared.</summary>
     private const int LightBytes = 1_024;
@@ -58,30 +59,45 @@ internal static class ObjectSize
 
         var shape = Shape.Of(value.GetType());
         bytes += ShallowSize(value, shape);
-        var isLight = bytes <= LightBytes && depth < LightDepth;
-        for (var i = 0; isLight && i < shape.Links.Length; i++)
+        if (bytes > LightBytes || depth >= LightDepth)
         {
-            isLight = TryAddLight(shape.Links[i].GetValue(value), ref bytes, depth + 1);
+            return false;
         }
 
-        if (isLight && shape.HasLinkedItems)
+        foreach (var link in shape.Links)
         {
-            foreach (var item in (Array)value)
+            if (!TryAddLight(link.GetValue(value), ref bytes, depth + 1))
             {
-                isLight = isLight && TryAddLight(item, ref bytes, depth + 1);
+                return false;
             }
         }
 
-        return isLight;
+        if (shape.HasLinkedItems)
+        {
+            foreach (var item in (Array)value)
+            {
+                if (!TryAddLight(item, ref bytes, depth + 1))
+                {
+                    return false;
+                }
+            }
+        }
+
+        return true;
     }
 
-    private static long Walk(object? root, HashSet<object> met, HashSet<object> skipped)
+    private static long Walk(object? root, HashSet<object> visited, HashSet<object> skipped)
     {
-        var open = new Stack<object?>([root]);
+        var pending = new Stack<object?>([root]);
         var bytes = 0L;
-        while (open.TryPop(out var value))
+        while (pending.TryPop(out var value))
         {
-            if (value is null || (value is not ValueType && (skipped.Contains(value) || !met.Add(value))))
+            if (value is null)
+            {
+                continue;
+            }
+
+            if (value is not ValueType && (skipped.Contains(value) || !visited.Add(value)))
             {
                 continue;
             }
@@ -90,12 +106,15 @@ internal static class ObjectSize
             bytes += ShallowSize(value, shape);
             foreach (var link in shape.Links)
             {
-                open.Push(link.GetValue(value));
+                pending.Push(link.GetValue(value));
             }
 
-            foreach (var item in shape.HasLinkedItems ? (Array)value : Array.Empty<object>())
+            if (shape.HasLinkedItems)
             {
-                open.Push(item);
+                foreach (var item in (Array)value)
+                {
+                    pending.Push(item);
+                }
             }
         }
 
@@ -110,13 +129,15 @@ internal static class ObjectSize
             return 0;
         }
 
-        return Rounded(value switch
+        var bytes = value switch
         {
-            string text => Header + 6 + (2L * text.Length),
-            Array array => Header + 8 + (array.LongLength * shape.ItemBytes),
-            _ => Header + Math.Max(shape.Bytes, 8),
-        });
+            // A string stores its length, its characters, and a terminating null character.
+            string text => Header + sizeof(int) + (sizeof(char) * (text.Length + 1L)),
+            Array array => Header + WordBytes + (array.LongLength * shape.ItemBytes),
+            _ => Header + Math.Max(shape.Bytes, WordBytes),
+        };
+        return RoundUpToWord(bytes);
     }
 
-    private static long Rounded(long bytes) => (bytes + 7) & ~7;
+    private static long RoundUpToWord(long bytes) => (bytes + WordBytes - 1) / WordBytes * WordBytes;
 }

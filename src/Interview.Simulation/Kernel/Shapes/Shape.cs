@@ -19,11 +19,13 @@ internal sealed class Shape
         IsCode = type.IsPointer || type.IsAssignableTo(typeof(Delegate)) || type.IsAssignableTo(typeof(MemberInfo));
         Fields = type.IsPrimitive || IsCode ? [] : [.. FieldsOf(type)];
         Links = [.. Fields.Where(field => HoldsObjects(field.FieldType))];
-        Bytes = type.IsPrimitive ? SizeOf(type) : Fields.Sum(field => RoomFor(field.FieldType));
+        Bytes = type.IsPrimitive ? SizeOf(type) : Fields.Sum(field => InlineSizeOf(field.FieldType));
         Bytes *= type.GetCustomAttribute<InlineArrayAttribute>()?.Length ?? 1;
         if (type.IsArray)
         {
-            (ItemBytes, HasLinkedItems) = (RoomFor(type.GetElementType()!), HoldsObjects(type.GetElementType()!));
+            var itemType = type.GetElementType()!;
+            ItemBytes = InlineSizeOf(itemType);
+            HasLinkedItems = HoldsObjects(itemType);
         }
     }
 
@@ -48,14 +50,19 @@ internal sealed class Shape
 
     public static Shape Of(Type type) => Known.GetOrAdd(type, static type => new(type));
 
-    private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
-        type is null
-            ? []
-            : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(other => other.MetadataToken));
+    private static IEnumerable<FieldInfo> FieldsOf(Type? type)
+    {
+        if (type is null)
+        {
+            return [];
+        }
+
+        return FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(field => field.MetadataToken));
+    }
 
     private static bool HoldsObjects(Type type) => type.IsValueType ? Of(type).Links.Length > 0 : !type.IsPointer;
 
-    private static int RoomFor(Type type) => type.IsValueType ? Of(type).Bytes : Reference;
+    private static int InlineSizeOf(Type type) => type.IsValueType ? Of(type).Bytes : Reference;
 
     private static int SizeOf(Type primitive) =>
         primitive == typeof(nint) || primitive == typeof(nuint)

@@ -61,22 +61,32 @@ internal sealed class ExistingRows : ITableModel
     private void AddVariables(
         RowFinder finder, string column, VariableNames names, Func<SqlCommand, string, FormatException> fail)
     {
-        var untabled = names.Declared.Count == 0 ? names.FindByColumn(column) : null;
+        var withoutTable = names.Declared.Count == 0 ? names.FindByColumn(column) : null;
         var isOnlyRow = finder.UsedRows.Count == 1;
-        if (untabled is not null && !isOnlyRow)
+        if (withoutTable is not null && !isOnlyRow)
         {
-            names.Remove(untabled);
+            names.Remove(withoutTable);
         }
 
         foreach (var row in finder.UsedRows)
         {
-            var declared = row.Declared.GetValueOrDefault(column) ?? (isOnlyRow ? untabled : null);
-            var initial = (declared ?? untabled)?.Initial ?? 0;
+            var declared = row.Declared.GetValueOrDefault(column);
+            if (isOnlyRow)
+            {
+                declared ??= withoutTable;
+            }
+
+            var initial = (declared ?? withoutTable)?.Initial ?? 0;
             if (row.Values.GetValueOrDefault(column) is { } value)
             {
-                initial = (value.Expression as Literal)?.Number ?? throw fail(
-                    _table.Commands[0],
-                    $"\"{column}\" has to start as a short text, or an integer up to {ProgramRules.MaxLiteral}.");
+                if (value.Expression is not Literal literal)
+                {
+                    throw fail(
+                        _table.Commands[0],
+                        $"\"{column}\" has to start as a short text, or an integer up to {ProgramRules.MaxLiteral}.");
+                }
+
+                initial = literal.Number;
             }
 
             var name = names.Suggest(column, isOnlyRow ? null : finder.GetName(row));
@@ -101,17 +111,21 @@ internal sealed class ExistingRows : ITableModel
         var values = selections.FindAll(selection => _columns.Contains(selection.Column!, StringComparer.Ordinal));
         if (rows is [var row] && filter is null && values.Count > 0)
         {
-            return values.ConvertAll(selection => select.Locks
-                ? (Statement)new LockingRead(_variables[(row, selection.Column!)], selection.Local)
-                : new Read(_variables[(row, selection.Column!)], selection.Local));
+            return values.ConvertAll(selection => CreateRead(select, selection, row));
         }
 
         var counts = selections.Where(selection => selection.Column is null || values.Count == 0).Take(1)
             .Select(selection => selection with { Column = null });
-        return [.. counts.Concat(values).Select(selection => Aggregate(select, selection, rows, filter, locals))];
+        return [.. counts.Concat(values).Select(selection => CreateSum(select, selection, rows, filter, locals))];
     }
 
-    private SumRows Aggregate(
+    private Statement CreateRead(SqlSelect select, SqlSelection selection, SqlRow row)
+    {
+        var variable = _variables[(row, selection.Column!)];
+        return select.Locks ? new LockingRead(variable, selection.Local) : new Read(variable, selection.Local);
+    }
+
+    private SumRows CreateSum(
         SqlSelect select, SqlSelection selection, List<SqlRow> rows, SqlCondition? filter, LocalNames locals)
     {
         var column = selection.Column ?? filter?.Column ?? _columns[0];
@@ -145,7 +159,8 @@ internal sealed class ExistingRows : ITableModel
             return null;
         }
 
-        if (!_variables.TryGetValue((row, filter.Column), out var variable) || filter.Value.Expression is not { } value)
+        var value = filter.Value.Expression;
+        if (value is null || !_variables.TryGetValue((row, filter.Column), out var variable))
         {
             throw new UnsupportedSqlException(
                 $"this condition on \"{filter.Column}\" isn't modeled. Find a row by its key, such as WHERE id = 1.");

@@ -44,7 +44,11 @@ internal sealed class InsertedRows : ITableModel
         }
 
         var isOnlyRow = _uniqueCount > 0 ? rows.DistinctBy(GetKey).Count() == 1 : rows.Count == 1;
-        table.Rows.ForEach(row => AddMarker(row, exists: true, isOnlyRow));
+        foreach (var row in table.Rows)
+        {
+            AddMarker(row, exists: true, isOnlyRow);
+        }
+
         foreach (var (insert, added) in inserts)
         {
             _inserted[insert] = added.ConvertAll(row => AddMarker(row, exists: false, isOnlyRow));
@@ -89,8 +93,9 @@ internal sealed class InsertedRows : ITableModel
             Key = key,
         };
         var declared = _markers.Count == 0 ? _names.Declared.Find(other => other.Storage == Storage.Marker) : null;
-        _markers.Add((row, key, _names.Add(variable, declared)));
-        return _markers[^1].Marker;
+        var markerName = _names.Add(variable, declared);
+        _markers.Add((row, key, markerName));
+        return markerName;
     }
 
     private SqlRow CreateRow()
@@ -129,10 +134,12 @@ internal sealed class InsertedRows : ITableModel
         // A key that no insert gives a value is generated, and can't collide.
         return keys
             .Where(key => key.Count > 0 && key.All(column => rows.TrueForAll(row => row.Values.ContainsKey(column))))
-            .MinBy(key => rows.DistinctBy(row => string.Join('\n', key.Select(row.GetConstant)), StringComparer.Ordinal)
-                .Count())
+            .MinBy(key => CountDistinct(rows, key))
             ?? [];
     }
+
+    private static int CountDistinct(List<SqlRow> rows, IReadOnlyList<string> key) =>
+        rows.DistinctBy(row => string.Join('\n', key.Select(row.GetConstant)), StringComparer.Ordinal).Count();
 
     private RowKey GetKey(SqlRow row) =>
         new([.. _columns.Select(column => (column, row.GetConstant(column)!))]) { UniqueCount = _uniqueCount };
@@ -145,7 +152,7 @@ internal sealed class InsertedRows : ITableModel
                 + "Count the rows that have one value, as in SELECT count(*) FROM bookings WHERE room = 1.");
         }
 
-        var local = select.Columns is [var first, ..] ? first.Local : LocalNames.FromColumn("count");
+        var local = select.Columns.Count > 0 ? select.Columns[0].Local : LocalNames.FromColumn("count");
         var where = RowKey.FromConditions(select.Where);
         var found = _markers.FindAll(marker => marker.Row.Matches(select.Where));
         if (found is [var only] && !select.Locks && only.Key.Values == where.Values)

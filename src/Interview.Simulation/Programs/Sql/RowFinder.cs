@@ -17,7 +17,7 @@ internal sealed class RowFinder
         }
 
         NumberRows();
-        if (table.Commands.Find(command => !table.Rows.Exists(row => IsFound(row, command))) is { } unmatched)
+        if (table.Commands.Find(command => !HasMatchingRow(command)) is { } unmatched)
         {
             throw fail(unmatched, $"no row of \"{table.Name}\" matches. A missing row and its gap lock aren't modeled, "
                 + "unless a client inserts it. Add it with an INSERT before the first thread.");
@@ -44,10 +44,12 @@ internal sealed class RowFinder
     /// <summary>Returns the shortest part of the key that tells a row from the others, such as "2".</summary>
     public string GetName(SqlRow row)
     {
-        var columns = KeyColumns.Where(IsUnique).Take(1).ToList();
-        return string.Join('_', (columns.Count > 0 ? columns : KeyColumns).Select(
-            column => row.GetConstant(column)?.Trim('\'')));
+        var uniqueColumn = KeyColumns.Find(IsUnique);
+        var columns = uniqueColumn is null ? KeyColumns : [uniqueColumn];
+        return string.Join('_', columns.Select(column => row.GetConstant(column)?.Trim('\'')));
     }
+
+    private bool HasMatchingRow(SqlCommand command) => _table.Rows.Exists(row => IsFound(row, command));
 
     private bool IsFound(SqlRow row, SqlCommand command) => row.Matches(command.Where.Where(_table.IsKeyCondition));
 
@@ -55,10 +57,12 @@ internal sealed class RowFinder
         UsedRows.Select(row => row.GetConstant(column)).OfType<string>().Distinct(StringComparer.Ordinal).Count()
         == UsedRows.Count;
 
-    private string FindUniqueColumn() => UsedRows[0].Values.Keys
-        .Except(_table.UpdatedColumns, StringComparer.Ordinal)
-        .OrderBy(column => column is not ("name" or "id"))
-        .FirstOrDefault(IsUnique, "id");
+    private string FindUniqueColumn()
+    {
+        var columns = UsedRows[0].Values.Keys.Except(_table.UpdatedColumns, StringComparer.Ordinal).ToList();
+        var preferred = columns.Find(column => (column is "name" or "id") && IsUnique(column));
+        return preferred ?? columns.Find(IsUnique) ?? "id";
+    }
 
     // The tables of declared variables are those that ScriptSetup creates.
     private void AddDeclared(SharedVariable variable)
@@ -81,9 +85,14 @@ internal sealed class RowFinder
 
     private void AddRequested(Func<SqlCommand, string, FormatException> fail)
     {
-        var complete = _table.Commands.Where(command => command.Where.Count(_table.IsKeyCondition) >= KeyColumns.Count);
-        foreach (var command in complete.Where(command => !_table.Rows.Exists(row => IsFound(row, command))))
+        foreach (var command in _table.Commands)
         {
+            var hasWholeKey = command.Where.Count(_table.IsKeyCondition) >= KeyColumns.Count;
+            if (!hasWholeKey || HasMatchingRow(command))
+            {
+                continue;
+            }
+
             var row = new SqlRow();
             foreach (var condition in command.Where.Where(_table.IsKeyCondition))
             {

@@ -27,7 +27,12 @@ internal sealed partial class SessionParser(LineReader line, SqlSchema schema)
             return new Restart();
         }
 
-        return line.TryTake(SleepRegex()) is { } sleep ? new Sleep(ReadNumber(sleep)) : TryParseQueue();
+        if (line.TryTake(SleepRegex()) is { } sleep)
+        {
+            return new Sleep(ReadNumber(sleep));
+        }
+
+        return TryParseQueue();
     }
 
     private static long ReadNumber(Match match) =>

@@ -20,15 +20,26 @@ internal sealed partial class SqlParser(LineReader line)
             return ParseUpdate();
         }
 
-        return line.TryTake(InsertRegex()) is { } insert ? ParseInsert(insert.Groups["ignore"].Success) : null;
+        if (line.TryTake(InsertRegex()) is { } insert)
+        {
+            return ParseInsert(ignoresConflicts: insert.Groups["ignore"].Success);
+        }
+
+        return null;
     }
 
     private SqlSelect ParseSelect()
     {
-        var columns = line.TryTake("*") ? [] : _terms.ReadList(ReadSelection);
+        var selectsAll = line.TryTake("*");
+        var columns = selectsAll ? [] : _terms.ReadList(ReadSelection);
         ReadTargets(columns, "into");
         line.Expect("from", "and a table");
-        return line.TryTake(LockedSubqueryRegex()) is null ? ParseFrom(columns) : ParseLockedSubquery(columns);
+        if (line.TryTake(LockedSubqueryRegex()) is not null)
+        {
+            return ParseLockedSubquery(columns);
+        }
+
+        return ParseFrom(columns);
     }
 
     /// <summary>Reads how the app prints a total of locked rows: PostgreSQL needs a subquery for that.</summary>
@@ -73,7 +84,12 @@ internal sealed partial class SqlParser(LineReader line)
             selection = new SqlSelection(column, LocalNames.FromColumn(column));
         }
 
-        return line.TryTake("as") ? selection with { Local = ReadLocal() } : selection;
+        if (line.TryTake("as"))
+        {
+            return selection with { Local = ReadLocal() };
+        }
+
+        return selection;
     }
 
     private void ReadTargets(List<SqlSelection> columns, string keyword)
@@ -158,8 +174,13 @@ internal sealed partial class SqlParser(LineReader line)
 
     private List<SqlCondition> ReadWhere()
     {
-        var conditions = new List<SqlCondition>();
-        while (line.TryTake(conditions.Count == 0 ? "where" : "and"))
+        if (!line.TryTake("where"))
+        {
+            return [];
+        }
+
+        List<SqlCondition> conditions = [_terms.ReadCondition()];
+        while (line.TryTake("and"))
         {
             conditions.Add(_terms.ReadCondition());
         }

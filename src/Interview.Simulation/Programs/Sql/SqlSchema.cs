@@ -65,9 +65,9 @@ internal sealed class SqlSchema
     private static void AddQueue(
         SqlTable table, List<SharedVariable> variables, Func<SqlCommand, string, FormatException> fail)
     {
-        if (table.Commands is [var other, ..])
+        if (table.Commands.Count > 0)
         {
-            throw fail(other, $"\"{table.Name}\" is a queue, whose rows have only an ID. To add one, write "
+            throw fail(table.Commands[0], $"\"{table.Name}\" is a queue, whose rows have only an ID. To add one, write "
                 + $"INSERT INTO {table.Name} DEFAULT VALUES.");
         }
 

@@ -60,7 +60,12 @@ internal sealed class SqlTable(string name)
     private SqlRow CreateRow(IReadOnlyList<string> columns, IReadOnlyList<SqlValue> values)
     {
         var row = new SqlRow();
-        foreach (var (column, value) in Defaults.Select(pair => (pair.Key, pair.Value)).Concat(columns.Zip(values)))
+        foreach (var (column, value) in Defaults)
+        {
+            row.Values[column] = value;
+        }
+
+        foreach (var (column, value) in columns.Zip(values))
         {
             row.Values[column] = value;
         }

@@ -62,7 +62,8 @@ internal sealed partial class SqlTermReader(LineReader line)
 
     public SqlValue ReadValue()
     {
-        if (line.TryTake(ConstantRegex()) is not { Value: var constant })
+        var constant = line.TryTake(ConstantRegex())?.Value;
+        if (constant is null)
         {
             var expression = ReadExpression();
             return new SqlValue(expression is Literal ? ProgramText.Format(expression) : null, expression);

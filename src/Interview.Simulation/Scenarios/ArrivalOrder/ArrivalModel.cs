@@ -37,7 +37,7 @@ internal sealed class ArrivalModel(Settings settings)
             if (Replaces(arriving, kept))
             {
                 kept = arriving;
-                applied = applied + 1;
+                applied++;
             }
         }
 
@@ -64,7 +64,8 @@ internal sealed class ArrivalModel(Settings settings)
         for (var trial = 0; trial < Trials; trial++)
         {
             random.Shuffle(order.AsSpan());
-            if (Play(IsOffline ? [.. order, Device] : [.. order]).Final == Events)
+            ImmutableArray<int> arrivals = IsOffline ? [.. order, Device] : [.. order];
+            if (Play(arrivals).Final == Events)
             {
                 hits++;
             }
@@ -77,9 +78,15 @@ internal sealed class ArrivalModel(Settings settings)
 
     private decimal Clock(int number) => number == Device ? number + _skew : number;
 
-    private static IEnumerable<ImmutableArray<int>> Permutations(ImmutableList<int> free) => free.IsEmpty
-        ? [[]]
-        : free.SelectMany(first => Permutations(free.Remove(first)).Select(rest => rest.Insert(0, first)));
+    private static IEnumerable<ImmutableArray<int>> Permutations(ImmutableList<int> free)
+    {
+        if (free.IsEmpty)
+        {
+            return [[]];
+        }
+
+        return free.SelectMany(first => Permutations(free.Remove(first)).Select(rest => rest.Insert(0, first)));
+    }
 }
 
 /// <summary>An arrival order and its outcome.</summary>

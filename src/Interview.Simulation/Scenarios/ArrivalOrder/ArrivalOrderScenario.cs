@@ -122,8 +122,13 @@ public sealed class ArrivalOrderScenario : IPlayableScenario
             .Build(ArrivalTrace.Build(model, Shown(model, results, settings, seed)));
     }
 
-    private static ArrivalResult Shown(ArrivalModel model, ArrivalResult[] results, Settings settings, ulong seed) =>
-        string.Equals(settings.Text(Arrivals), Random, StringComparison.Ordinal)
-            ? results[new Kernel.Xoshiro256(seed).Below(results.Length)]
-            : results.FirstOrDefault(result => result.Final != model.Events) ?? results[^1];
+    private static ArrivalResult Shown(ArrivalModel model, ArrivalResult[] results, Settings settings, ulong seed)
+    {
+        if (string.Equals(settings.Text(Arrivals), Random, StringComparison.Ordinal))
+        {
+            return results[new Kernel.Xoshiro256(seed).Below(results.Length)];
+        }
+
+        return results.FirstOrDefault(result => result.Final != model.Events) ?? results[^1];
+    }
 }

@@ -11,6 +11,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
 {
     private const int Store = 2;
 
+    // Changes are numbered from 1, so bits 1 to n are set, and bit 0 is unused.
     public override ArrivalState Initial => new(Flying: (1 << (model.Events + 1)) - 2, Kept: 0, HasLost: false);
 
     public override ImmutableArray<Promise<ArrivalState>> Promises =>
@@ -61,14 +62,17 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
             return Cannot(name, state, "The tablet is offline until all other changes have arrived.");
         }
 
-        var replaces = model.Replaces(number, state.Kept);
+        if (model.Replaces(number, state.Kept))
+        {
+            return Can(name, state with { Flying = rest, Kept = number }, writer =>
+                writer.Receive(Store, $"{number}", $"The store takes quantity {number}."));
+        }
+
         var why = model.Store == ArrivalOrderScenario.WallClock
             ? $"its timestamp, {model.FormatTimestamp(number)}, isn't later than {model.FormatTimestamp(state.Kept)}"
             : $"it already has version {state.Kept}";
-        return Can(name, state with { Flying = rest, Kept = replaces ? number : state.Kept }, writer =>
-            writer.Receive(Store, $"{number}", replaces
-                ? $"The store takes quantity {number}."
-                : $"The store ignores quantity {number}: {why}."));
+        return Can(name, state with { Flying = rest }, writer =>
+            writer.Receive(Store, $"{number}", $"The store ignores quantity {number}: {why}."));
     }
 }
 
