@@ -23,12 +23,12 @@ public sealed class EventScript
         Execution = [.. SortCausally([.. events.Select(item => (item, Position: 0))])];
     }
 
-    private EventScript(EventScriptReader read)
+    private EventScript(EventScriptReader reader)
     {
-        Processes = read.Processes;
-        Events = [.. read.Events.Select(other => other.Event)];
-        Sendings = [.. read.Events.Select(other => FindSend(other.Event, other.Position))];
-        Execution = [.. SortCausally(read.Events)];
+        Processes = reader.Processes;
+        Events = [.. reader.Events.Select(entry => entry.Event)];
+        Sendings = [.. reader.Events.Select(entry => FindSend(entry.Event, entry.Position))];
+        Execution = [.. SortCausally(reader.Events)];
     }
 
     /// <summary>The processes, in script order.</summary>
@@ -83,14 +83,14 @@ public sealed class EventScript
         return [.. stamps];
     }
 
-    private int? FindSend(ScriptEvent receipt, int position)
+    private int? FindSend(ScriptEvent scriptEvent, int position)
     {
-        if (receipt.Sends is { } sent && Events.Count(other => AreEqual(other.Sends, sent)) > 1)
+        if (scriptEvent.Sends is { } sent && Events.Count(other => AreEqual(other.Sends, sent)) > 1)
         {
             throw ScriptCursor.Fault(position, $"\"{sent}\" is sent more than once.");
         }
 
-        if (receipt.Receives is not { } message)
+        if (scriptEvent.Receives is not { } message)
         {
             return null;
         }
@@ -118,7 +118,13 @@ public sealed class EventScript
             var before = order.Count;
             foreach (var events in waiting)
             {
-                if (events.TryPeek(out var index) && (Sendings[index] is not { } sending || done[sending]))
+                if (!events.TryPeek(out var index))
+                {
+                    continue;
+                }
+
+                var isWaitingForSend = Sendings[index] is { } sending && !done[sending];
+                if (!isWaitingForSend)
                 {
                     order.Add(events.Dequeue());
                     done[index] = true;

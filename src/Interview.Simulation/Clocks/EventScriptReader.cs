@@ -42,7 +42,12 @@ internal sealed class EventScriptReader(string text)
             throw ScriptCursor.Fault(position, $"there is already a process named \"{name}\".");
         }
 
-        var start = _cursor.TryTakeWord("from") ? ReadStamp() : default;
+        HybridTime start = default;
+        if (_cursor.TryTakeWord("from"))
+        {
+            start = ReadStamp();
+        }
+
         _cursor.Take(':', start == default ? "\":\" or \"from\"" : "\":\"");
         _processes.Add(new ScriptProcess(name, start));
         do
@@ -61,22 +66,27 @@ internal sealed class EventScriptReader(string text)
             throw ScriptCursor.Fault(position, $"there is already an event named \"{name}\".");
         }
 
-        long? reading = _cursor.TryTake('@') ? _cursor.ReadNumber("a clock reading") : null;
-        var read = new ScriptEvent(name, _processes.Count - 1, reading);
+        long? reading = null;
+        if (_cursor.TryTake('@'))
+        {
+            reading = _cursor.ReadNumber("a clock reading");
+        }
+
+        var scriptEvent = new ScriptEvent(name, _processes.Count - 1, reading);
         if (_cursor.TryTake('('))
         {
-            read = ReadAction(read);
+            scriptEvent = ReadAction(scriptEvent);
             _cursor.Take(')', "\")\"");
         }
 
-        _events.Add((read, position));
+        _events.Add((scriptEvent, position));
     }
 
-    private ScriptEvent ReadAction(ScriptEvent read)
+    private ScriptEvent ReadAction(ScriptEvent scriptEvent)
     {
         if (_cursor.TryTakeWord("send"))
         {
-            return read with { Sends = _cursor.ReadName("the name of a message") };
+            return scriptEvent with { Sends = _cursor.ReadName("the name of a message") };
         }
 
         if (!_cursor.TryTakeWord("receive"))
@@ -84,9 +94,12 @@ internal sealed class EventScriptReader(string text)
             throw _cursor.Expected("\"send\" or \"receive\"");
         }
 
-        return _cursor.IsAt('(')
-            ? read with { FromOutside = ReadStamp() }
-            : read with { Receives = _cursor.ReadName("the name of a message or a stamp such as (9,5)") };
+        if (_cursor.IsAt('('))
+        {
+            return scriptEvent with { FromOutside = ReadStamp() };
+        }
+
+        return scriptEvent with { Receives = _cursor.ReadName("the name of a message or a stamp such as (9,5)") };
     }
 
     private HybridTime ReadStamp()
@@ -97,11 +110,11 @@ internal sealed class EventScriptReader(string text)
         var position = _cursor.SkipBlanks();
         var logical = _cursor.ReadNumber("a logical time");
         _cursor.Take(')', "\")\"");
-        if (logical is >= 0 and <= int.MaxValue)
+        if (logical is < 0 or > int.MaxValue)
         {
-            return new HybridTime(wall, (int)logical);
+            throw ScriptCursor.Fault(position, $"the logical time must be from 0 to {int.MaxValue}.");
         }
 
-        throw ScriptCursor.Fault(position, $"the logical time must be from 0 to {int.MaxValue}.");
+        return new HybridTime(wall, (int)logical);
     }
 }

@@ -17,32 +17,32 @@ public static class EventScriptTrace
     internal static TraceBuilder Begin(EventScript script, Func<int, ImmutableArray<StateChange>> changes)
     {
         var trace = new TraceBuilder([.. script.Processes.Select(process => new Lane(process.Name, "process"))]);
-        var places = new int[script.Events.Length];
+        var traceIndexes = new int[script.Events.Length];
         foreach (var index in script.Execution)
         {
-            var happened = script.Events[index];
-            var process = script.Processes[happened.Process].Name;
-            places[index] = happened switch
+            var scriptEvent = script.Events[index];
+            var process = script.Processes[scriptEvent.Process].Name;
+            traceIndexes[index] = scriptEvent switch
             {
                 { Sends: { } message } => trace.Add(
-                    happened.Process,
+                    scriptEvent.Process,
                     TraceEventKind.Send,
-                    $"{happened.Name}: {process} sends {message}.",
+                    $"{scriptEvent.Name}: {process} sends {message}.",
                     changes(index)),
                 { Receives: { } message } => trace.Receive(
-                    happened.Process,
-                    places[script.Sendings[index]!.Value],
-                    $"{happened.Name}: {process} receives {message}.",
+                    scriptEvent.Process,
+                    traceIndexes[script.Sendings[index]!.Value],
+                    $"{scriptEvent.Name}: {process} receives {message}.",
                     changes(index)),
                 { FromOutside: { } stamp } => trace.Add(
-                    happened.Process,
+                    scriptEvent.Process,
                     TraceEventKind.Local,
-                    $"{happened.Name}: {process} receives a message from outside with the stamp {stamp}.",
+                    $"{scriptEvent.Name}: {process} receives a message from outside with the stamp {stamp}.",
                     changes(index)),
                 _ => trace.Add(
-                    happened.Process,
+                    scriptEvent.Process,
                     TraceEventKind.Local,
-                    $"{happened.Name}: {process} does something by itself.",
+                    $"{scriptEvent.Name}: {process} does something by itself.",
                     changes(index)),
             };
         }

@@ -6,14 +6,14 @@ namespace Interview.Simulation.Clocks;
 public static class ScriptClocks
 {
     /// <summary>Returns each event's Lamport timestamp.</summary>
-    public static ImmutableArray<long> Lamport(EventScript script) =>
-    [
-        .. script.Stamps<LamportClock>(
+    public static ImmutableArray<long> Lamport(EventScript script)
+    {
+        var clocks = script.Stamps<LamportClock>(
             _ => default,
             (_, before) => before.Tick(),
-            (_, before, sent) => before.Receive(sent.Time))
-            .Select(clock => clock.Time),
-    ];
+            (_, before, sent) => before.Receive(sent.Time));
+        return [.. clocks.Select(clock => clock.Time)];
+    }
 
     /// <summary>Returns each event's vector clock.</summary>
     public static ImmutableArray<VectorClock> Vectors(EventScript script) => script.Stamps(
@@ -25,10 +25,13 @@ public static class ScriptClocks
     /// <param name="script">The script. Missing physical clock readings default to 0.</param>
     public static ImmutableArray<HybridTime> Hybrid(EventScript script) => script.Stamps(
         process => script.Processes[process].Start,
-        (index, before) => script.Events[index] switch
-        {
-            { FromOutside: { } stamp } happened => before.Receive(happened.Reading ?? 0, stamp),
-            var happened => before.Tick(happened.Reading ?? 0),
-        },
+        (index, before) => Advance(before, script.Events[index]),
         (index, before, sent) => before.Receive(script.Events[index].Reading ?? 0, sent));
+
+    /// <summary>Returns the timestamp of an event that receives no message from within the script.</summary>
+    private static HybridTime Advance(HybridTime before, ScriptEvent scriptEvent)
+    {
+        var reading = scriptEvent.Reading ?? 0;
+        return scriptEvent.FromOutside is { } stamp ? before.Receive(reading, stamp) : before.Tick(reading);
+    }
 }

@@ -58,8 +58,9 @@ internal sealed class ScriptCursor(string text)
     public bool TryTakeWord(string word)
     {
         var end = SkipBlanks() + word.Length;
-        if (!text.AsSpan(_next).StartsWith(word, StringComparison.Ordinal)
-            || (end < text.Length && IsNameCharacter(text[end])))
+        var startsWithWord = text.AsSpan(_next).StartsWith(word, StringComparison.Ordinal);
+        var nameContinues = end < text.Length && IsNameCharacter(text[end]);
+        if (!startsWithWord || nameContinues)
         {
             return false;
         }
@@ -76,12 +77,12 @@ internal sealed class ScriptCursor(string text)
             _next++;
         }
 
-        if (_next > start)
+        if (_next == start)
         {
-            return text[start.._next];
+            throw Expected(what);
         }
 
-        throw Expected(what);
+        return text[start.._next];
     }
 
     public long ReadNumber(string what)
@@ -97,13 +98,13 @@ internal sealed class ScriptCursor(string text)
             _next++;
         }
 
-        if (long.TryParse(
-            text.AsSpan(start.._next), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        var digits = text.AsSpan(start.._next);
+        if (!long.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
         {
-            return number;
+            throw Fault(start, $"expected {what}, a whole number.");
         }
 
-        throw Fault(start, $"expected {what}, a whole number.");
+        return number;
     }
 
     private static bool IsNameCharacter(char character) => char.IsAsciiLetterOrDigit(character) || character == '-';

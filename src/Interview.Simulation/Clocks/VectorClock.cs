@@ -59,7 +59,7 @@ public sealed record VectorClock
     /// <param name="other">A clock with the same number of entries.</param>
     /// <exception cref="ArgumentOutOfRangeException">The clocks have different sizes.</exception>
     public VectorClock Merge(VectorClock other) =>
-        new([.. Entries.Zip(SameSize(other).Entries, Math.Max)]);
+        new([.. Entries.Zip(RequireSameSize(other).Entries, Math.Max)]);
 
     /// <summary>Returns a process's clock after it receives a message: a merge, then a tick.</summary>
     /// <param name="process">The index of the process that receives.</param>
@@ -72,7 +72,7 @@ public sealed record VectorClock
     /// <exception cref="ArgumentOutOfRangeException">The clocks have different sizes.</exception>
     public Causality Compare(VectorClock other)
     {
-        var pairs = Entries.Zip(SameSize(other).Entries).ToArray();
+        var pairs = Entries.Zip(RequireSameSize(other).Entries).ToArray();
         var isLess = Array.Exists(pairs, pair => pair.First < pair.Second);
         var isGreater = Array.Exists(pairs, pair => pair.First > pair.Second);
         return (isLess, isGreater) switch
@@ -93,7 +93,7 @@ public sealed record VectorClock
     /// <summary>Formats the clock as a tuple, such as <c>(1,0,2)</c>.</summary>
     public override string ToString() => $"({string.Join(',', Entries)})";
 
-    private VectorClock SameSize(VectorClock other)
+    private VectorClock RequireSameSize(VectorClock other)
     {
         if (other.Entries.Length != Entries.Length)
         {

@@ -72,8 +72,11 @@ public sealed record VersionVector
     public override int GetHashCode() => unchecked((int)Fingerprint.Of(ToString()));
 
     /// <summary>Formats the entries by node, such as <c>{1:2, 3:1}</c>.</summary>
-    public override string ToString() =>
-        $"{{{string.Join(", ", Counts.Select(entry => $"{entry.Key}:{entry.Value}"))}}}";
+    public override string ToString()
+    {
+        var entries = Counts.Select(entry => $"{entry.Key}:{entry.Value}");
+        return "{" + string.Join(", ", entries) + "}";
+    }
 
     private bool KnowsAllOf(VersionVector other) => other.Counts.All(entry => this[entry.Key] >= entry.Value);
 }

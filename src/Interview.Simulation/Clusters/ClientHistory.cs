@@ -74,11 +74,11 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
     internal ClientHistory After(int client, ReadOnlySpan<ClientEvent> events)
     {
         var history = this;
-        foreach (var happened in events)
+        foreach (var clientEvent in events)
         {
-            history = happened.IsReturn
-                ? history.Return(client, happened.Value)
-                : history.Invoke(client, happened.Value);
+            history = clientEvent.IsReturn
+                ? history.Return(client, clientEvent.Value)
+                : history.Invoke(client, clientEvent.Value);
         }
 
         return history;
@@ -86,7 +86,11 @@ public readonly record struct ClientHistory(Sequence<Sequence<ClientOperation>> 
 
     /// <summary>Whether a client has begun an operation that has not returned.</summary>
     /// <param name="client">The client's process index.</param>
-    public bool IsWaiting(int client) => Clients[client] is { Count: > 0 } begun && begun[^1].Result is null;
+    public bool IsWaiting(int client)
+    {
+        var operations = Clients[client];
+        return operations.Count > 0 && operations[^1].Result is null;
+    }
 
     internal static string NothingBegun(int client) =>
         $"Process {client} returns from an operation that it did not begin.";

@@ -8,38 +8,39 @@ namespace Interview.Simulation.Clusters;
 /// </remarks>
 internal sealed class ClientTimeline(ClientHistory history)
 {
+    private const int None = -1;
+
     private readonly ImmutableArray<RecordedOperation>.Builder _placed =
         ImmutableArray.CreateBuilder<RecordedOperation>();
     private readonly int[] _called = new int[history.Clients.Count];
-    private readonly int[] _open = [.. Enumerable.Repeat(-1, history.Clients.Count)];
+
+    /// <summary>For each client, the index of the placed call whose return isn't placed yet, if any.</summary>
+    private readonly int[] _open = [.. Enumerable.Repeat(None, history.Clients.Count)];
     private long _place;
 
     public ImmutableArray<RecordedOperation> Operations()
     {
-        while (PlaceOne())
+        while (TryPlaceNext())
         {
+            // Each pass places one call or return.
         }
 
         return _placed.ToImmutable();
     }
 
-    private bool PlaceOne()
+    private bool TryPlaceNext()
     {
         for (var client = 0; client < _called.Length; client++)
         {
-            if (_open[client] >= 0 && CanReturn(client))
+            if (HasOpenCall(client) && CanReturn(client))
             {
-                var index = _open[client];
-                _placed[index] = _placed[index] with { Return = _place++ };
-                _open[client] = -1;
+                PlaceReturn(client);
                 return true;
             }
 
-            if (_open[client] < 0 && _called[client] < history.Clients[client].Count && CanCall(client))
+            if (!HasOpenCall(client) && HasNextCall(client) && CanCall(client))
             {
-                var operation = history.Clients[client][_called[client]++];
-                _open[client] = operation.Result is null ? -1 : _placed.Count;
-                _placed.Add(new(client, operation.Operation, _place++, operation.Result, Return: null));
+                PlaceCall(client);
                 return true;
             }
         }
@@ -47,10 +48,33 @@ internal sealed class ClientTimeline(ClientHistory history)
         return false;
     }
 
+    private void PlaceCall(int client)
+    {
+        var operation = NextCall(client);
+        _called[client]++;
+        _open[client] = operation.Result is null ? None : _placed.Count;
+        _placed.Add(new(client, operation.Operation, _place, operation.Result, Return: null));
+        _place++;
+    }
+
+    private void PlaceReturn(int client)
+    {
+        var index = _open[client];
+        _placed[index] = _placed[index] with { Return = _place };
+        _place++;
+        _open[client] = None;
+    }
+
+    private bool HasOpenCall(int client) => _open[client] != None;
+
+    private bool HasNextCall(int client) => _called[client] < history.Clients[client].Count;
+
+    private ClientOperation NextCall(int client) => history.Clients[client][_called[client]];
+
     /// <summary>Whether every operation that the client's next call has seen has returned.</summary>
     private bool CanCall(int client)
     {
-        var seen = history.Clients[client][_called[client]].Seen;
+        var seen = NextCall(client).Seen;
         for (var other = 0; other < _called.Length; other++)
         {
             if (seen[other] >= Returned(other))
@@ -68,9 +92,7 @@ internal sealed class ClientTimeline(ClientHistory history)
         var index = _called[client] - 1;
         for (var other = 0; other < _called.Length; other++)
         {
-            if (other != client
-                && _called[other] < history.Clients[other].Count
-                && history.Clients[other][_called[other]].Seen[client] < index)
+            if (other != client && HasNextCall(other) && NextCall(other).Seen[client] < index)
             {
                 return false;
             }
@@ -80,5 +102,5 @@ internal sealed class ClientTimeline(ClientHistory history)
     }
 
     /// <summary>Returns the number of a client's operations that have ended.</summary>
-    private int Returned(int client) => _called[client] - (_open[client] >= 0 ? 1 : 0);
+    private int Returned(int client) => HasOpenCall(client) ? _called[client] - 1 : _called[client];
 }

@@ -10,7 +10,8 @@ internal static class Cluster
     /// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
     public static void CheckRange(double value, double min, double max, string name)
     {
-        if (!(value >= min && value <= max))
+        var isInRange = value >= min && value <= max;
+        if (!isInRange)
         {
             throw new ArgumentOutOfRangeException(
                 name,
@@ -32,7 +33,7 @@ internal static class Cluster
     /// <exception cref="ArgumentOutOfRangeException">The receiver isn't a valid process index.</exception>
     public static void CheckReceiver(int receiver, int processes)
     {
-        if ((uint)receiver >= (uint)processes)
+        if (receiver < 0 || receiver >= processes)
         {
             throw new ArgumentOutOfRangeException(
                 nameof(receiver), receiver, $"The receiver is {receiver} but must be from 0 to {processes - 1}.");

@@ -25,15 +25,21 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         _ => TraceEventKind.Local,
     };
 
-    public string Lane(int process) => (uint)process < (uint)_lanes.Length
-        ? _lanes[process] ??= Node.Lane(process).Id
-        : Node.Lane(process).Id;
+    public string Lane(int process)
+    {
+        if (process < 0 || process >= _lanes.Length)
+        {
+            return Node.Lane(process).Id;
+        }
+
+        return _lanes[process] ??= Node.Lane(process).Id;
+    }
 
     public string Name(ScheduledFault fault) => fault.Kind switch
     {
         ClusterActionKind.Partition => DescribeCut(fault.Cuts),
         ClusterActionKind.ClockJump => DescribeJump(fault.Process, fault.JumpMicroseconds),
-        _ => Plain(fault.Kind, fault.Process),
+        _ => DescribeFault(fault.Kind, fault.Process),
     };
 
     public string Name(ClusterState<TState, TMessage> state, ClusterAction action)
@@ -49,11 +55,11 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
             ClusterActionKind.FireTimer => $"{Node.DescribeTimer(action.Other)} of {process} fires",
             ClusterActionKind.Partition => DescribeCut(options.Partitions[action.Other]),
             ClusterActionKind.ClockJump => DescribeJump(action.Process, options.JumpMicroseconds),
-            _ => Plain(action.Kind, action.Process),
+            _ => DescribeFault(action.Kind, action.Process),
         };
     }
 
-    private string Plain(ClusterActionKind kind, int process) => kind switch
+    private string DescribeFault(ClusterActionKind kind, int process) => kind switch
     {
         ClusterActionKind.Crash => $"{Lane(process)} crashes",
         ClusterActionKind.Restart => $"{Lane(process)} restarts",
@@ -68,10 +74,10 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     /// <summary>Describes which links a partition cuts.</summary>
     private string DescribeCut(Cuts cuts)
     {
-        var deaf = Enumerable.Range(0, options.Processes)
+        var receivers = Enumerable.Range(0, options.Processes)
             .Where(to => cuts.Heard(to, options.Processes) < options.Processes)
             .Select(to => $"{Lane(to)} does not hear {string.Join(", ", Unheard(cuts, to))}");
-        return $"links are cut: {string.Join("; ", deaf)}";
+        return $"links are cut: {string.Join("; ", receivers)}";
     }
 
     private IEnumerable<string> Unheard(Cuts cuts, int to) =>

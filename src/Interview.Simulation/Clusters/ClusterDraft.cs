@@ -42,8 +42,8 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         _history = state.HistoryPart;
         _surroundings = state.SurroundingsPart;
         Surroundings = state.SurroundingsPart.Value.After(action, options);
-        if (action.Kind == ClusterActionKind.Drop
-            || (action.Kind == ClusterActionKind.Deliver && network != Network.UnorderedDuplicating))
+        var isDeliveredOnce = action.Kind == ClusterActionKind.Deliver && network != Network.UnorderedDuplicating;
+        if (isDeliveredOnce || action.Kind == ClusterActionKind.Drop)
         {
             _messages.Remove(action);
         }

@@ -26,7 +26,7 @@ internal static class ClusterGuards
         where TMessage : IEquatable<TMessage>
     {
         var budget = options.Faults;
-        AddMessages(ClusterActionKind.Deliver, 1, state, into);
+        AddMessages(ClusterActionKind.Deliver, budget: 1, state, into);
         AddMessages(ClusterActionKind.Drop, budget.Drop, state, into);
         AddMessages(ClusterActionKind.Duplicate, budget.Duplicate, state, into);
         foreach (var timer in state.Timers)
@@ -36,9 +36,12 @@ internal static class ClusterGuards
 
         AddProcesses(ClusterActionKind.Crash, budget.Crash, options, into);
         AddProcesses(ClusterActionKind.Restart, state.Down, options, into);
-        for (var i = 0; i < (budget.Partition > 0 ? options.Partitions.Length : 0); i++)
+        if (budget.Partition > 0)
         {
-            into.Add(new ClusterAction(ClusterActionKind.Partition, 0, i));
+            for (var i = 0; i < options.Partitions.Length; i++)
+            {
+                into.Add(new ClusterAction(ClusterActionKind.Partition, 0, i));
+            }
         }
 
         if (!state.Cuts.IsNone)
@@ -47,7 +50,11 @@ internal static class ClusterGuards
         }
 
         AddProcesses(ClusterActionKind.Pause, budget.Pause, options, into);
-        AddProcesses(ClusterActionKind.Resume, state.PausedMask == 0 ? 0 : 1, options, into);
+        if (state.PausedMask != 0)
+        {
+            AddProcesses(ClusterActionKind.Resume, budget: 1, options, into);
+        }
+
         AddProcesses(ClusterActionKind.ClockJump, budget.ClockJump, options, into);
     }
 
@@ -57,17 +64,15 @@ internal static class ClusterGuards
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage> => action.Kind switch
         {
-            ClusterActionKind.Deliver => Message(state, action, options.Network, 1, isArriving: true),
-            ClusterActionKind.Drop => Message(state, action, options.Network, state.Faults.Drop, isArriving: false),
-            ClusterActionKind.Duplicate => options.Network == Network.UnorderedDuplicating
-                ? ClusterGuard.RepeatsAnyway
-                : Message(state, action, options.Network, state.Faults.Duplicate, isArriving: false),
-            ClusterActionKind.FireTimer => state.Timers.Items.Contains(new SetTimer(action.Process, action.Other))
-                ? Acting(state, action.Process)
-                : ClusterGuard.NotThere,
-            ClusterActionKind.Partition => Partition(state, action, options),
+            ClusterActionKind.Deliver => CheckDelivery(state, action, options.Network),
+            ClusterActionKind.Drop => CheckMessage(state, action, options.Network, state.Faults.Drop),
+            ClusterActionKind.Duplicate when options.Network == Network.UnorderedDuplicating =>
+                ClusterGuard.RepeatsAnyway,
+            ClusterActionKind.Duplicate => CheckMessage(state, action, options.Network, state.Faults.Duplicate),
+            ClusterActionKind.FireTimer => CheckTimer(state, action),
+            ClusterActionKind.Partition => CheckPartition(state, action, options),
             ClusterActionKind.Heal => state.Cuts.IsNone ? ClusterGuard.NotThere : ClusterGuard.Open,
-            _ => action.Process >= options.FaultyProcesses ? ClusterGuard.NotThere : Process(state, action),
+            _ => CheckProcessFault(state, action, options),
         };
 
     private static void AddMessages<TState, TMessage>(
@@ -75,7 +80,12 @@ internal static class ClusterGuards
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
-        ReadOnlySpan<Part<Envelope<TMessage>>> messages = budget > 0 ? state.MessageParts : [];
+        if (budget <= 0)
+        {
+            return;
+        }
+
+        ReadOnlySpan<Part<Envelope<TMessage>>> messages = state.MessageParts;
         for (var i = 0; i < messages.Length; i++)
         {
             var message = messages[i].Value;
@@ -108,14 +118,38 @@ internal static class ClusterGuards
     private static void AddProcesses(
         ClusterActionKind kind, int budget, ClusterOptions options, List<ClusterAction> into)
     {
-        for (var i = 0; i < (budget > 0 ? options.FaultyProcesses : 0); i++)
+        if (budget <= 0)
+        {
+            return;
+        }
+
+        for (var i = 0; i < options.FaultyProcesses; i++)
         {
             into.Add(new ClusterAction(kind, i));
         }
     }
 
-    private static ClusterGuard Message<TState, TMessage>(
-        ClusterState<TState, TMessage> state, ClusterAction action, Network network, int budget, bool isArriving)
+    private static ClusterGuard CheckDelivery<TState, TMessage>(
+        ClusterState<TState, TMessage> state, ClusterAction action, Network network)
+        where TState : IEquatable<TState>
+        where TMessage : IEquatable<TMessage>
+    {
+        var guard = CheckMessage(state, action, network, budget: 1);
+        if (guard != ClusterGuard.Open)
+        {
+            return guard;
+        }
+
+        if (state.Cuts.IsCut(action.Other, action.Process))
+        {
+            return ClusterGuard.LinkCut;
+        }
+
+        return CheckRunning(state, action.Process);
+    }
+
+    private static ClusterGuard CheckMessage<TState, TMessage>(
+        ClusterState<TState, TMessage> state, ClusterAction action, Network network, int budget)
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
@@ -135,15 +169,18 @@ internal static class ClusterGuards
             return ClusterGuard.BehindAnother;
         }
 
-        if (!isArriving)
-        {
-            return ClusterGuard.Open;
-        }
-
-        return state.Cuts.IsCut(action.Other, action.Process) ? ClusterGuard.LinkCut : Acting(state, action.Process);
+        return ClusterGuard.Open;
     }
 
-    private static ClusterGuard Acting<TState, TMessage>(ClusterState<TState, TMessage> state, int process)
+    private static ClusterGuard CheckTimer<TState, TMessage>(ClusterState<TState, TMessage> state, ClusterAction action)
+        where TState : IEquatable<TState>
+        where TMessage : IEquatable<TMessage>
+    {
+        var isSet = state.Timers.Items.Contains(new SetTimer(action.Process, action.Other));
+        return isSet ? CheckRunning(state, action.Process) : ClusterGuard.NotThere;
+    }
+
+    private static ClusterGuard CheckRunning<TState, TMessage>(ClusterState<TState, TMessage> state, int process)
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
@@ -155,12 +192,12 @@ internal static class ClusterGuards
         return state.IsPaused(process) ? ClusterGuard.ReceiverPaused : ClusterGuard.Open;
     }
 
-    private static ClusterGuard Partition<TState, TMessage>(
+    private static ClusterGuard CheckPartition<TState, TMessage>(
         ClusterState<TState, TMessage> state, ClusterAction action, ClusterOptions options)
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
-        if ((uint)action.Other >= (uint)options.Partitions.Length)
+        if (action.Other < 0 || action.Other >= options.Partitions.Length)
         {
             return ClusterGuard.NotThere;
         }
@@ -173,10 +210,16 @@ internal static class ClusterGuards
         return state.Faults.Partition == 0 ? ClusterGuard.BudgetSpent : ClusterGuard.Open;
     }
 
-    private static ClusterGuard Process<TState, TMessage>(ClusterState<TState, TMessage> state, ClusterAction action)
+    private static ClusterGuard CheckProcessFault<TState, TMessage>(
+        ClusterState<TState, TMessage> state, ClusterAction action, ClusterOptions options)
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
+        if (action.Process >= options.FaultyProcesses)
+        {
+            return ClusterGuard.NotThere;
+        }
+
         var isDown = state.IsDown(action.Process);
         var isPaused = state.IsPaused(action.Process);
         return action.Kind switch
@@ -185,11 +228,11 @@ internal static class ClusterGuards
             ClusterActionKind.Resume => isPaused ? ClusterGuard.Open : ClusterGuard.NotThere,
             _ when isDown => ClusterGuard.AlreadyDown,
             ClusterActionKind.Pause when isPaused => ClusterGuard.AlreadyPaused,
-            ClusterActionKind.Crash => Left(state.Faults.Crash),
-            ClusterActionKind.Pause => Left(state.Faults.Pause),
-            _ => Left(state.Faults.ClockJump),
+            ClusterActionKind.Crash => CheckBudget(state.Faults.Crash),
+            ClusterActionKind.Pause => CheckBudget(state.Faults.Pause),
+            _ => CheckBudget(state.Faults.ClockJump),
         };
     }
 
-    private static ClusterGuard Left(int budget) => budget > 0 ? ClusterGuard.Open : ClusterGuard.BudgetSpent;
+    private static ClusterGuard CheckBudget(int budget) => budget > 0 ? ClusterGuard.Open : ClusterGuard.BudgetSpent;
 }

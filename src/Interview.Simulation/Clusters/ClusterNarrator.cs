@@ -45,7 +45,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         switch (action.Kind)
         {
             case ClusterActionKind.Deliver:
-                var (arrived, sending) = Take(action, _system.Options.Network == Network.UnorderedDuplicating);
+                var (arrived, sending) = Take(action, stays: _system.Options.Network == Network.UnorderedDuplicating);
                 _writer.Receive(process, arrived.From, arrived.Message, sending, state, reached);
                 break;
             case ClusterActionKind.FireTimer:
@@ -81,7 +81,9 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         {
             var digest = new Fingerprint();
             _system.Node.AddTo(message, digest);
-            _inFlight.Add((new(process, to, message, digest.Value), _writer.Send(process, to, message)));
+            var envelope = new Envelope<TMessage>(process, to, message, digest.Value);
+            var sending = _writer.Send(process, to, message);
+            _inFlight.Add((envelope, sending));
         }
     }
 

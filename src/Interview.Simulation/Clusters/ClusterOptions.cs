@@ -34,13 +34,9 @@ public sealed record ClusterOptions(int Processes, Network Network)
         Faults.Check();
         if (Partitions.IsEmpty && Faults.Partition > 0)
         {
-            return this with
-            {
-                Partitions =
-                [
-                    .. Enumerable.Range(0, FaultyProcesses).Select(i => Clusters.Partitions.Isolate(Processes, i)),
-                ],
-            };
+            var isolations = Enumerable.Range(0, FaultyProcesses)
+                .Select(process => Clusters.Partitions.Isolate(Processes, process));
+            return this with { Partitions = [.. isolations] };
         }
 
         return this;

@@ -30,18 +30,25 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
     public Input<TMessage> InputOf(ClusterState<TState, TMessage> state, ClusterAction action)
     {
         var clock = state.ClockJumps.Count == 0 ? 0 : state.ClockJumps[action.Process] * options.JumpMicroseconds;
-        return action.Kind == ClusterActionKind.FireTimer
-            ? new(InputKind.Timer, action.Process, default!, action.Other, clock)
-            : new(InputKind.Deliver, action.Other, state.MessageParts[state.IndexOf(action)].Value.Message, 0, clock);
+        if (action.Kind == ClusterActionKind.FireTimer)
+        {
+            return new(InputKind.Timer, action.Process, default!, action.Other, clock);
+        }
+
+        var message = state.MessageParts[state.IndexOf(action)].Value.Message;
+        return new(InputKind.Deliver, action.Other, message, 0, clock);
     }
 
     /// <summary>Whether the process ignores the input, so that it doesn't count as a step.</summary>
     public bool IsWithoutEffect(
-        ClusterState<TState, TMessage> state, ClusterAction action, in TState after, Effects<TMessage> effects) =>
-        action.Kind switch
+        ClusterState<TState, TMessage> state, ClusterAction action, in TState after, Effects<TMessage> effects)
+    {
+        var hasNoEffects = action.Kind switch
         {
             ClusterActionKind.Deliver => effects.IsEmpty && options.Network != Network.Ordered,
             ClusterActionKind.FireTimer => effects.OnlySets(action.Other),
             _ => false,
-        } && state.NodeParts[action.Process].Value.Equals(after);
+        };
+        return hasNoEffects && state.NodeParts[action.Process].Value.Equals(after);
+    }
 }

@@ -81,10 +81,13 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
     {
         foreach (var message in State.InFlight)
         {
-            if (message.From == from
-                && message.To == to
-                && which(message.Message)
-                && TryTake(new ClusterAction(ClusterActionKind.Deliver, to, from, message.Digest)))
+            var isOnLink = message.From == from && message.To == to;
+            if (!isOnLink || !which(message.Message))
+            {
+                continue;
+            }
+
+            if (TryTake(new ClusterAction(ClusterActionKind.Deliver, to, from, message.Digest)))
             {
                 return true;
             }

@@ -122,25 +122,34 @@ public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TSt
 
     /// <summary>Whether a process is crashed.</summary>
     /// <param name="process">The process index.</param>
-    public bool IsDown(int process) => (DownMask >> process & 1) != 0;
+    public bool IsDown(int process) => (DownMask & (1UL << process)) != 0;
 
     /// <summary>Whether a process is paused.</summary>
     /// <param name="process">The process index.</param>
-    public bool IsPaused(int process) => (PausedMask >> process & 1) != 0;
+    public bool IsPaused(int process) => (PausedMask & (1UL << process)) != 0;
 
     /// <summary>Returns the in-flight messages with their senders and receivers.</summary>
     public ImmutableArray<(int From, int To, TMessage Message)> Messages() =>
         [.. MessageParts.Select(part => (part.Value.From, part.Value.To, part.Value.Message))];
 
     /// <inheritdoc/>
-    public bool Equals(ClusterState<TState, TMessage>? other) =>
-        ReferenceEquals(this, other)
-        || (other is not null
-            && Digest == other.Digest
-            && NodeParts.AsSpan().SequenceEqual(other.NodeParts)
+    public bool Equals(ClusterState<TState, TMessage>? other)
+    {
+        if (ReferenceEquals(this, other))
+        {
+            return true;
+        }
+
+        if (other is null || Digest != other.Digest)
+        {
+            return false;
+        }
+
+        return NodeParts.AsSpan().SequenceEqual(other.NodeParts)
             && MessageParts.AsSpan().SequenceEqual(other.MessageParts)
             && HistoryPart.Equals(other.HistoryPart)
-            && SurroundingsPart.Equals(other.SurroundingsPart));
+            && SurroundingsPart.Equals(other.SurroundingsPart);
+    }
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ClusterState<TState, TMessage>);

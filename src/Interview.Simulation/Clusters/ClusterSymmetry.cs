@@ -16,9 +16,12 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     /// <summary>Symmetry is checked for the first N states, and for about one in N after that.</summary>
     private const int Sample = 256;
 
+    /// <summary>The index of the renumbering that changes nothing.</summary>
+    private const int Identity = 0;
+
     private readonly ClusterSystem<TState, TMessage> _system;
     private readonly ClusterDraft<TState, TMessage> _draft;
-    private readonly Renumbering[] _all;
+    private readonly Renumbering[] _renumberings;
     private readonly Images<TState> _nodes;
     private readonly Images<Envelope<TMessage>> _messages;
     private readonly List<int> _least = [];
@@ -32,24 +35,29 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         Cluster.CheckRange(count, 0, MaxProcesses, "The number of interchangeable processes");
         _system = system;
         _draft = draft;
-        _all = Renumbering.All(system.Options.Processes, first, count);
-        _nodes = new(_all, (state, other) => draft.PartOf(node.Renumbered(state, other.Numbers)));
-        _messages = new(_all, (sent, other) => draft.CreateEnvelope(
-            other.Numbers[sent.From], other.Numbers[sent.To], node.Renumbered(sent.Message, other.Numbers)));
+        _renumberings = Renumbering.All(system.Options.Processes, first, count);
+        _nodes = new(_renumberings, (state, renumbering) => draft.PartOf(node.Renumbered(state, renumbering.Numbers)));
+        _messages = new(_renumberings, (sent, renumbering) =>
+        {
+            var numbers = renumbering.Numbers;
+            return draft.CreateEnvelope(numbers[sent.From], numbers[sent.To], node.Renumbered(sent.Message, numbers));
+        });
     }
 
     public ClusterState<TState, TMessage> Canonical(ClusterState<TState, TMessage> state)
     {
-        if (_states++ < Sample || state.Digest % Sample == 0)
+        var isSampled = _states < Sample || state.Digest % Sample == 0;
+        _states++;
+        if (isSampled)
         {
             ThrowIfAsymmetric(state);
         }
 
         _least.Clear();
-        _least.Add(0);
-        for (var other = 1; other < _all.Length; other++)
+        _least.Add(Identity);
+        for (var renumbering = 1; renumbering < _renumberings.Length; renumbering++)
         {
-            var order = CompareProcesses(state, other, _least[0]);
+            var order = CompareProcesses(state, renumbering, _least[0]);
             if (order < 0)
             {
                 _least.Clear();
@@ -57,48 +65,58 @@ internal sealed class ClusterSymmetry<TState, TMessage>
 
             if (order <= 0)
             {
-                _least.Add(other);
+                _least.Add(renumbering);
             }
         }
 
-        return _least.Select(other => Renumber(state, other)).MinBy(other => other.Digest)!;
+        return _least.Select(renumbering => Renumber(state, renumbering)).MinBy(candidate => candidate.Digest)!;
     }
 
     private int CompareProcesses(ClusterState<TState, TMessage> state, int left, int right)
     {
-        var order = 0;
-        for (var number = 0; number < state.NodeParts.Length && order == 0; number++)
+        for (var number = 0; number < state.NodeParts.Length; number++)
         {
-            order = Process(state, left, number).Digest.CompareTo(Process(state, right, number).Digest);
+            var order = ProcessAt(state, left, number).Digest.CompareTo(ProcessAt(state, right, number).Digest);
+            if (order != 0)
+            {
+                return order;
+            }
         }
 
-        return order;
+        return 0;
     }
 
-    private Part<TState> Process(ClusterState<TState, TMessage> state, int renumbering, int number) =>
-        _nodes.Of(state.NodeParts[_all[renumbering].OldOf(number)], renumbering);
+    private Part<TState> ProcessAt(ClusterState<TState, TMessage> state, int renumbering, int number) =>
+        _nodes.Of(state.NodeParts[_renumberings[renumbering].OldOf(number)], renumbering);
 
-    private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int other)
+    private ClusterState<TState, TMessage> Renumber(ClusterState<TState, TMessage> state, int renumbering)
     {
-        if (other == 0)
+        if (renumbering == Identity)
         {
             return state;
         }
 
         return _draft.Build(
-        [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => Process(state, other, number))],
-        Array.ConvertAll(state.MessageParts, message => _messages.Of(message, other)),
-        _all[other].HistoryOf(state.History),
-        _all[other].SurroundingsOf(state.SurroundingsPart.Value));
+            [.. Enumerable.Range(0, state.NodeParts.Length).Select(number => ProcessAt(state, renumbering, number))],
+            Array.ConvertAll(state.MessageParts, message => _messages.Of(message, renumbering)),
+            _renumberings[renumbering].HistoryOf(state.History),
+            _renumberings[renumbering].SurroundingsOf(state.SurroundingsPart.Value));
     }
 
     /// <summary>Swapping two processes before the next step has to be the same as swapping them after it.</summary>
     private void ThrowIfAsymmetric(ClusterState<TState, TMessage> state)
     {
-        var next = Successors(state);
-        foreach (var (other, swap) in _all.Index().Where(item => next is not null && item.Item.IsSwap))
+        var successors = Successors(state);
+        if (successors is null)
         {
-            if (Successors(Renumber(state, other))?.SetEquals(next!.Select(item => Renumber(item, other))) != true)
+            return;
+        }
+
+        foreach (var (renumbering, swap) in _renumberings.Index().Where(item => item.Item.IsSwap))
+        {
+            var swappedBefore = Successors(Renumber(state, renumbering));
+            var swappedAfter = successors.Select(successor => Renumber(successor, renumbering));
+            if (swappedBefore is null || !swappedBefore.SetEquals(swappedAfter))
             {
                 var first = Enumerable.Range(0, swap.Numbers.Length).First(number => swap.OldOf(number) != number);
                 throw new InvalidOperationException(
@@ -117,10 +135,16 @@ internal sealed class ClusterSymmetry<TState, TMessage>
         _system.Enabled(state, enabled);
         try
         {
-            return
-            [
-                .. enabled.SelectMany(action => _system.TryApply(state, action, out var next) ? new[] { next } : []),
-            ];
+            var successors = new HashSet<ClusterState<TState, TMessage>>();
+            foreach (var action in enabled)
+            {
+                if (_system.TryApply(state, action, out var next))
+                {
+                    successors.Add(next);
+                }
+            }
+
+            return successors;
         }
         catch (Exception thrown) when (thrown is not OutOfMemoryException)
         {
@@ -145,7 +169,8 @@ internal sealed class ClusterSymmetry<TState, TMessage>
                     _known.Clear();
                 }
 
-                _known[part] = images = new Part<T>?[all.Length];
+                images = new Part<T>?[all.Length];
+                _known[part] = images;
             }
 
             return images[renumbering] ??= renumber(part.Value, all[renumbering]);

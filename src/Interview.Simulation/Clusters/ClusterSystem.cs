@@ -28,7 +28,7 @@ public sealed class ClusterSystem<TState, TMessage>
     private readonly ClusterDraft<TState, TMessage> _draft;
     private readonly ClusterReactions<TState, TMessage> _reactions;
     private readonly ClusterDescriber<TState, TMessage> _describer;
-    private readonly ReactionCache<TState, TMessage> _known;
+    private readonly ReactionCache<TState, TMessage> _cache;
     private readonly List<ClusterAction> _candidates = [];
     private ClusterSymmetry<TState, TMessage>? _symmetry;
 
@@ -42,7 +42,7 @@ public sealed class ClusterSystem<TState, TMessage>
         Options = options.Validate();
         _draft = new(node, options.Network);
         _reactions = new(node, Options);
-        _known = new(_reactions, _draft);
+        _cache = new(_reactions, _draft);
         _describer = new(node, Options);
         Initial = Start();
     }
@@ -89,19 +89,19 @@ public sealed class ClusterSystem<TState, TMessage>
             return false;
         }
 
-        var reaction = _known.GetOrAdd(state, action);
+        var reaction = _cache.GetOrAdd(state, action);
         if (reaction?.IsWithoutEffect == true)
         {
             return false;
         }
 
-        var made = _draft.After(state, action, Options, reaction);
-        if (Within?.Invoke(made) == false)
+        var successor = _draft.After(state, action, Options, reaction);
+        if (Within is not null && !Within(successor))
         {
             return false;
         }
 
-        next = made;
+        next = successor;
         return true;
     }
 
@@ -143,7 +143,11 @@ public sealed class ClusterSystem<TState, TMessage>
 
     /// <inheritdoc/>
     ClusterState<TState, TMessage> ICanonical<ClusterState<TState, TMessage>>.Canonical(
-        in ClusterState<TState, TMessage> state) => (_symmetry ??= new(this, _draft)).Canonical(state);
+        in ClusterState<TState, TMessage> state)
+    {
+        _symmetry ??= new(this, _draft);
+        return _symmetry.Canonical(state);
+    }
 
     /// <inheritdoc/>
     /// <remarks>
@@ -151,12 +155,20 @@ public sealed class ClusterSystem<TState, TMessage>
     /// actions are independent if one is set.
     /// </remarks>
     bool IIndependenceIn<ClusterState<TState, TMessage>, ClusterAction>.AreIndependent(
-        ClusterState<TState, TMessage> state, ClusterAction one, ClusterAction other) =>
-        Within is null
-        && one.Process != other.Process
-        && one.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer
-        && other.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer
-        && (_known.GetOrAdd(state, one)!.Client.Length == 0 || _known.GetOrAdd(state, other)!.Client.Length == 0);
+        ClusterState<TState, TMessage> state, ClusterAction one, ClusterAction other)
+    {
+        if (Within is not null || one.Process == other.Process)
+        {
+            return false;
+        }
+
+        if (!IsInput(one) || !IsInput(other))
+        {
+            return false;
+        }
+
+        return !ChangesHistory(state, one) || !ChangesHistory(state, other);
+    }
 
     /// <inheritdoc/>
     public string Name(in ClusterState<TState, TMessage> state, in ClusterAction action) =>
@@ -185,6 +197,12 @@ public sealed class ClusterSystem<TState, TMessage>
     /// <inheritdoc/>
     public INarrator<ClusterState<TState, TMessage>, ClusterAction> Narrate() =>
         new ClusterNarrator<TState, TMessage>(this);
+
+    private static bool IsInput(ClusterAction action) =>
+        action.Kind is ClusterActionKind.Deliver or ClusterActionKind.FireTimer;
+
+    private bool ChangesHistory(ClusterState<TState, TMessage> state, ClusterAction action) =>
+        _cache.GetOrAdd(state, action)!.Client.Length > 0;
 
     private ClusterState<TState, TMessage> Start()
     {

@@ -15,12 +15,12 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     private readonly List<StateChange> _changes = [];
     private List<StateChange> _next = [];
 
-    public ClusterTraceWriter(ClusterDescriber<TState, TMessage> words, int processes)
+    public ClusterTraceWriter(ClusterDescriber<TState, TMessage> describer, int processes)
     {
-        _describer = words;
+        _describer = describer;
         _operations = new long[processes];
         _shown = new List<StateChange>[processes];
-        Trace = new TraceBuilder([.. Enumerable.Range(0, processes).Select(words.Node.Lane)]);
+        Trace = new TraceBuilder([.. Enumerable.Range(0, processes).Select(describer.Node.Lane)]);
     }
 
     private ClusterTraceWriter(ClusterTraceWriter<TState, TMessage> other)
@@ -79,29 +79,17 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     /// <summary>Records a step's invocations, returns, and notes. The caller records its messages.</summary>
     public void Effects(int process, Effects<TMessage> effects)
     {
-        foreach (var happened in effects.ClientSpan)
+        foreach (var clientEvent in effects.ClientSpan)
         {
-            if (!happened.IsReturn)
-            {
-                _operations[process] = happened.Value;
-            }
-
-            var operation = _describer.Node.DescribeOperation(_operations[process]);
-            var text = happened.IsReturn
-                ? $"gets {_describer.Node.DescribeResult(_operations[process], happened.Value)} for {operation}"
-                : $"begins {operation}";
-            AddEvent(
-                process,
-                happened.IsReturn ? TraceEventKind.Return : TraceEventKind.Invoke,
-                $"{_describer.Lane(process)} {text}");
+            AddClientEvent(process, clientEvent);
         }
 
         for (var i = 0; i < effects.NoteSpan.Length; i++)
         {
             Trace.Add(process, TraceEventKind.Local, effects.NoteSpan[i]);
-            if (effects.NamedNote is var (index, name) && index == i)
+            if (effects.NamedNote is { } note && note.Index == i)
             {
-                Trace.Name(name);
+                Trace.Name(note.Name);
             }
         }
     }
@@ -129,6 +117,25 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
         return first == sentence[0] ? sentence : $"{first}{sentence.AsSpan(1)}";
     }
 
+    private void AddClientEvent(int process, ClientEvent clientEvent)
+    {
+        if (!clientEvent.IsReturn)
+        {
+            _operations[process] = clientEvent.Value;
+        }
+
+        var operation = _describer.Node.DescribeOperation(_operations[process]);
+        if (clientEvent.IsReturn)
+        {
+            var result = _describer.Node.DescribeResult(_operations[process], clientEvent.Value);
+            AddEvent(process, TraceEventKind.Return, $"{_describer.Lane(process)} gets {result} for {operation}");
+        }
+        else
+        {
+            AddEvent(process, TraceEventKind.Invoke, $"{_describer.Lane(process)} begins {operation}");
+        }
+    }
+
     /// <summary>Returns the changed variables. A protocol always lists the same variables in the same order.</summary>
     /// <remarks>Each process's variables are cached, so each state is described only once.</remarks>
     private ImmutableArray<StateChange> Changes(int process, in TState before, in TState after)
@@ -150,7 +157,9 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
             }
         }
 
-        (_shown[process], _next) = (_next, shown);
+        // Swap the two lists, so that the old one is reused for the next step.
+        _shown[process] = _next;
+        _next = shown;
         return [.. _changes];
     }
 }

@@ -50,7 +50,7 @@ public readonly record struct Cuts
     /// <summary>Determines whether the link from one process to another is cut.</summary>
     /// <param name="from">The sender's process index.</param>
     /// <param name="to">The receiver's process index.</param>
-    public bool IsCut(int from, int to) => to < _blockedSenders.Count && (_blockedSenders[to] >> from & 1) != 0;
+    public bool IsCut(int from, int to) => to < _blockedSenders.Count && (_blockedSenders[to] & (1UL << from)) != 0;
 
     /// <summary>Returns the number of processes that a process can receive from, including itself.</summary>
     /// <param name="process">The process index.</param>

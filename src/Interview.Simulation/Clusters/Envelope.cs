@@ -14,9 +14,12 @@ public readonly record struct Envelope<TMessage>(int From, int To, TMessage Mess
     /// <summary>Compares by receiver, then sender, then digest.</summary>
     internal int CompareTo(in Envelope<TMessage> other)
     {
-        var byReceiver = To.CompareTo(other.To);
-        var byPair = byReceiver != 0 ? byReceiver : From.CompareTo(other.From);
-        return byPair != 0 ? byPair : Digest.CompareTo(other.Digest);
+        if (To != other.To)
+        {
+            return To.CompareTo(other.To);
+        }
+
+        return From != other.From ? From.CompareTo(other.From) : Digest.CompareTo(other.Digest);
     }
 
     internal bool IsOnLinkOf(in Envelope<TMessage> other) => From == other.From && To == other.To;

@@ -41,16 +41,16 @@ public readonly record struct FaultBudget(
 
     internal void Check()
     {
-        NotNegative(Drop, nameof(Drop));
-        NotNegative(Duplicate, nameof(Duplicate));
-        NotNegative(Crash, nameof(Crash));
-        NotNegative(Partition, nameof(Partition));
-        NotNegative(Pause, nameof(Pause));
-        NotNegative(ClockJump, nameof(ClockJump));
+        ThrowIfNegative(Drop, nameof(Drop));
+        ThrowIfNegative(Duplicate, nameof(Duplicate));
+        ThrowIfNegative(Crash, nameof(Crash));
+        ThrowIfNegative(Partition, nameof(Partition));
+        ThrowIfNegative(Pause, nameof(Pause));
+        ThrowIfNegative(ClockJump, nameof(ClockJump));
     }
 
     private static int Spend(int left) => left == Unlimited ? left : left - 1;
 
-    private static void NotNegative(int number, string name) =>
+    private static void ThrowIfNegative(int number, string name) =>
         Cluster.CheckRange(number, 0, Unlimited, name);
 }

@@ -46,7 +46,10 @@ internal sealed class InFlightMessages<TMessage>(Network network)
             place++;
         }
 
-        if (network != Network.UnorderedDuplicating || place == messages.Length || !messages[place].Equals(sent))
+        // A duplicating network can deliver a message any number of times, so one copy is enough.
+        var isRedundant =
+            network == Network.UnorderedDuplicating && place < messages.Length && messages[place].Equals(sent);
+        if (!isRedundant)
         {
             _messages.Insert(place, sent);
         }

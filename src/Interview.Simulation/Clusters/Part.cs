@@ -52,7 +52,7 @@ internal sealed class Parts<T>(object node)
     /// <summary>The cache is cleared at this size, which affects memory use but not results.</summary>
     private const int MaxEntries = 1 << 16;
 
-    private const int MaxBytes = 16 << 20;
+    private const int MaxBytes = 16 * 1024 * 1024;
 
     private readonly Dictionary<ulong, Part<T>> _known = [];
     private long _bytes;
@@ -70,7 +70,8 @@ internal sealed class Parts<T>(object node)
             _bytes = 0;
         }
 
-        var part = _known[digest] = Part<T>.CreateMeasured(value, digest, node);
+        var part = Part<T>.CreateMeasured(value, digest, node);
+        _known[digest] = part;
         _bytes += part.Bytes;
         return part;
     }

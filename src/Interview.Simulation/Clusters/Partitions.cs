@@ -11,8 +11,8 @@ public static class Partitions
     /// <summary>Splits the processes into two disconnected halves. With an odd count, the first is smaller.</summary>
     /// <param name="processes">The number of processes; from 1 to 64.</param>
     /// <returns>For five processes {0 1} and {2 3 4}.</returns>
-    public static Cuts Halves(int processes) => Cuts.Where(
-        processes, (from, to) => from < processes / 2 != to < processes / 2);
+    public static Cuts Halves(int processes) =>
+        Cuts.Where(processes, (from, to) => AreInDifferentHalves(from, to, processes));
 
     /// <summary>Disconnects a group of processes from the rest.</summary>
     /// <param name="processes">The number of processes; from 1 to 64.</param>
@@ -44,7 +44,8 @@ public static class Partitions
     public static Cuts Bridge(int processes)
     {
         var middle = processes / 2;
-        return Cuts.Where(processes, (from, to) => from != middle && to != middle && from < middle != to < middle);
+        return Cuts.Where(
+            processes, (from, to) => from != middle && to != middle && AreInDifferentHalves(from, to, processes));
     }
 
     /// <summary>Cuts links so that every process receives from a different majority, including itself.</summary>
@@ -56,8 +57,12 @@ public static class Partitions
     public static Cuts MajoritiesRing(int processes)
     {
         var majority = (processes / 2) + 1;
-        return Cuts.Where(
-            processes, (from, to) => ((from - to + (majority / 2)) % processes + processes) % processes >= majority);
+        return Cuts.Where(processes, (from, to) =>
+        {
+            var firstHeard = to - (majority / 2);
+            var distanceAroundRing = (from - firstHeard + processes) % processes;
+            return distanceAroundRing >= majority;
+        });
     }
 
     /// <summary>Cuts the link from one process to another, leaving the reverse direction intact.</summary>
@@ -85,6 +90,14 @@ public static class Partitions
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(periodMicroseconds, 2);
         ArgumentOutOfRangeException.ThrowIfNegative(atMicroseconds);
-        return atMicroseconds % periodMicroseconds < periodMicroseconds / 2 ? cuts : Cuts.None;
+        var isInFirstHalf = atMicroseconds % periodMicroseconds < periodMicroseconds / 2;
+        return isInFirstHalf ? cuts : Cuts.None;
+    }
+
+    private static bool AreInDifferentHalves(int from, int to, int processes)
+    {
+        var isSenderInFirstHalf = from < processes / 2;
+        var isReceiverInFirstHalf = to < processes / 2;
+        return isSenderInFirstHalf != isReceiverInFirstHalf;
     }
 }

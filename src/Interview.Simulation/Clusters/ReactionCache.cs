@@ -13,7 +13,7 @@ internal sealed class ReactionCache<TState, TMessage>(
     /// <summary>The cache is cleared at this size, which affects speed but not results.</summary>
     private const int MaxEntries = 1 << 16;
 
-    private const int MaxBytes = 32 << 20;
+    private const int MaxBytes = 32 * 1024 * 1024;
 
     private readonly Dictionary<Input, Reaction<TState, TMessage>> _known = [];
     private readonly Effects<TMessage> _effects = new();
@@ -44,9 +44,10 @@ internal sealed class ReactionCache<TState, TMessage>(
         _effects.Clear();
         reactions.React(state, action, _effects, out var after);
         var isWithoutEffect = reactions.IsWithoutEffect(state, action, after, _effects);
-        known = _known[input] = draft.ReactionOf(action.Process, before, after, _effects, isWithoutEffect);
-        _bytes += known.After.Bytes + known.Sent.Sum(sent => (long)sent.Bytes);
-        return known;
+        var reaction = draft.ReactionOf(action.Process, before, after, _effects, isWithoutEffect);
+        _known[input] = reaction;
+        _bytes += reaction.After.Bytes + reaction.Sent.Sum(sent => (long)sent.Bytes);
+        return reaction;
     }
 
     /// <summary>The cache key: everything that a reaction depends on.</summary>

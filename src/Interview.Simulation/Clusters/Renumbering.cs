@@ -21,42 +21,53 @@ internal sealed class Renumbering
     /// <summary>Returns all permutations of a range of processes, starting with the identity.</summary>
     public static Renumbering[] All(int processes, int first, int count)
     {
-        int[] same = [.. Enumerable.Range(0, processes)];
-        return
-        [
-            .. Permutations(same[first..(first + count)])
-                .Select(order => new Renumbering([.. same[..first], .. order, .. same[(first + count)..]])),
-        ];
+        int[] identity = [.. Enumerable.Range(0, processes)];
+        var end = first + count;
+        var orders = Permutations(identity[first..end]);
+        return [.. orders.Select(order => new Renumbering([.. identity[..first], .. order, .. identity[end..]]))];
     }
 
     /// <summary>Returns the original index of the process with a given new index.</summary>
     public int OldOf(int number) => _old[number];
 
-    public ClientHistory HistoryOf(ClientHistory history) => new(
-    [
-        .. Permute(history.Clients).Select(operations =>
-            (Sequence<ClientOperation>)[.. operations.Select(
-                operation => operation with { Seen = Permute(operation.Seen) })]),
-    ]);
+    public ClientHistory HistoryOf(ClientHistory history) => new([.. Permute(history.Clients).Select(PermuteSeen)]);
 
-    public Surroundings SurroundingsOf(Surroundings around) => around with
+    public Surroundings SurroundingsOf(Surroundings surroundings) => surroundings with
     {
         Timers =
         [
-            .. around.Timers.Select(timer => timer with { Process = _new[timer.Process] })
+            .. surroundings.Timers.Select(timer => timer with { Process = _new[timer.Process] })
                 .OrderBy(timer => timer.Process),
         ],
-        Cuts = around.Cuts.IsNone
-            ? around.Cuts
-            : Cuts.Where(_new.Length, (from, to) => around.Cuts.IsCut(_old[from], _old[to])),
-        ClockJumps = around.ClockJumps.Count == 0 ? [] : Permute(around.ClockJumps),
-        Down = Permute(around.Down),
-        Paused = Permute(around.Paused),
+        Cuts = Permute(surroundings.Cuts),
+        ClockJumps = surroundings.ClockJumps.Count == 0 ? [] : Permute(surroundings.ClockJumps),
+        Down = Permute(surroundings.Down),
+        Paused = Permute(surroundings.Paused),
     };
 
-    private static IEnumerable<int[]> Permutations(int[] numbers) => numbers.Length == 0
-        ? [[]]
-        : numbers.SelectMany(head => Permutations([.. numbers.Except([head])]).Select(tail => (int[])[head, .. tail]));
+    private static IEnumerable<int[]> Permutations(int[] numbers)
+    {
+        if (numbers.Length == 0)
+        {
+            yield return [];
+            yield break;
+        }
+
+        foreach (var head in numbers)
+        {
+            int[] others = [.. numbers.Except([head])];
+            foreach (var tail in Permutations(others))
+            {
+                yield return [head, .. tail];
+            }
+        }
+    }
+
+    private Sequence<ClientOperation> PermuteSeen(Sequence<ClientOperation> operations) =>
+        [.. operations.Select(operation => operation with { Seen = Permute(operation.Seen) })];
+
+    private Cuts Permute(Cuts cuts) =>
+        cuts.IsNone ? cuts : Cuts.Where(_new.Length, (from, to) => cuts.IsCut(_old[from], _old[to]));
 
     private Sequence<T> Permute<T>(Sequence<T> byProcess) => [.. _old.Select(process => byProcess[process])];
 
@@ -65,7 +76,8 @@ internal sealed class Renumbering
         var moved = 0UL;
         for (var process = 0; process < _new.Length; process++)
         {
-            moved |= (bits >> process & 1) << _new[process];
+            var bit = (bits >> process) & 1;
+            moved |= bit << _new[process];
         }
 
         return moved;

@@ -45,7 +45,7 @@ internal sealed record Surroundings
     /// <summary>The surroundings after an action, before any process reacts to it.</summary>
     public Surroundings After(ClusterAction action, ClusterOptions options)
     {
-        var process = 1UL << action.Process;
+        var processBit = 1UL << action.Process;
         var after = action.Kind == ClusterActionKind.Deliver ? this : this with { Faults = Faults.After(action.Kind) };
         return action.Kind switch
         {
@@ -53,14 +53,14 @@ internal sealed record Surroundings
             ClusterActionKind.Crash => after with
             {
                 Timers = [.. Timers.Items.Where(timer => timer.Process != action.Process)],
-                Down = Down | process,
-                Paused = Paused & ~process,
+                Down = Down | processBit,
+                Paused = Paused & ~processBit,
             },
-            ClusterActionKind.Restart => after with { Down = Down & ~process },
+            ClusterActionKind.Restart => after with { Down = Down & ~processBit },
             ClusterActionKind.Partition => after with { Cuts = options.Partitions[action.Other] },
             ClusterActionKind.Heal => after with { Cuts = Cuts.None },
-            ClusterActionKind.Pause => after with { Paused = Paused | process },
-            ClusterActionKind.Resume => after with { Paused = Paused & ~process },
+            ClusterActionKind.Pause => after with { Paused = Paused | processBit },
+            ClusterActionKind.Resume => after with { Paused = Paused & ~processBit },
             ClusterActionKind.ClockJump => after with { ClockJumps = Jumped(action.Process, options.Processes) },
             _ => after,
         };
@@ -75,16 +75,14 @@ internal sealed record Surroundings
             place++;
         }
 
-        var isThere = place < Timers.Count && Timers[place] == timer;
-        if (isThere == isSet)
+        var wasSet = place < Timers.Count && Timers[place] == timer;
+        if (wasSet == isSet)
         {
             return this;
         }
 
-        return this with
-        {
-            Timers = Sequence.Over(isSet ? Timers.Items.Insert(place, timer) : Timers.Items.RemoveAt(place)),
-        };
+        var timers = isSet ? Timers.Items.Insert(place, timer) : Timers.Items.RemoveAt(place);
+        return this with { Timers = Sequence.Over(timers) };
     }
 
     private Sequence<int> Jumped(int process, int processes)

@@ -8,40 +8,43 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
     where TState : IEquatable<TState>
     where TMessage : IEquatable<TMessage>
 {
+    private const int ReferenceBytes = 8;
+    private const int EntryBytes = 32;
+
     private readonly List<Part<TState>> _nodes = [];
     private readonly List<Part<Envelope<TMessage>>> _messages = [];
-    private readonly List<Rest> _rests = [];
+    private readonly List<Entry> _entries = [];
 
     /// <summary>The digests of the parts already included in the memory estimate.</summary>
     private readonly HashSet<ulong> _counted = [];
     private object _level = new();
 
-    public override int Count => _rests.Count;
+    public override int Count => _entries.Count;
 
     public override ClusterState<TState, TMessage> this[int index]
     {
         get
         {
-            var rest = _rests[index];
-            var messages = index == 0 ? 0 : _rests[index - 1].MessagesEnd;
+            var entry = _entries[index];
+            var messagesStart = index == 0 ? 0 : _entries[index - 1].MessagesEnd;
             return new(
                 CollectionsMarshal.AsSpan(_nodes).Slice(index * processes, processes).ToArray(),
-                CollectionsMarshal.AsSpan(_messages)[messages..rest.MessagesEnd].ToArray(),
-                rest.History,
-                rest.Surroundings,
-                rest.Digest);
+                CollectionsMarshal.AsSpan(_messages)[messagesStart..entry.MessagesEnd].ToArray(),
+                entry.History,
+                entry.Surroundings,
+                entry.Digest);
         }
     }
 
     /// <summary>Returns a state's size in the frontier, in bytes.</summary>
     public static int BytesOf(ClusterState<TState, TMessage> state) =>
-        (8 * (state.NodeParts.Length + state.MessageParts.Length)) + 32;
+        (ReferenceBytes * (state.NodeParts.Length + state.MessageParts.Length)) + EntryBytes;
 
     public override void Add(in ClusterState<TState, TMessage> state)
     {
         _nodes.AddRange(state.NodeParts);
         _messages.AddRange(state.MessageParts);
-        _rests.Add(new(state.HistoryPart, state.SurroundingsPart, state.Digest, _messages.Count));
+        _entries.Add(new(state.HistoryPart, state.SurroundingsPart, state.Digest, _messages.Count));
         CountBytes<TState>(state.NodeParts);
         CountBytes<Envelope<TMessage>>(state.MessageParts);
         CountBytes<ClientHistory>([state.HistoryPart]);
@@ -52,7 +55,7 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
     {
         _nodes.Clear();
         _messages.Clear();
-        _rests.Clear();
+        _entries.Clear();
         _counted.Clear();
         _level = new();
         SharedBytes = 0;
@@ -75,6 +78,6 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
     }
 
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Rest(
+    private readonly record struct Entry(
         Part<ClientHistory> History, Part<Surroundings> Surroundings, ulong Digest, int MessagesEnd);
 }

@@ -33,12 +33,16 @@ internal sealed record DotStore<T>
     public DotStore<T> Put(int node, T value, VersionVector context, Func<Dot, T, bool> isReplaced)
     {
         var known = Known.Merge(context).Increment(node);
-        return new DotStore<T>(Without(isReplaced)._entries.Add(new Dot(node, known[node]), value), known);
+        var dot = new Dot(node, known[node]);
+        var remaining = Without(isReplaced)._entries;
+        return new DotStore<T>(remaining.Add(dot, value), known);
     }
 
-    public DotStore<T> Without(Func<Dot, T, bool> isRemoved) => new(
-        _entries.RemoveRange(_entries.Where(entry => isRemoved(entry.Key, entry.Value)).Select(entry => entry.Key)),
-        Known);
+    public DotStore<T> Without(Func<Dot, T, bool> isRemoved)
+    {
+        var removed = _entries.Where(entry => isRemoved(entry.Key, entry.Value)).Select(entry => entry.Key);
+        return new(_entries.RemoveRange(removed), Known);
+    }
 
     /// <summary>Keeps the entries that both stores have, plus those that one has and the other hasn't seen.</summary>
     public DotStore<T> Merge(DotStore<T> other)

@@ -20,11 +20,14 @@ public sealed record LwwRegister<T, TStamp>(T Value, TStamp WrittenAt) : IMergea
     /// <summary>Returns the register with the higher timestamp.</summary>
     /// <param name="other">The state of another replica.</param>
     /// <exception cref="ArgumentException">Another value was written with the same stamp.</exception>
-    public LwwRegister<T, TStamp> Merge(LwwRegister<T, TStamp> other) => other.WrittenAt.CompareTo(WrittenAt) switch
+    public LwwRegister<T, TStamp> Merge(LwwRegister<T, TStamp> other)
     {
-        > 0 => other,
-        0 when !other.Equals(this) => throw new ArgumentException(
-            $"Two values were written with the stamp {WrittenAt}.", nameof(other)),
-        _ => this,
-    };
+        var order = other.WrittenAt.CompareTo(WrittenAt);
+        if (order == 0 && !other.Equals(this))
+        {
+            throw new ArgumentException($"Two values were written with the stamp {WrittenAt}.", nameof(other));
+        }
+
+        return order > 0 ? other : this;
+    }
 }

@@ -104,7 +104,8 @@ public sealed record RgaText : IMergeable<RgaText>
         var order = new List<Stamp>(_inserted.Count);
         foreach (var (id, insertion) in _inserted)
         {
-            order.Insert(insertion.After == Start ? 0 : order.IndexOf(insertion.After) + 1, id);
+            var position = insertion.After == Start ? 0 : order.IndexOf(insertion.After) + 1;
+            order.Insert(position, id);
         }
 
         return order;

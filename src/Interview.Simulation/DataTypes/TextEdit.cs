@@ -80,11 +80,13 @@ public readonly record struct TextEdit
     {
         (TextEditKind.None, _) or (_, TextEditKind.None) => this,
         (TextEditKind.Delete, TextEditKind.Delete) when Index == other.Index => None,
-        (TextEditKind.Insert, TextEditKind.Insert) => Moved(
-            other.Index < Index || (other.Index == Index && other.Site < Site) ? 1 : 0),
-        (TextEditKind.Delete, TextEditKind.Insert) => Moved(other.Index <= Index ? 1 : 0),
-        _ => Moved(other.Index < Index ? -1 : 0),
+        (TextEditKind.Insert, TextEditKind.Insert) when other.InsertsBefore(this) => Moved(1),
+        (TextEditKind.Delete, TextEditKind.Insert) when other.Index <= Index => Moved(1),
+        (_, TextEditKind.Delete) when other.Index < Index => Moved(-1),
+        _ => this,
     };
+
+    private bool InsertsBefore(TextEdit other) => Index < other.Index || (Index == other.Index && Site < other.Site);
 
     private TextEdit Moved(int by) => new(Kind, Index + by, Character, Site);
 }

@@ -13,9 +13,16 @@ internal sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Fu
     public bool IsBatched => Tightest.Rule == DesignRule.Rate && demands.Any(demand => demand.IsBatched);
 
     /// <summary>The shards that a store needs, or the copies that a service needs.</summary>
-    public double Need => ListLimits(shards: 1, box.Kind == BoxKind.Service ? 1 : box.Copies ?? 1)
-        .Where(limit => limit.Rule != DesignRule.HotKey)
-        .Max(limit => Math.Max(1, Math.Ceiling(limit.Utilization)));
+    public double Need
+    {
+        get
+        {
+            var copiesPerShard = box.Kind == BoxKind.Service ? 1 : (box.Copies ?? 1);
+            return ListLimits(shards: 1, copiesPerShard)
+                .Where(limit => limit.Rule != DesignRule.HotKey)
+                .Max(limit => Math.Max(1, Math.Ceiling(limit.Utilization)));
+        }
+    }
 
     private Limit[] ListLimits(double shards, double copiesPerShard)
     {

@@ -14,9 +14,23 @@ internal sealed record Conditions(double Traffic = 1, string? MachineDown = null
         : double.PositiveInfinity;
 
     /// <summary>The share of a box's shards that still have a copy.</summary>
-    public double GetLiveShare(DesignBox box) =>
-        CountCopies(box) == 0 && box.Shards is { } shards ? 1 - ((double)CountLost(box, shards) / shards) : 1;
+    public double GetLiveShare(DesignBox box)
+    {
+        if (CountCopies(box) != 0 || box.Shards is not { } shards)
+        {
+            return 1;
+        }
 
-    private int CountLost(DesignBox box, int machines) =>
-        IsZoneDown ? (machines + Zones - 1) / Zones : Convert.ToInt32(MachineDown == box.Id);
+        return 1 - ((double)CountLost(box, shards) / shards);
+    }
+
+    private int CountLost(DesignBox box, int machines)
+    {
+        if (IsZoneDown)
+        {
+            return (machines + Zones - 1) / Zones;
+        }
+
+        return MachineDown == box.Id ? 1 : 0;
+    }
 }

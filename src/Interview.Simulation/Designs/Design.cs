@@ -16,7 +16,11 @@ internal sealed record Design(
     public DesignBox? Find(string? id) => Boxes.FirstOrDefault(box => box.Id == id);
 
     /// <summary>Returns a box, or the one that it's grouped with.</summary>
-    public DesignBox Resolve(string id) => Find(Find(id)!.SameAs ?? id)!;
+    public DesignBox Resolve(string id)
+    {
+        var box = Find(id)!;
+        return box.SameAs is null ? box : Find(box.SameAs)!;
+    }
 }
 
 internal sealed record DesignBox(string Id, string Name, BoxKind Kind)

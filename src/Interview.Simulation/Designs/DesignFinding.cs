@@ -7,7 +7,9 @@ internal sealed record DesignFinding(DesignRule Rule, DesignBox? Box = null, Flo
 
     public Conditions Conditions { get; init; } = new();
 
-    public bool IsFault => Rule < DesignRule.NotDrawn;
+    public bool IsFault => Rule is DesignRule.Rate or DesignRule.HotKey or DesignRule.Space or DesignRule.Connections
+        or DesignRule.Bandwidth or DesignRule.Blocked or DesignRule.OnlyCopy or DesignRule.Stops
+        or DesignRule.NeverStored or DesignRule.Budget;
 
     /// <summary>Whether a box has more load than its size can take, so that a larger size would help.</summary>
     public bool IsOverload =>

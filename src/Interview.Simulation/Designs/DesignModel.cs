@@ -49,10 +49,13 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         capacities.FirstOrDefault(capacity => capacity.Kind == kind && capacity.Unit == unit)?.Range;
 
     /// <summary>The findings in a situation, and then those of the checks that apply at its traffic, too.</summary>
-    public IEnumerable<DesignFinding> ListFindings(Conditions conditions) => Run(conditions).Findings.Concat(
-        Findings.Where(finding => conditions.Traffic >= 1
-            || finding.Rule is not
-                (DesignRule.Rate or DesignRule.HotKey or DesignRule.Connections or DesignRule.Bandwidth)));
+    public IEnumerable<DesignFinding> ListFindings(Conditions conditions)
+    {
+        var inSituation = Run(conditions).Findings;
+        var reachesPeak = conditions.Traffic >= 1;
+        var fromChecks = Findings.Where(finding => reachesPeak || !DependsOnTraffic(finding.Rule));
+        return inSituation.Concat(fromChecks);
+    }
 
     public DesignRun Run(Conditions conditions)
     {
@@ -65,6 +68,12 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         var findings = Paths.SelectMany(path => path.ListOutages(conditions)).Concat(overloads);
         return new(boxes, [.. findings.Select(finding => finding with { Conditions = conditions })]);
     }
+
+    private static bool DependsOnTraffic(DesignRule rule) =>
+        rule is DesignRule.Rate or DesignRule.HotKey or DesignRule.Connections or DesignRule.Bandwidth;
+
+    private static bool IsUnsized(DesignBox box) =>
+        box.Kind != BoxKind.Service && (box.Shards is null || box.Copies is null);
 
     private IEnumerable<(DesignBox Box, BoxLoad Load)> ListLoads(Conditions conditions, bool isBest) =>
         from path in Paths
@@ -79,7 +88,8 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         DesignCheck.Paths => BacklogCheck.Run(Paths).Concat(CheckPaths()),
         DesignCheck.Peak => AtPeak.Findings.Concat(CheckSizes()),
         DesignCheck.Machine => AtPeak.Boxes.SelectMany(result => Run(new(MachineDown: result.Box.Id)).Findings),
-        _ => workload.SurvivesZone ? Run(new(IsZoneDown: true)).Findings : [],
+        DesignCheck.Zone when workload.SurvivesZone => Run(new(IsZoneDown: true)).Findings,
+        _ => [],
     };
 
     private IEnumerable<DesignFinding> CheckPaths() =>
@@ -89,10 +99,18 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         let box = path.Stops.Find(stop => stop.Kind == BoxKind.Other) ?? path.Home
         select new DesignFinding(rule.Value, box, path.Flow);
 
-    private IEnumerable<DesignFinding> CheckSizes() => AtPeak.Boxes
-        .Where(result => result.Box.Kind != BoxKind.Service && result.Box is { Shards: null } or { Copies: null })
-        .Select(result => new DesignFinding(DesignRule.NotSized, result.Box))
-        .Concat(Machines > workload.Budget ? [new DesignFinding(DesignRule.Budget)] : []);
+    private IEnumerable<DesignFinding> CheckSizes()
+    {
+        foreach (var result in AtPeak.Boxes.Where(result => IsUnsized(result.Box)))
+        {
+            yield return new DesignFinding(DesignRule.NotSized, result.Box);
+        }
+
+        if (Machines > workload.Budget)
+        {
+            yield return new DesignFinding(DesignRule.Budget);
+        }
+    }
 
     private RoutedFlow? FindPath(string? id) => Paths.FirstOrDefault(path => path.Flow.Id == id);
 
@@ -103,15 +121,35 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         var replicated = path.Stops.FindLast(box => box is { Kind: BoxKind.Database, Copies: > 1 });
         var savesFirst = FindPath(flow.After) is { Flow.IsDurable: true }
             && path.Stops is [{ Kind: BoxKind.Service }, ..];
-        return
-        [
-            ("dual-write", savesFirst ? queue : null),
-            ("failover-loss", flow.IsDurable ? replicated : null),
-            ("read-your-writes", flow.Reads is null ? null : replicated),
-            ("stampede", flow.HitRate is null ? null : path.Stops.SkipLast(1).FirstOrDefault(box => box.IsCache)),
-            ("duplicate-delivery", flow.Reads is null ? queue : null),
-            ("reconnect-storm", flow.Connections > 0 ? path.Stops.LastOrDefault() : null),
-        ];
+        if (savesFirst)
+        {
+            yield return ("dual-write", queue);
+        }
+
+        if (flow.IsDurable)
+        {
+            yield return ("failover-loss", replicated);
+        }
+
+        if (flow.Reads is not null)
+        {
+            yield return ("read-your-writes", replicated);
+        }
+
+        if (flow.HitRate is not null)
+        {
+            yield return ("stampede", path.Stops.SkipLast(1).FirstOrDefault(box => box.IsCache));
+        }
+
+        if (flow.Reads is null)
+        {
+            yield return ("duplicate-delivery", queue);
+        }
+
+        if (flow.Connections > 0)
+        {
+            yield return ("reconnect-storm", path.Stops.LastOrDefault());
+        }
     }
 }
 

@@ -11,6 +11,8 @@ internal sealed class RoutedFlow
     public RoutedFlow(Flow flow, Design design)
     {
         Flow = flow;
+
+        // A box that's on the path more than once keeps its last position.
         Stops = [.. ListBoxes(flow.Id).Reverse().Distinct().Reverse()];
         Home = Stops.FindLast(box => flow.IsDurable && box.IsDurable) ?? Stops.LastOrDefault();
         _startsOnEarlierFlow = Stops.Count > 1 && ListBoxes(flow.After ?? "").Contains(Stops[0]);
@@ -34,10 +36,11 @@ internal sealed class RoutedFlow
         var isQueued = false;
         foreach (var (index, box) in Stops.Index())
         {
-            if (box.HasMachines && (index > 0 || !_startsOnEarlierFlow))
+            var belongsToEarlierFlow = index == 0 && _startsOnEarlierFlow;
+            if (box.HasMachines && !belongsToEarlierFlow)
             {
                 var batches = Math.Max(isQueued ? 0 : 1, Flow.Items / BatchSize);
-                var paysPerItem = box == Home || box.Kind == BoxKind.Series || (Flow.Reads is not null && box.IsCache);
+                var paysPerItem = PaysPerItem(box);
                 Bounds<double> cost = paysPerItem ? new(batches, Flow.Items) : new(1, batches);
                 yield return (box, new Demand(Flow.Reads is not null, rate * missRate * cost.Get(isBest))
                 {
@@ -49,7 +52,7 @@ internal sealed class RoutedFlow
                 });
             }
 
-            if (Flow.HitRate is { } hitRate && box.IsCache && (isBest || box.Kind != BoxKind.Cdn))
+            if (Flow.HitRate is { } hitRate && CountsAsCache(box, isBest))
             {
                 // Two caches hold the same popular keys, so they count as one.
                 missRate = Math.Min(missRate, 1 - (hitRate.Get(isBest) * conditions.GetLiveShare(box)));
@@ -59,7 +62,7 @@ internal sealed class RoutedFlow
                 }
             }
 
-            if (box.Kind == BoxKind.Queue && Flow.Reads is null && !isQueued && isBest)
+            if (QueuesWrites(box) && !isQueued && isBest)
             {
                 isQueued = true;
                 rate /= Flow.Peak;
@@ -78,38 +81,95 @@ internal sealed class RoutedFlow
 
     /// <summary>Finds what's wrong or unclear about the path itself, whatever the load.</summary>
     /// <param name="source">The path of the flow that this one reads.</param>
-    public DesignRule? FindProblem(RoutedFlow? source, bool serversForward) => Home switch
+    public DesignRule? FindProblem(RoutedFlow? source, bool serversForward)
     {
-        null => DesignRule.NotDrawn,
-        _ when Stops.Exists(box => box.Kind == BoxKind.Other) => DesignRule.UnknownKind,
-        { IsDurable: false } when Flow.IsDurable =>
-            Stops.Exists(box => box is { Kind: BoxKind.Cache or BoxKind.Queue, IsOnDisk: null })
-                ? DesignRule.OnDisk
-                : DesignRule.NeverStored,
-        _ when !IsUsualHome(Flow, Home) => DesignRule.UnusualHome,
-        { Copies: not 1 } when Flow.Connections > 0 && Stops.Count == 1 && !serversForward => DesignRule.HowRouted,
-        _ when source?.Stops.Contains(Home) == false => DesignRule.HowWritten,
-        _ when NeedsCdn(Flow) && !Stops.Exists(box => box.Kind == BoxKind.Cdn) => DesignRule.NoCdn,
-        _ => null,
-    };
+        if (Home is null)
+        {
+            return DesignRule.NotDrawn;
+        }
+
+        if (Passes(BoxKind.Other))
+        {
+            return DesignRule.UnknownKind;
+        }
+
+        if (Flow.IsDurable && !Home.IsDurable)
+        {
+            var mayBeOnDisk = Stops.Exists(box => box is { Kind: BoxKind.Cache or BoxKind.Queue, IsOnDisk: null });
+            return mayBeOnDisk ? DesignRule.OnDisk : DesignRule.NeverStored;
+        }
+
+        if (!IsUsualHome(Flow, Home))
+        {
+            return DesignRule.UnusualHome;
+        }
+
+        var spreadsConnections = Flow.Connections > 0 && Home.Copies != 1;
+        if (spreadsConnections && Stops.Count == 1 && !serversForward)
+        {
+            return DesignRule.HowRouted;
+        }
+
+        if (source is not null && !source.Stops.Contains(Home))
+        {
+            return DesignRule.HowWritten;
+        }
+
+        return NeedsCdn(Flow) && !Passes(BoxKind.Cdn) ? DesignRule.NoCdn : null;
+    }
 
     /// <summary>Whether a flow sends large, cacheable responses.</summary>
     public static bool NeedsCdn(Flow flow) => flow is { Size: > 0, HitRate: not null };
 
-    public static bool IsUsualHome(Flow flow, DesignBox box) => box.Kind switch
+    public static bool IsUsualHome(Flow flow, DesignBox box)
     {
-        _ when flow.Connections > 0 => box.Kind == BoxKind.Service,
-        BoxKind.Objects or BoxKind.Series => flow.IsBulk,
-        _ => box.HoldsData && box.Kind != BoxKind.Cdn,
-    };
+        if (flow.Connections > 0)
+        {
+            return box.Kind == BoxKind.Service;
+        }
 
-    private DesignRule? FindOutageRule(DesignBox box) => box.Kind switch
+        if (box.Kind is BoxKind.Objects or BoxKind.Series)
+        {
+            return flow.IsBulk;
+        }
+
+        return box.HoldsData && box.Kind != BoxKind.Cdn;
+    }
+
+    /// <summary>Whether a box answers reads from its cache. A CDN does so only in the best case.</summary>
+    private static bool CountsAsCache(DesignBox box, bool isBest) => box.IsCache && (isBest || box.Kind != BoxKind.Cdn);
+
+    private bool QueuesWrites(DesignBox box) => box.Kind == BoxKind.Queue && Flow.Reads is null;
+
+    private bool Passes(BoxKind kind) => Stops.Exists(box => box.Kind == kind);
+
+    private bool PaysPerItem(DesignBox box)
     {
-        _ when Flow.IsDurable && box == Home => DesignRule.OnlyCopy,
-        _ when Flow.MayPause || Stops.TakeWhile(stop => stop != box).Any(stop => stop.Kind == BoxKind.Queue) => null,
-        BoxKind.Cache => Flow.HitRate is not null && box != Home ? null : DesignRule.Rebuild,
-        _ => DesignRule.Stops,
-    };
+        var isCachedRead = Flow.Reads is not null && box.IsCache;
+        return box == Home || box.Kind == BoxKind.Series || isCachedRead;
+    }
+
+    private DesignRule? FindOutageRule(DesignBox box)
+    {
+        if (Flow.IsDurable && box == Home)
+        {
+            return DesignRule.OnlyCopy;
+        }
+
+        var isBehindQueue = Stops.TakeWhile(stop => stop != box).Any(stop => stop.Kind == BoxKind.Queue);
+        if (Flow.MayPause || isBehindQueue)
+        {
+            return null;
+        }
+
+        if (box.Kind != BoxKind.Cache)
+        {
+            return DesignRule.Stops;
+        }
+
+        var canFallBackToHome = Flow.HitRate is not null && box != Home;
+        return canFallBackToHome ? null : DesignRule.Rebuild;
+    }
 }
 
 /// <summary>The load that one flow puts on one box. Rates are per second.</summary>

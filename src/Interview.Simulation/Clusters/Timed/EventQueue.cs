@@ -9,15 +9,18 @@ namespace Interview.Simulation.Clusters.Timed;
 /// </remarks>
 internal sealed class EventQueue<TMessage>
 {
-    private Key[] _heap = new Key[64];
-    private Pending<TMessage>[] _entries = new Pending<TMessage>[64];
-    private int[] _free = new int[64];
+    private const int Arity = 4;
+    private const int InitialCapacity = 64;
+
+    private Key[] _heap = new Key[InitialCapacity];
+    private Pending<TMessage>[] _entries = new Pending<TMessage>[InitialCapacity];
+    private int[] _free = new int[InitialCapacity];
     private int _count;
     private long _order;
 
     public EventQueue()
     {
-        Number(_free, 0);
+        AddFreeSlots(_free, 0);
     }
 
     private EventQueue(EventQueue<TMessage> other)
@@ -35,10 +38,18 @@ internal sealed class EventQueue<TMessage>
 
     public EventQueue<TMessage> Copy() => new(this);
 
-    public void Add(long at, in Pending<TMessage> entry) => Add(at, ++_order, entry);
+    public void Add(long at, in Pending<TMessage> entry)
+    {
+        _order++;
+        Add(at, _order, entry);
+    }
 
     /// <summary>Adds an entry ahead of all others with the same time.</summary>
-    public void AddFirst(long at, in Pending<TMessage> entry) => Add(at, -++_order, entry);
+    public void AddFirst(long at, in Pending<TMessage> entry)
+    {
+        _order++;
+        Add(at, -_order, entry);
+    }
 
     public Pending<TMessage> Take()
     {
@@ -55,13 +66,17 @@ internal sealed class EventQueue<TMessage>
     public IEnumerable<Pending<TMessage>> InOrder() =>
         _heap.Take(_count).OrderBy(key => key.At).ThenBy(key => key.Order).Select(key => _entries[key.Slot]);
 
-    private static void Number(int[] free, int from)
+    private static void AddFreeSlots(int[] free, int from)
     {
         for (var i = from; i < free.Length; i++)
         {
             free[i] = i;
         }
     }
+
+    private static int ParentOf(int place) => (place - 1) / Arity;
+
+    private static int FirstChildOf(int place) => (Arity * place) + 1;
 
     private void Add(long at, long order, in Pending<TMessage> entry)
     {
@@ -70,20 +85,21 @@ internal sealed class EventQueue<TMessage>
             Array.Resize(ref _heap, 2 * _count);
             Array.Resize(ref _entries, 2 * _count);
             Array.Resize(ref _free, 2 * _count);
-            Number(_free, _count);
+            AddFreeSlots(_free, _count);
         }
 
         var slot = _free[_count];
         _entries[slot] = entry;
-        SiftUp(new Key(at, order, slot), _count++);
+        SiftUp(new Key(at, order, slot), _count);
+        _count++;
     }
 
     private void SiftUp(in Key key, int place)
     {
-        while (place > 0 && key.IsBefore(_heap[(place - 1) / 4]))
+        while (place > 0 && key.IsBefore(_heap[ParentOf(place)]))
         {
-            _heap[place] = _heap[(place - 1) / 4];
-            place = (place - 1) / 4;
+            _heap[place] = _heap[ParentOf(place)];
+            place = ParentOf(place);
         }
 
         _heap[place] = key;
@@ -92,10 +108,12 @@ internal sealed class EventQueue<TMessage>
     private void SiftDown(in Key key)
     {
         var place = 0;
-        while ((4 * place) + 1 < _count)
+        while (FirstChildOf(place) < _count)
         {
-            var smallest = (4 * place) + 1;
-            for (var child = smallest + 1; child < Math.Min((4 * place) + 5, _count); child++)
+            var firstChild = FirstChildOf(place);
+            var childrenEnd = Math.Min(firstChild + Arity, _count);
+            var smallest = firstChild;
+            for (var child = firstChild + 1; child < childrenEnd; child++)
             {
                 if (_heap[child].IsBefore(_heap[smallest]))
                 {

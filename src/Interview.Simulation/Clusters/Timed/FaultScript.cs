@@ -30,7 +30,7 @@ public static class FaultScript
 
         foreach (var (from, to) in Spans(random, untilMicroseconds, meanBetweenMicroseconds, meanLengthMicroseconds))
         {
-            faults.Add(ScheduledFault.Partition(from, Draw(servers, random)));
+            faults.Add(ScheduledFault.Partition(from, DrawPartition(servers, random)));
             faults.Add(ScheduledFault.Heal(to));
         }
 
@@ -68,15 +68,18 @@ public static class FaultScript
         var spans = new List<(long From, long To)>();
         var between = new ExponentialLatency(meanBetween);
         var length = new ExponentialLatency(meanLength);
-        for (var from = between.Draw(random); from < until; from = spans[^1].To + between.Draw(random) + 1)
+        var from = between.Draw(random);
+        while (from < until)
         {
-            spans.Add((from, Math.Min(from + length.Draw(random), until)));
+            var to = Math.Min(from + length.Draw(random), until);
+            spans.Add((from, to));
+            from = to + between.Draw(random) + 1;
         }
 
         return spans;
     }
 
-    private static Cuts Draw(int servers, Xoshiro256 random)
+    private static Cuts DrawPartition(int servers, Xoshiro256 random)
     {
         var order = Enumerable.Range(0, servers).ToArray();
         random.Shuffle<int>(order);

@@ -108,9 +108,7 @@ public sealed record ParetoLatency(double ShortestMicroseconds, double Shape) : 
 public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Latency
 {
     /// <summary>The distributions with their weights; at least one.</summary>
-    public ImmutableArray<WeightedLatency> Parts { get; } = Parts.IsDefaultOrEmpty
-        ? throw new ArgumentException("A mixture needs at least one part.", nameof(Parts))
-        : Parts;
+    public ImmutableArray<WeightedLatency> Parts { get; } = RequireNonEmpty(Parts, nameof(Parts));
 
     /// <summary>The one-way latency between replicas of LinkedIn's SSD-backed store.</summary>
     /// <remarks>
@@ -140,6 +138,16 @@ public sealed record MixedLatency(ImmutableArray<WeightedLatency> Parts) : Laten
         }
 
         return Parts[^1].Latency.Draw(random);
+    }
+
+    private static ImmutableArray<WeightedLatency> RequireNonEmpty(ImmutableArray<WeightedLatency> parts, string name)
+    {
+        if (parts.IsDefaultOrEmpty)
+        {
+            throw new ArgumentException("A mixture needs at least one part.", name);
+        }
+
+        return parts;
     }
 }
 

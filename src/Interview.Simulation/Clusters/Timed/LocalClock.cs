@@ -18,9 +18,16 @@ public readonly record struct LocalClock(long SkewMicroseconds, int DriftPartsPe
 
     /// <summary>Returns the clock's reading at a true time, ignoring jumps.</summary>
     /// <param name="nowMicroseconds">The true time since the start.</param>
-    public long Reading(long nowMicroseconds) => SkewMicroseconds + (DriftPartsPerMillion == 0
-        ? nowMicroseconds
-        : nowMicroseconds + (long)((Int128)nowMicroseconds * DriftPartsPerMillion / Million));
+    public long Reading(long nowMicroseconds)
+    {
+        if (DriftPartsPerMillion == 0)
+        {
+            return SkewMicroseconds + nowMicroseconds;
+        }
+
+        var drift = (long)((Int128)nowMicroseconds * DriftPartsPerMillion / Million);
+        return SkewMicroseconds + nowMicroseconds + drift;
+    }
 
     /// <summary>Converts a duration on this clock to true time.</summary>
     /// <param name="localMicroseconds">The time on this clock; at least 0.</param>

@@ -84,12 +84,19 @@ internal sealed class TimedAgenda<TMessage>
         }
 
         var range = request.LongestMicroseconds - request.ShortestMicroseconds;
-        var local = request.ShortestMicroseconds + (range == 0 ? 0 : _random.Below((int)range + 1));
-        var deadline = _surroundings.GetDeadline(process, now, local);
+        var delay = request.ShortestMicroseconds;
+        if (range != 0)
+        {
+            delay += _random.Below((int)range + 1);
+        }
+
+        var deadline = _surroundings.GetDeadline(process, now, delay);
         var ticket = _timers.Set(process, request.Timer, deadline);
         if (ticket != 0 && deadline != TimedSurroundings.Never)
         {
-            _queue.Add(deadline, new(InputKind.Timer, process, request.Timer, default!, ticket, false, false));
+            _queue.Add(
+                deadline,
+                new(InputKind.Timer, process, request.Timer, default!, ticket, IsLost: false, HasCopy: false));
         }
     }
 

@@ -34,14 +34,21 @@ public sealed class TimedCheckpoints<TState, TMessage>
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(events, _start);
         var wanted = (events - _start) / _interval;
-        while (_checkpoints.Count <= wanted
-            && StepTo(_checkpoints[^1].Copy(), _start + ((long)_interval * _checkpoints.Count)) is { } next)
+        while (_checkpoints.Count <= wanted)
         {
+            var next = _checkpoints[^1].Copy();
+            if (!TryStepTo(next, _start + ((long)_interval * _checkpoints.Count)))
+            {
+                break;
+            }
+
             _checkpoints.Add(next);
         }
 
-        var run = _checkpoints[(int)Math.Min(wanted, _checkpoints.Count - 1)].Copy();
-        return StepTo(run, events) ?? run;
+        var nearest = (int)Math.Min(wanted, _checkpoints.Count - 1);
+        var run = _checkpoints[nearest].Copy();
+        TryStepTo(run, events);
+        return run;
     }
 
     /// <summary>Forks the run after a number of events, with a new seed and fault schedule.</summary>
@@ -52,17 +59,17 @@ public sealed class TimedCheckpoints<TState, TMessage>
     public TimedRun<TState, TMessage> Fork(long events, ulong seed, ImmutableArray<ScheduledFault> faults) =>
         After(events).Fork(seed, faults);
 
-    /// <summary>Advances a run to an event count, or returns null if it ends first.</summary>
-    private static TimedRun<TState, TMessage>? StepTo(TimedRun<TState, TMessage> run, long events)
+    /// <summary>Advances a run to an event count, or returns false if it ends first.</summary>
+    private static bool TryStepTo(TimedRun<TState, TMessage> run, long events)
     {
         while (run.Events < events)
         {
             if (!run.Step())
             {
-                return null;
+                return false;
             }
         }
 
-        return run;
+        return true;
     }
 }

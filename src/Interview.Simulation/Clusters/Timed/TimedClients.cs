@@ -28,20 +28,23 @@ internal sealed class TimedClients
 
     public void Record(int client, ReadOnlySpan<ClientEvent> events, long now)
     {
-        foreach (var happened in events)
+        foreach (var clientEvent in events)
         {
-            if (happened.IsReturn)
+            if (clientEvent.IsReturn)
             {
-                var index = _open[client] != None
-                    ? _open[client]
-                    : throw new InvalidOperationException(ClientHistory.NothingBegun(client));
-                _operations[index] = _operations[index] with { Result = happened.Value, Return = now };
+                var index = _open[client];
+                if (index == None)
+                {
+                    throw new InvalidOperationException(ClientHistory.NothingBegun(client));
+                }
+
+                _operations[index] = _operations[index] with { Result = clientEvent.Value, Return = now };
                 _open[client] = None;
             }
             else
             {
                 _open[client] = _operations.Count;
-                _operations.Add(new RecordedOperation(client, happened.Value, now, Result: null, Return: null));
+                _operations.Add(new RecordedOperation(client, clientEvent.Value, now, Result: null, Return: null));
             }
         }
     }

@@ -40,7 +40,8 @@ internal sealed class TimedLinks
     public long Arrival(int from, int to, long now, Xoshiro256 random)
     {
         var link = (from * _processes) + to;
-        var arrival = now + (_latencies?[link] ?? _latency).Draw(random);
+        var latency = _latencies?[link] ?? _latency;
+        var arrival = now + latency.Draw(random);
         if (_lastArrivals is not null)
         {
             arrival = Math.Max(arrival, _lastArrivals[link]);

@@ -36,7 +36,11 @@ public sealed record TimedOptions(int Processes)
         Cluster.CheckRange((int)Network, (int)Network.Ordered, (int)Network.Unordered, nameof(Network));
         Cluster.CheckRange(DropProbability, 0, 1, nameof(DropProbability));
         Cluster.CheckRange(DuplicateProbability, 0, 1, nameof(DuplicateProbability));
-        Cluster.CheckRange(Clocks.Length, Clocks.IsEmpty ? 0 : Processes, Processes, $"{nameof(Clocks)}.Length");
+        if (!Clocks.IsEmpty)
+        {
+            Cluster.CheckRange(Clocks.Length, Processes, Processes, $"{nameof(Clocks)}.Length");
+        }
+
         foreach (var clock in Clocks)
         {
             clock.Check();
@@ -48,10 +52,12 @@ public sealed record TimedOptions(int Processes)
             Cluster.CheckRange(link.To, 0, Processes - 1, nameof(link.To));
         }
 
-        for (var i = 0; i < Faults.Length; i++)
+        var previousTime = 0L;
+        foreach (var fault in Faults)
         {
-            Cluster.CheckRange(Faults[i].Process, 0, Processes - 1, nameof(ScheduledFault.Process));
-            Cluster.CheckRange(i == 0 ? 0 : Faults[i - 1].AtMicroseconds, 0, Faults[i].AtMicroseconds, nameof(Faults));
+            Cluster.CheckRange(fault.Process, 0, Processes - 1, nameof(ScheduledFault.Process));
+            Cluster.CheckRange(previousTime, 0, fault.AtMicroseconds, nameof(Faults));
+            previousTime = fault.AtMicroseconds;
         }
     }
 }

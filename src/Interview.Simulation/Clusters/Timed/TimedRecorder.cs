@@ -21,14 +21,14 @@ internal sealed class TimedRecorder<TState, TMessage>
     private readonly bool _isOrdered;
     private ClientHistory _history;
 
-    public TimedRecorder(INode<TState, TMessage> node, TimedOptions options, TimedRecordings kept)
+    public TimedRecorder(INode<TState, TMessage> node, TimedOptions options, TimedRecordings recordings)
     {
         _node = node;
         _isOrdered = options.Network == Network.Ordered;
         _describer = new(node, new ClusterOptions(options.Processes, options.Network));
         _history = ClientHistory.Empty(options.Processes);
-        _writer = kept.HasFlag(TimedRecordings.Trace) ? new(_describer, options.Processes) : null;
-        _choices = kept.HasFlag(TimedRecordings.Choices) ? ImmutableArray.CreateBuilder<ClusterAction>() : null;
+        _writer = recordings.HasFlag(TimedRecordings.Trace) ? new(_describer, options.Processes) : null;
+        _choices = recordings.HasFlag(TimedRecordings.Choices) ? ImmutableArray.CreateBuilder<ClusterAction>() : null;
     }
 
     private TimedRecorder(TimedRecorder<TState, TMessage> other)
@@ -60,9 +60,9 @@ internal sealed class TimedRecorder<TState, TMessage>
 
     public void Time(long now)
     {
-        if (_writer is { } story)
+        if (_writer is { } writer)
         {
-            story.Trace.AtMicroseconds = now;
+            writer.Trace.AtMicroseconds = now;
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class TimedRecorder<TState, TMessage>
         if (_choices is not null)
         {
             var isIgnored = !_isOrdered && effects.IsEmpty && before.Equals(after);
-            Choose(isIgnored ? ClusterActionKind.Drop : ClusterActionKind.Deliver, arrived);
+            RecordChoice(isIgnored ? ClusterActionKind.Drop : ClusterActionKind.Deliver, arrived);
         }
 
         Effects(arrived.Process, effects);
@@ -87,9 +87,13 @@ internal sealed class TimedRecorder<TState, TMessage>
     public void Fire(int process, int timer, in TState before, in TState after, Effects<TMessage> effects)
     {
         _writer?.Timer(process, timer, before, after);
-        if (_choices is not null && !(effects.OnlySets(timer) && before.Equals(after)))
+        if (_choices is not null)
         {
-            _choices.Add(new ClusterAction(ClusterActionKind.FireTimer, process, timer));
+            var onlyResetsTimer = effects.OnlySets(timer) && before.Equals(after);
+            if (!onlyResetsTimer)
+            {
+                _choices.Add(new ClusterAction(ClusterActionKind.FireTimer, process, timer));
+            }
         }
 
         Effects(process, effects);
@@ -105,10 +109,10 @@ internal sealed class TimedRecorder<TState, TMessage>
     public void Drop(in Pending<TMessage> lost)
     {
         _writer?.Drop(lost.Process, lost.From, lost.Message, lost.Ticket);
-        Choose(ClusterActionKind.Drop, lost);
+        RecordChoice(ClusterActionKind.Drop, lost);
     }
 
-    public void Duplicate(in Pending<TMessage> original) => Choose(ClusterActionKind.Duplicate, original);
+    public void Duplicate(in Pending<TMessage> original) => RecordChoice(ClusterActionKind.Duplicate, original);
 
     public int Send(int process, int to, in TMessage message) => _writer?.Send(process, to, message) ?? -1;
 
@@ -119,7 +123,7 @@ internal sealed class TimedRecorder<TState, TMessage>
         {
             if (fault.Kind == ClusterActionKind.Partition)
             {
-                action = action with { Other = IndexOf(fault.Cuts) };
+                action = action with { Other = GetOrAddPartition(fault.Cuts) };
                 if (isCutAlready)
                 {
                     _choices.Add(new ClusterAction(ClusterActionKind.Heal, 0));
@@ -132,7 +136,7 @@ internal sealed class TimedRecorder<TState, TMessage>
         _writer?.AddEvent(fault.Process, ClusterDescriber<TState, TMessage>.KindOf(fault.Kind), _describer.Name(fault));
     }
 
-    private int IndexOf(Cuts cuts)
+    private int GetOrAddPartition(Cuts cuts)
     {
         var index = _partitions.IndexOf(cuts);
         if (index < 0)
@@ -144,7 +148,7 @@ internal sealed class TimedRecorder<TState, TMessage>
         return index;
     }
 
-    private void Choose(ClusterActionKind kind, in Pending<TMessage> message)
+    private void RecordChoice(ClusterActionKind kind, in Pending<TMessage> message)
     {
         if (_choices is not null)
         {

@@ -44,9 +44,18 @@ public sealed class TimedRun<TState, TMessage>
     {
         Now = other.Now;
         Events = other.Events;
-        _options = faults is { } given ? other._options with { Faults = given } : other._options;
-        _options.Check();
-        _nextFault = faults is { } later ? later.Count(fault => fault.AtMicroseconds < Now) : other._nextFault;
+        if (faults is { } newFaults)
+        {
+            _options = other._options with { Faults = newFaults };
+            _options.Check();
+            _nextFault = newFaults.Count(fault => fault.AtMicroseconds < Now);
+        }
+        else
+        {
+            _options = other._options;
+            _nextFault = other._nextFault;
+        }
+
         _surroundings = other._surroundings.Copy();
         _agenda = other._agenda.Copy(_surroundings, seed);
         _recorder = other._recorder?.Copy();
@@ -73,6 +82,8 @@ public sealed class TimedRun<TState, TMessage>
     /// <summary>The actions that replay this run on <see cref="Untimed"/>, or null if they aren't recorded.</summary>
     public ImmutableArray<ClusterAction>? Choices => _recorder?.Choices;
 
+    private bool HasFaultLeft => _nextFault < _options.Faults.Length;
+
     /// <summary>Whether a process is crashed.</summary>
     /// <param name="process">The process index.</param>
     public bool IsDown(int process) => _surroundings.IsDown(process);
@@ -94,6 +105,7 @@ public sealed class TimedRun<TState, TMessage>
     {
         while (StepUntil(atMicroseconds))
         {
+            // Each pass processes one event.
         }
 
         Now = Math.Max(Now, atMicroseconds);
@@ -138,29 +150,33 @@ public sealed class TimedRun<TState, TMessage>
 
     private bool StepUntil(long atMicroseconds)
     {
-        while (true)
+        while (HasFaultLeft || !_agenda.IsEmpty)
         {
-            var hasFault = _nextFault < _options.Faults.Length;
-            var fault = hasFault ? _options.Faults[_nextFault].AtMicroseconds : long.MaxValue;
-            var next = _agenda.IsEmpty ? long.MaxValue : _agenda.NextTime;
-            var isFault = hasFault && fault <= next;
-            if ((!isFault && _agenda.IsEmpty) || Math.Min(fault, next) > atMicroseconds)
+            var faultTime = HasFaultLeft ? _options.Faults[_nextFault].AtMicroseconds : long.MaxValue;
+            var agendaTime = _agenda.IsEmpty ? long.MaxValue : _agenda.NextTime;
+            var nextTime = Math.Min(faultTime, agendaTime);
+            if (nextTime > atMicroseconds)
             {
                 return false;
             }
 
-            Now = Math.Max(Now, Math.Min(fault, next));
+            Now = Math.Max(Now, nextTime);
             _recorder?.Time(Now);
-            if (isFault ? Take(_options.Faults[_nextFault++]) : Take(_agenda.Take()))
+            var isFaultNext = HasFaultLeft && faultTime <= agendaTime;
+            var hadEffect = isFaultNext ? TakeNextFault() : TakeNextInput();
+            if (hadEffect)
             {
                 Events++;
                 return true;
             }
         }
+
+        return false;
     }
 
-    private bool Take(in Pending<TMessage> pending)
+    private bool TakeNextInput()
     {
+        var pending = _agenda.Take();
         var process = pending.Process;
         if (IsPaused(process))
         {
@@ -202,8 +218,11 @@ public sealed class TimedRun<TState, TMessage>
         }
     }
 
-    private bool Take(ScheduledFault fault)
+    private bool TakeNextFault()
     {
+        var fault = _options.Faults[_nextFault];
+        _nextFault++;
+
         var wasCut = !Cuts.IsNone;
         if (!_surroundings.TryApply(fault))
         {

@@ -34,12 +34,15 @@ internal sealed class TimedSurroundings
 
     public TimedSurroundings Copy() => new(this);
 
-    public bool IsDown(int process) => (_down >> process & 1) != 0;
+    public bool IsDown(int process) => (_down & (1UL << process)) != 0;
 
-    public bool IsPaused(int process) => (_paused >> process & 1) != 0;
+    public bool IsPaused(int process) => (_paused & (1UL << process)) != 0;
 
-    public long Reading(int process, long now) =>
-        _jumps[process] + (_clocks.IsEmpty ? now : _clocks[process].Reading(now));
+    public long Reading(int process, long now)
+    {
+        var withoutJumps = _clocks.IsEmpty ? now : _clocks[process].Reading(now);
+        return withoutJumps + _jumps[process];
+    }
 
     /// <summary>Returns the true time at which a timer set now will fire.</summary>
     public long GetDeadline(int process, long now, long localMicroseconds)
@@ -66,7 +69,8 @@ internal sealed class TimedSurroundings
         switch (fault.Kind)
         {
             case ClusterActionKind.Crash:
-                (_down, _paused) = (_down | bit, _paused & ~bit);
+                _down |= bit;
+                _paused &= ~bit;
                 break;
             case ClusterActionKind.Restart:
                 _down &= ~bit;

@@ -38,7 +38,13 @@ internal sealed class TimerTable
         ref var timer = ref CollectionsMarshal.GetValueRefOrAddDefault(_timers[process], number, out _);
         timer.IsSet = true;
         timer.Deadline = deadline;
-        return timer.Ticket == 0 || timer.QueuedFor > deadline ? Queue(ref timer) : 0;
+        var hasEarlierEntry = timer.Ticket != 0 && timer.QueuedFor <= deadline;
+        if (hasEarlierEntry)
+        {
+            return 0;
+        }
+
+        return IssueTicket(ref timer);
     }
 
     public void Cancel(int process, int number)
@@ -79,7 +85,7 @@ internal sealed class TimerTable
 
         if (timer.IsSet && timer.Deadline > now)
         {
-            return (false, timer.Deadline, Queue(ref timer));
+            return (false, timer.Deadline, IssueTicket(ref timer));
         }
 
         var fires = timer.IsSet;
@@ -91,9 +97,11 @@ internal sealed class TimerTable
     public IEnumerable<int> ListPending(int process) =>
         _timers[process].Where(timer => timer.Value.IsSet).Select(timer => timer.Key).Order();
 
-    private int Queue(ref Timer timer)
+    private int IssueTicket(ref Timer timer)
     {
-        (timer.Ticket, timer.QueuedFor) = (++_tickets, timer.Deadline);
+        _tickets++;
+        timer.Ticket = _tickets;
+        timer.QueuedFor = timer.Deadline;
         return timer.Ticket;
     }
 

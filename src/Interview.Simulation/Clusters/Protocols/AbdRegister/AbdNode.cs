@@ -103,8 +103,9 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         }
 
         Broadcast(self, new AbdMessage(AbdMessageKind.Query, query.Request, default), effects);
-        var own = Sequence.Repeat<AbdResponse?>(Servers, null).With(self, new(state.Sequencer, state.Value));
-        return state with { Phase = query with { Responses = own } };
+        var ownVersion = new AbdResponse(state.Sequencer, state.Value);
+        var responses = Sequence.Repeat<AbdResponse?>(Servers, null).With(self, ownVersion);
+        return state with { Phase = query with { Responses = responses } };
     }
 
     private AbdServer OnServer(
@@ -117,18 +118,18 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
                 effects.Send(from, ToServer(new(AbdMessageKind.QueryAnswer, message.Request, version)));
                 return state;
             case AbdMessageKind.QueryAnswer when state.Phase is AbdQuery query && query.Request == message.Request:
-                return OnReply(self, state, query, from, message.Version, effects);
+                return OnQueryAnswer(self, state, query, from, message.Version, effects);
             case AbdMessageKind.Record:
                 effects.Send(from, ToServer(new(AbdMessageKind.RecordAnswer, message.Request, default)));
                 return state.Adopt(message.Version.Sequencer, message.Version.Value);
             case AbdMessageKind.RecordAnswer when state.Phase is AbdRecord record && record.Request == message.Request:
-                return OnReply(state, record, from, effects);
+                return OnRecordAnswer(state, record, from, effects);
             default:
                 return state;
         }
     }
 
-    private AbdServer OnReply(
+    private AbdServer OnQueryAnswer(
         int self,
         AbdServer state,
         AbdQuery query,
@@ -137,22 +138,23 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         Effects<RegisterMessage<AbdMessage>> effects)
     {
         var responses = query.Responses.With(from, answer);
-        var heard = 0;
+        var responseCount = 0;
         var newest = answer;
         foreach (var response in responses)
         {
-            if (response is not null)
+            if (response is not { } known)
             {
-                heard++;
+                continue;
             }
 
-            if (response is { } known && known.Sequencer.IsAfter(newest.Sequencer))
+            responseCount++;
+            if (known.Sequencer.IsAfter(newest.Sequencer))
             {
                 newest = known;
             }
         }
 
-        if (heard != Majority)
+        if (responseCount != Majority)
         {
             return state with { Phase = query with { Responses = responses } };
         }
@@ -168,10 +170,10 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         };
     }
 
-    private AbdServer OnReply(
+    private AbdServer OnRecordAnswer(
         AbdServer state, AbdRecord record, int from, Effects<RegisterMessage<AbdMessage>> effects)
     {
-        var acknowledged = record.Acknowledged | 1UL << from;
+        var acknowledged = record.Acknowledged | (1UL << from);
         if (acknowledged == record.Acknowledged)
         {
             return state;
@@ -182,8 +184,8 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
             return state with { Phase = record with { Acknowledged = acknowledged } };
         }
 
-        effects.Send(
-            record.Client, record.Read is { } value ? ReadOf(record.Request, value) : Written(record.Request));
+        var reply = record.Read is { } value ? ReadOf(record.Request, value) : Written(record.Request);
+        effects.Send(record.Client, reply);
         return state with { Phase = null };
     }
 }

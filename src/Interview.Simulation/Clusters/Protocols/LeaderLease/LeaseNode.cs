@@ -53,8 +53,9 @@ public sealed class LeaseNode(LeaseOptions options)
         {
             (LeaseGrantor node, InputKind.Deliver) => Grant(node, input.From, input.Message, effects),
             (LeaseGrantor, _) => new LeaseGrantor(LeaseGrantor.Nobody),
-            (LeaseHolder node, InputKind.Deliver) => Count(node, input.From, input.Message),
-            _ => input.Timer == RetryTimer ? Ask((LeaseHolder)state, effects) : Stop((LeaseHolder)state, effects),
+            (LeaseHolder node, InputKind.Deliver) => CountGrant(node, input.From, input.Message),
+            (LeaseHolder node, _) when input.Timer == RetryTimer => RequestLease(node, effects),
+            _ => EndRound((LeaseHolder)state, effects),
         };
 
     /// <inheritdoc/>
@@ -106,8 +107,8 @@ public sealed class LeaseNode(LeaseOptions options)
     {
         LeaseHolder node => new StateChange("leads", node.IsHolding ? "yes" : "no"),
         LeaseGrantor { Promised: >= 0 } node => new StateChange("promised to", Lane(node.Promised).Id),
-        LeaseGrantor node =>
-            new StateChange("promised to", node.Promised == LeaseGrantor.Nobody ? "nobody" : "unknown"),
+        LeaseGrantor { Promised: LeaseGrantor.Nobody } => new StateChange("promised to", "nobody"),
+        LeaseGrantor => new StateChange("promised to", "unknown"),
         _ => throw new InvalidOperationException($"{state.GetType().Name} isn't a process in the lease protocol."),
     });
 
@@ -126,15 +127,18 @@ public sealed class LeaseNode(LeaseOptions options)
         return new LeaseGrantor(from);
     }
 
-    private LeaseHolder Count(LeaseHolder state, int from, in LeaseMessage message)
+    private LeaseHolder CountGrant(LeaseHolder state, int from, in LeaseMessage message)
     {
-        var grants = state.Grants | 1UL << from;
-        return message.Round == state.Round && state.Grants != RoundEnded
-            ? state with { Grants = grants, IsHolding = BitOperations.PopCount(grants) >= Options.Majority }
-            : state;
+        if (message.Round != state.Round || state.Grants == RoundEnded)
+        {
+            return state;
+        }
+
+        var grants = state.Grants | (1UL << from);
+        return state with { Grants = grants, IsHolding = BitOperations.PopCount(grants) >= Options.Majority };
     }
 
-    private LeaseHolder Ask(LeaseHolder state, Effects<LeaseMessage> effects)
+    private LeaseHolder RequestLease(LeaseHolder state, Effects<LeaseMessage> effects)
     {
         for (var grantor = 0; grantor < Options.Grantors; grantor++)
         {
@@ -146,7 +150,7 @@ public sealed class LeaseNode(LeaseOptions options)
     }
 
     /// <summary>Ends the round, so that late grants are ignored.</summary>
-    private LeaseHolder Stop(LeaseHolder state, Effects<LeaseMessage> effects)
+    private LeaseHolder EndRound(LeaseHolder state, Effects<LeaseMessage> effects)
     {
         effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
         return state with { Grants = RoundEnded, IsHolding = false };

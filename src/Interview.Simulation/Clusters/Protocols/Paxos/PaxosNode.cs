@@ -110,12 +110,12 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
                 effects.Send(from, ToServer(new(PaxosMessageKind.Prepared, message.Ballot, state.Accepted, null)));
                 return state with { Ballot = message.Ballot };
             case PaxosMessageKind.Prepared when message.Ballot == state.Ballot && state.Proposal is not null:
-                return OnReply(self, state, from, new Promise(message.Accepted), effects);
+                return OnPromise(self, state, from, new Promise(message.Accepted), effects);
             case PaxosMessageKind.Accept when !state.Ballot.IsAfter(message.Ballot):
                 effects.Send(from, ToServer(new(PaxosMessageKind.Accepted, message.Ballot, null, null)));
                 return state with { Ballot = message.Ballot, Accepted = new(message.Ballot, message.Proposal!.Value) };
             case PaxosMessageKind.Accepted when message.Ballot == state.Ballot && state.Proposal is not null:
-                return OnReply(self, state, from, effects);
+                return OnAccepted(self, state, from, effects);
             case PaxosMessageKind.Decided:
                 return state with
                 {
@@ -128,7 +128,7 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         }
     }
 
-    private PaxosServer OnReply(
+    private PaxosServer OnPromise(
         int self, PaxosServer state, int from, Promise promise, Effects<RegisterMessage<PaxosMessage>> effects)
     {
         var promises = state.Promises.With(from, promise);
@@ -141,7 +141,12 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
                 promised++;
             }
 
-            if (other?.Accepted is { } accepted && highest?.Ballot.IsAfter(accepted.Ballot) != true)
+            if (other?.Accepted is not { } accepted)
+            {
+                continue;
+            }
+
+            if (highest is null || !highest.Value.Ballot.IsAfter(accepted.Ballot))
             {
                 highest = accepted;
             }
@@ -159,14 +164,14 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
             Promises = promises,
             Proposal = proposal,
             Accepted = new(state.Ballot, proposal),
-            Accepts = state.Accepts | 1UL << self,
+            Accepts = state.Accepts | (1UL << self),
         };
     }
 
-    private PaxosServer OnReply(
+    private PaxosServer OnAccepted(
         int self, PaxosServer state, int from, Effects<RegisterMessage<PaxosMessage>> effects)
     {
-        var accepts = state.Accepts | 1UL << from;
+        var accepts = state.Accepts | (1UL << from);
         if (BitOperations.PopCount(accepts) != Majority)
         {
             return state with { Accepts = accepts };

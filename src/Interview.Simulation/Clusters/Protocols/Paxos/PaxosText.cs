@@ -38,14 +38,21 @@ internal static class PaxosText
         into.Add(new StateChange("decided", server.IsDecided ? "yes" : "no"));
     }
 
-    public static string WhyIgnored(PaxosServer server, in RegisterMessage<PaxosMessage> message) => message switch
+    public static string WhyIgnored(PaxosServer server, in RegisterMessage<PaxosMessage> message)
     {
-        _ when server.IsDecided => "The server already knows the decision.",
-        { Kind: RegisterMessageKind.Put } => "The server is already proposing.",
-        { Kind: RegisterMessageKind.Get } => "The server doesn't know of any decision.",
-        _ => $"The server is in ballot {Format(server.Ballot)}, and the message is about ballot "
-            + $"{Format(message.Internal.Ballot)}.",
-    };
+        if (server.IsDecided)
+        {
+            return "The server already knows the decision.";
+        }
+
+        return message.Kind switch
+        {
+            RegisterMessageKind.Put => "The server is already proposing.",
+            RegisterMessageKind.Get => "The server doesn't know of any decision.",
+            _ => $"The server is in ballot {Format(server.Ballot)}, and the message is about ballot "
+                + $"{Format(message.Internal.Ballot)}.",
+        };
+    }
 
     private static string Format(Ballot ballot) =>
         string.Create(CultureInfo.InvariantCulture, $"{ballot.Round}.{ballot.Server + 1}");

@@ -48,12 +48,18 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         if (self == FirstProposer)
         {
-            var others = _options.AllAcceptors & ~((1UL << _options.AcceptedBy) - 1);
+            var alreadyAccepted = (1UL << _options.AcceptedBy) - 1;
+            var others = _options.AllAcceptors & ~alreadyAccepted;
             Send(others, new SynodMessage(SynodMessageKind.Accept, 1, 0, X), effects);
             return SynodProcess.Proposer(1, X) with { IsAccepting = true };
         }
 
-        return self == SecondProposer ? SynodProcess.Proposer(2, Y) : StartAcceptor(self, effects);
+        if (self == SecondProposer)
+        {
+            return SynodProcess.Proposer(2, Y);
+        }
+
+        return StartAcceptor(self, effects);
     }
 
     /// <inheritdoc/>
@@ -62,7 +68,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         if (input.Kind == InputKind.Timer)
         {
-            return Begin(state, effects);
+            return SendPrepare(state, effects);
         }
 
         return self < _options.Acceptors
@@ -132,12 +138,21 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         for (var i = 0; acceptors >> i != 0; i++)
         {
-            if ((acceptors >> i & 1) != 0)
+            if (Includes(acceptors, i))
             {
                 effects.Send(i, message);
             }
         }
     }
+
+    private static bool Includes(ulong acceptors, int acceptor) => (acceptors & (1UL << acceptor)) != 0;
+
+    private static SynodProcess WithReplyFrom(in SynodProcess state, int acceptor) =>
+        state with { Heard = state.Heard | (1UL << acceptor) };
+
+    /// <summary>Skips a round, because the two proposers use alternate rounds.</summary>
+    private static SynodProcess WithNextRound(in SynodProcess state) =>
+        state with { Round = state.Round + 2, Heard = 0, IsAccepting = false };
 
     private SynodProcess StartAcceptor(int self, Effects<SynodMessage> effects)
     {
@@ -148,7 +163,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
             state = state with { Round = 1, AcceptedRound = 1, Value = X };
         }
 
-        if ((_options.Answering >> self & 1) != 0)
+        if (Includes(_options.Answering, self))
         {
             effects.Send(
                 SecondProposer, new SynodMessage(SynodMessageKind.Promise, 2, state.AcceptedRound, state.Value));
@@ -169,34 +184,35 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         switch (message.Kind)
         {
             case SynodMessageKind.Promise when !state.IsAccepting:
-                return OnPromise(state with { Heard = state.Heard | 1UL << from }, message, effects);
+                return OnPromise(WithReplyFrom(state, from), message, effects);
             case SynodMessageKind.Accepted when state.IsAccepting:
-                return OnAccepted(state with { Heard = state.Heard | 1UL << from }, effects);
+                return OnAccepted(WithReplyFrom(state, from), effects);
             case SynodMessageKind.Refused when _options.Duel && _options.BackOff:
-                effects.SetTimer(RetryTimer, 1_000, 50_000);
-                return state with { Round = state.Round + 2, Heard = 0, IsAccepting = false };
+                effects.SetTimer(RetryTimer, shortestMicroseconds: 1_000, longestMicroseconds: 50_000);
+                return WithNextRound(state);
             case SynodMessageKind.Refused when _options.Duel:
-                return Begin(state with { Round = state.Round + 2, Heard = 0, IsAccepting = false }, effects);
+                return SendPrepare(WithNextRound(state), effects);
             default:
                 return state;
         }
     }
 
-    private SynodProcess Begin(in SynodProcess state, Effects<SynodMessage> effects)
+    private SynodProcess SendPrepare(in SynodProcess state, Effects<SynodMessage> effects)
     {
         var isMajority = BitOperations.PopCount(_options.Answering) >= _options.Majority;
-        Send(
-            isMajority ? _options.Answering : _options.AllAcceptors,
-            new SynodMessage(SynodMessageKind.Prepare, state.Round, 0, SynodProcess.NoValue),
-            effects);
+        var acceptors = isMajority ? _options.Answering : _options.AllAcceptors;
+        Send(acceptors, new SynodMessage(SynodMessageKind.Prepare, state.Round, 0, SynodProcess.NoValue), effects);
         return state;
     }
 
     private SynodProcess OnPromise(in SynodProcess state, SynodMessage promise, Effects<SynodMessage> effects)
     {
-        var next = _options.Adopts && promise.AcceptedRound > state.AcceptedRound
-            ? state with { AcceptedRound = promise.AcceptedRound, Value = promise.Value }
-            : state;
+        var next = state;
+        if (_options.Adopts && promise.AcceptedRound > state.AcceptedRound)
+        {
+            next = state with { AcceptedRound = promise.AcceptedRound, Value = promise.Value };
+        }
+
         if (BitOperations.PopCount(next.Heard) < _options.Majority)
         {
             return next;

@@ -28,12 +28,14 @@ public sealed class PingPongNode : INode<int, Ball>, INarratedNode<int, Ball>
     public int On(int self, in int state, in Input<Ball> input, Effects<Ball> effects)
     {
         var ball = input.Message;
-        if (ball.IsPong != (self == 0) || ball.Number != state)
+        var expectsPong = self == 0;
+        if (ball.IsPong != expectsPong || ball.Number != state)
         {
             return state;
         }
 
-        effects.Send(input.From, self == 0 ? new Ball(IsPong: false, state + 1) : ball with { IsPong = true });
+        var reply = ball.IsPong ? new Ball(IsPong: false, state + 1) : ball with { IsPong = true };
+        effects.Send(input.From, reply);
         return state + 1;
     }
 

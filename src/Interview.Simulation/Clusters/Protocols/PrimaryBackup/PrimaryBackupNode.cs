@@ -36,16 +36,21 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         if (self < Options.Replicas)
         {
             var replica = new Replica(0, 0, []);
-            return self == 0 ? _replication.Lead(replica, effects) : replica;
+            if (self == 0)
+            {
+                return _replication.Lead(replica, effects);
+            }
+
+            return replica;
         }
 
         if (self == Options.Monitor)
         {
-            Suspect(0, effects);
+            SetSuspicionTimer(0, effects);
             return new Monitor(0, 0);
         }
 
-        WriteNext(0, effects);
+        SetWriteTimer(0, effects);
         return new ReplicationClient(0, 0, []);
     }
 
@@ -145,33 +150,47 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         {
             if (from == state.Primary)
             {
-                Suspect(state.Epoch, effects);
+                SetSuspicionTimer(state.Epoch, effects);
             }
 
             return state;
         }
 
-        var heard = state.Heard | 1UL << from;
-        var count = BitOperations.PopCount(state.Heard);
-        if (message.Kind != ReplicationMessageKind.Sealed || heard == state.Heard || count == Options.RequiredReplies)
+        var heard = state.Heard | (1UL << from);
+        var earlierReplies = BitOperations.PopCount(state.Heard);
+        var isNewReply = message.Kind == ReplicationMessageKind.Sealed && heard != state.Heard;
+        if (!isNewReply || earlierReplies == Options.RequiredReplies)
         {
             return state;
         }
 
-        var isBetter = state.Candidate < 0
-            || ((message.Epoch, message.Number).CompareTo((state.LogEpoch, state.Count)) > 0
-                == (Options.Promotion == Promotion.MostAdvanced));
-        var after = isBetter
+        var after = IsBetterCandidate(message, state)
             ? state with { Heard = heard, Candidate = from, LogEpoch = message.Epoch, Count = message.Number }
             : state with { Heard = heard };
-        return count + 1 == Options.RequiredReplies ? Promote(after, effects) : after;
+        if (earlierReplies + 1 == Options.RequiredReplies)
+        {
+            return Promote(after, effects);
+        }
+
+        return after;
+    }
+
+    private bool IsBetterCandidate(in ReplicationMessage reply, Monitor state)
+    {
+        if (state.Candidate < 0)
+        {
+            return true;
+        }
+
+        var isMoreAdvanced = (reply.Epoch, reply.Number).CompareTo((state.LogEpoch, state.Count)) > 0;
+        return Options.Promotion == Promotion.MostAdvanced ? isMoreAdvanced : !isMoreAdvanced;
     }
 
     private Monitor Promote(Monitor state, Effects<ReplicationMessage> effects)
     {
         effects.Send(state.Candidate, new(ReplicationMessageKind.Promote, state.Epoch));
         effects.Send(Options.Client, new(ReplicationMessageKind.Moved, state.Epoch, state.Candidate));
-        Suspect(state.Epoch, effects);
+        SetSuspicionTimer(state.Epoch, effects);
         return state with { Primary = state.Candidate };
     }
 
@@ -179,19 +198,26 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
     {
         var number = state.Sent + 1;
         effects.Send(state.Target, new(ReplicationMessageKind.Write, 0, number));
-        WriteNext(number, effects);
+        SetWriteTimer(number, effects);
         return state with { Sent = number };
     }
 
-    private static ReplicationClient ClientAfter(
-        ReplicationClient state, in ReplicationMessage message) => message.Kind switch
+    private static ReplicationClient ClientAfter(ReplicationClient state, in ReplicationMessage message)
+    {
+        if (message.Kind == ReplicationMessageKind.Moved)
         {
-            ReplicationMessageKind.Moved => state with { Target = message.Number },
-            _ when state.Acknowledged.Contains(message.Number) => state,
-            _ => state with { Acknowledged = state.Acknowledged.Add(message.Number) },
-        };
+            return state with { Target = message.Number };
+        }
 
-    private void Suspect(int epoch, Effects<ReplicationMessage> effects)
+        if (state.Acknowledged.Contains(message.Number))
+        {
+            return state;
+        }
+
+        return state with { Acknowledged = state.Acknowledged.Add(message.Number) };
+    }
+
+    private void SetSuspicionTimer(int epoch, Effects<ReplicationMessage> effects)
     {
         if (epoch < Options.MostFailovers)
         {
@@ -199,7 +225,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         }
     }
 
-    private void WriteNext(int sent, Effects<ReplicationMessage> effects)
+    private void SetWriteTimer(int sent, Effects<ReplicationMessage> effects)
     {
         if (sent < Options.Writes)
         {

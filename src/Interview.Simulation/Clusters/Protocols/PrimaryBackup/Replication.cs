@@ -12,7 +12,7 @@ internal sealed class Replication(ReplicationOptions options)
             ReplicationMessageKind.Write when state.IsPrimary => Write(self, state, message.Number, effects),
             ReplicationMessageKind.Ship => OnShip(state, from, message, effects),
             ReplicationMessageKind.Holds when state.IsPrimary && message.Epoch == state.Epoch =>
-                Answer(RecordAck(state, from, message.Number), effects),
+                AcknowledgeWrites(RecordAck(state, from, message.Number), effects),
             ReplicationMessageKind.Refuse when message.Epoch > state.Epoch => StepDown(state, effects),
             ReplicationMessageKind.Seal => Seal(state, from, message.Epoch, effects),
             ReplicationMessageKind.Promote => Promote(self, state, message.Epoch, effects),
@@ -22,14 +22,14 @@ internal sealed class Replication(ReplicationOptions options)
     /// <summary>Makes a replica the primary.</summary>
     public Replica Lead(Replica state, Effects<ReplicationMessage> effects)
     {
-        var leads = state with
+        var primary = state with
         {
             IsPrimary = true,
             Held = Sequence.Repeat(options.Replicas, 0),
             Answered = state.Log.Count,
         };
         SetHeartbeat(effects);
-        return leads;
+        return primary;
     }
 
     public Replica SendHeartbeat(Replica state, Effects<ReplicationMessage> effects)
@@ -47,7 +47,7 @@ internal sealed class Replication(ReplicationOptions options)
     {
         var written = state with { Log = state.Log.Add(number) };
         Ship(self, written, effects);
-        return Answer(written, effects);
+        return AcknowledgeWrites(written, effects);
     }
 
     private void Ship(int self, Replica state, Effects<ReplicationMessage> effects)
@@ -79,14 +79,19 @@ internal sealed class Replication(ReplicationOptions options)
         }
 
         effects.Send(from, new(ReplicationMessageKind.Holds, message.Epoch, message.Number));
-        var isNews = message.Epoch > state.LogEpoch || message.Number > state.Log.Count;
-        return isNews ? StepDown(new Replica(message.Epoch, message.Epoch, message.Log), effects) : state;
+        var isNewerLog = message.Epoch > state.LogEpoch || message.Number > state.Log.Count;
+        if (!isNewerLog)
+        {
+            return state;
+        }
+
+        return StepDown(new Replica(message.Epoch, message.Epoch, message.Log), effects);
     }
 
     private static Replica RecordAck(Replica state, int from, int count) =>
         count > state.Held[from] ? state with { Held = state.Held.With(from, count) } : state;
 
-    private Replica Answer(Replica state, Effects<ReplicationMessage> effects)
+    private Replica AcknowledgeWrites(Replica state, Effects<ReplicationMessage> effects)
     {
         var answered = state.Answered;
         while (answered < state.Log.Count && state.Held.Count(length => length > answered) >= options.RequiredAcks)
@@ -112,7 +117,12 @@ internal sealed class Replication(ReplicationOptions options)
         }
 
         effects.Send(from, new(ReplicationMessageKind.Sealed, state.LogEpoch, state.Log.Count));
-        return options.IsFenced ? StepDown(state with { Epoch = epoch }, effects) : state;
+        if (!options.IsFenced)
+        {
+            return state;
+        }
+
+        return StepDown(state with { Epoch = epoch }, effects);
     }
 
     private Replica Promote(int self, Replica state, int epoch, Effects<ReplicationMessage> effects)
@@ -122,7 +132,8 @@ internal sealed class Replication(ReplicationOptions options)
             return state;
         }
 
-        var promoted = Lead(options.IsFenced ? state with { Epoch = epoch, LogEpoch = epoch } : state, effects);
+        var candidate = options.IsFenced ? state with { Epoch = epoch, LogEpoch = epoch } : state;
+        var promoted = Lead(candidate, effects);
         effects.Note($"S{self + 1} is promoted with {ProseNumber.Count(state.Log.Count, "write")}.");
         Ship(self, promoted, effects);
         return promoted;

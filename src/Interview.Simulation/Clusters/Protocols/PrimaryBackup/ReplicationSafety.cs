@@ -17,9 +17,10 @@ public static class ReplicationSafety
     /// <param name="processes">The states of all processes.</param>
     public static int Lost(IReadOnlyList<ReplicationProcess> processes)
     {
-        var log = ((Replica)processes[processes.OfType<Monitor>().Single().Primary]).Log;
+        var monitor = processes.OfType<Monitor>().Single();
+        var primary = (Replica)processes[monitor.Primary];
         var acknowledged = processes.OfType<ReplicationClient>().Single().Acknowledged;
-        return acknowledged.Count == 0 ? 0 : acknowledged.Except(log).Count();
+        return acknowledged.Count == 0 ? 0 : acknowledged.Except(primary.Log).Count();
     }
 
     /// <summary>Determines whether each epoch has at most one primary (no split brain).</summary>

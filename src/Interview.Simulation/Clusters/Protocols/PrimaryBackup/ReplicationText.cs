@@ -25,18 +25,18 @@ internal static class ReplicationText
     {
         switch (state)
         {
-            case Replica one:
-                into.Add(new StateChange("role", one.IsPrimary ? "primary" : "backup"));
-                into.Add(new StateChange("epoch", Text($"{one.Epoch}")));
-                into.Add(new StateChange("log", one.Log.Count == 0 ? "empty" : string.Join(' ', one.Log)));
+            case Replica replica:
+                into.Add(new StateChange("role", replica.IsPrimary ? "primary" : "backup"));
+                into.Add(new StateChange("epoch", Text($"{replica.Epoch}")));
+                into.Add(new StateChange("log", replica.Log.Count == 0 ? "empty" : string.Join(' ', replica.Log)));
                 break;
-            case Monitor one:
-                into.Add(new StateChange("primary", Text($"S{one.Primary + 1}")));
-                into.Add(new StateChange("epoch", Text($"{one.Epoch}")));
+            case Monitor monitor:
+                into.Add(new StateChange("primary", Text($"S{monitor.Primary + 1}")));
+                into.Add(new StateChange("epoch", Text($"{monitor.Epoch}")));
                 break;
-            case ReplicationClient one:
-                into.Add(new StateChange("sent", Text($"{one.Sent}")));
-                into.Add(new StateChange("acknowledged", Text($"{one.Acknowledged.Count}")));
+            case ReplicationClient client:
+                into.Add(new StateChange("sent", Text($"{client.Sent}")));
+                into.Add(new StateChange("acknowledged", Text($"{client.Acknowledged.Count}")));
                 break;
         }
     }

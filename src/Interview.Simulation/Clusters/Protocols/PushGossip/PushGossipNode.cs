@@ -16,7 +16,7 @@ namespace Interview.Simulation.Clusters.Protocols.PushGossip;
 /// </remarks>
 public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<GossipMember, int>
 {
-    private const int Tick = 0;
+    private const int RoundTimer = 0;
 
     private readonly int _members;
     private readonly long _period;
@@ -29,20 +29,26 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public PushGossipNode(int members, long periodMicroseconds, ulong seed)
     {
-        _members = members is >= 2 and <= 64
-            ? members
-            : throw new ArgumentOutOfRangeException(nameof(members), members, "Must be from 2 to 64.");
-        _period = periodMicroseconds >= 1
-            ? periodMicroseconds
-            : throw new ArgumentOutOfRangeException(
+        if (members is < 2 or > 64)
+        {
+            throw new ArgumentOutOfRangeException(nameof(members), members, "Must be from 2 to 64.");
+        }
+
+        if (periodMicroseconds < 1)
+        {
+            throw new ArgumentOutOfRangeException(
                 nameof(periodMicroseconds), periodMicroseconds, "Must be at least 1.");
+        }
+
+        _members = members;
+        _period = periodMicroseconds;
         _seed = seed;
     }
 
     /// <inheritdoc/>
     public GossipMember Start(int self, Effects<int> effects)
     {
-        effects.SetTimer(Tick, _period, _period);
+        effects.SetTimer(RoundTimer, _period, _period);
         return new GossipMember(Knows: self == 0, Round: 0);
     }
 
@@ -54,7 +60,7 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
             return state with { Knows = true };
         }
 
-        effects.SetTimer(Tick, _period, _period);
+        effects.SetTimer(RoundTimer, _period, _period);
         if (state.Knows)
         {
             effects.Send(Target(self, state.Round), state.Round + 1);
@@ -66,7 +72,7 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     /// <inheritdoc/>
     public GossipMember Restart(int self, in GossipMember crashed, Effects<int> effects)
     {
-        effects.SetTimer(Tick, _period, _period);
+        effects.SetTimer(RoundTimer, _period, _period);
         return crashed;
     }
 
@@ -97,7 +103,8 @@ public sealed class PushGossipNode : INode<GossipMember, int>, INarratedNode<Gos
     /// <summary>Picks a peer uniformly at random, excluding the sender.</summary>
     private int Target(int self, int round)
     {
-        var drawn = new Xoshiro256(new Fingerprint().Add((long)_seed).Add(self).Add(round).Value).Below(_members - 1);
+        var roundSeed = new Fingerprint().Add((long)_seed).Add(self).Add(round).Value;
+        var drawn = new Xoshiro256(roundSeed).Below(_members - 1);
         return drawn < self ? drawn : drawn + 1;
     }
 }

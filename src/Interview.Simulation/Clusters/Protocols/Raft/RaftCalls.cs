@@ -38,7 +38,12 @@ internal sealed class RaftCalls(RaftOptions options)
         var log = servers[candidate].Log;
         var request = new VoteRequest(term, log.LastTerm, log.LastIndex, IsTrial: false);
         servers = Deliver(servers, candidate, voter, request);
-        return SentTo(candidate) is { } answer ? Deliver(servers, voter, candidate, answer) : servers;
+        if (SentTo(candidate) is { } answer)
+        {
+            servers = Deliver(servers, voter, candidate, answer);
+        }
+
+        return servers;
     }
 
     /// <summary>Delivers a client's command to a server.</summary>

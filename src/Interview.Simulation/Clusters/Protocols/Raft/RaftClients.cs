@@ -25,13 +25,16 @@ internal sealed class RaftClients(RaftOptions options)
                 effects.CancelTimer(RaftNode.PatienceTimer);
                 effects.Return(reply.Value);
                 return Begin(self, client with { Done = serial, Tries = 0 }, effects);
-            case ClientRefusal refusal when refusal.Serial == serial
-                && input.From == client.Target && refusal.Leader >= 0 && refusal.Leader != client.Target:
+            case ClientRefusal refusal when refusal.Serial == serial && IsRedirect(refusal, input.From, client):
                 return Ask(self, client with { Target = refusal.Leader }, effects);
             default:
                 return client;
         }
     }
+
+    /// <summary>Whether the server that the client asked last names another server as the leader.</summary>
+    private static bool IsRedirect(ClientRefusal refusal, int from, RaftClient client) =>
+        from == client.Target && refusal.Leader >= 0 && refusal.Leader != client.Target;
 
     private RaftClient Begin(int self, RaftClient client, Effects<RaftMessage> effects)
     {

@@ -27,28 +27,31 @@ internal static class RaftDigest
 
     public static void Add(Fingerprint digest, RaftMessage message)
     {
+        // The first number added for a message identifies its type.
         switch (message)
         {
-            case VoteRequest one:
-                digest.Add(0).Add(one.Term).Add(one.LastTerm).Add(one.LastIndex).Add(one.IsTrial ? 1 : 0);
+            case VoteRequest request:
+                digest.Add(0).Add(request.Term).Add(request.LastTerm).Add(request.LastIndex)
+                    .Add(request.IsTrial ? 1 : 0);
                 break;
-            case VoteReply one:
-                digest.Add(1).Add(one.Term).Add(one.IsGranted ? 1 : 0).Add(one.IsTrial ? 1 : 0);
+            case VoteReply reply:
+                digest.Add(1).Add(reply.Term).Add(reply.IsGranted ? 1 : 0).Add(reply.IsTrial ? 1 : 0);
                 break;
-            case AppendRequest one:
-                Add(digest, one);
+            case AppendRequest request:
+                Add(digest, request);
                 break;
-            case AppendReply one:
-                digest.Add(3).Add(one.Term).Add(one.IsAccepted ? 1 : 0).Add(one.Index).Add(one.Round).Add(one.SentAt);
+            case AppendReply reply:
+                digest.Add(3).Add(reply.Term).Add(reply.IsAccepted ? 1 : 0).Add(reply.Index).Add(reply.Round)
+                    .Add(reply.SentAt);
                 break;
-            case ClientRequest one:
-                Add(digest.Add(4), one.Command);
+            case ClientRequest request:
+                Add(digest.Add(4), request.Command);
                 break;
-            case ClientReply one:
-                digest.Add(5).Add(one.Serial).Add(one.Value);
+            case ClientReply reply:
+                digest.Add(5).Add(reply.Serial).Add(reply.Value);
                 break;
-            case ClientRefusal one:
-                digest.Add(6).Add(one.Serial).Add(one.Leader);
+            case ClientRefusal refusal:
+                digest.Add(6).Add(refusal.Serial).Add(refusal.Leader);
                 break;
             default:
                 throw new InvalidOperationException($"{message.GetType().Name} isn't a Raft message.");

@@ -20,9 +20,12 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             return server with { HearsLeader = false };
         }
 
-        return options.PreVote && options.Servers > 1
-            ? StartPreVote(self, server, effects)
-            : StartElection(self, server, at, effects);
+        if (options.PreVote && options.Servers > 1)
+        {
+            return StartPreVote(self, server, effects);
+        }
+
+        return StartElection(self, server, at, effects);
     }
 
     /// <summary>Starts the election timer.</summary>
@@ -50,8 +53,9 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             server = replication.StepDown(server, request.Term, step.Effects);
         }
 
+        var canVoteForSender = server.VotedFor == -1 || server.VotedFor == step.From;
         var isGranted = request.Term == server.Term
-            && (server.VotedFor == -1 || server.VotedFor == step.From)
+            && canVoteForSender
             && RaftRules.IsUpToDate(server.Log, request.LastTerm, request.LastIndex);
         step.Effects.Send(step.From, new VoteReply(server.Term, isGranted, IsTrial: false));
         if (!isGranted)
@@ -66,14 +70,15 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
     /// <summary>Handles a vote reply.</summary>
     public RaftServer OnVoteReply(RaftStep step, RaftServer server, VoteReply reply)
     {
-        var wanted = reply.IsTrial ? RaftRole.Trial : RaftRole.Candidate;
+        var expectedRole = reply.IsTrial ? RaftRole.Trial : RaftRole.Candidate;
         var term = reply.IsTrial ? server.Term + 1 : server.Term;
-        if (reply.Term > term || (reply.Term > server.Term && !reply.IsGranted))
+        var isRefusedFromLaterTerm = !reply.IsGranted && reply.Term > server.Term;
+        if (reply.Term > term || isRefusedFromLaterTerm)
         {
             return replication.StepDown(server, reply.Term, step.Effects);
         }
 
-        if (!reply.IsGranted || server.Role != wanted || reply.Term != term)
+        if (!reply.IsGranted || server.Role != expectedRole || reply.Term != term)
         {
             return server;
         }
@@ -90,19 +95,22 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             return server;
         }
 
-        return reply.IsTrial
-            ? StartElection(step.Self, server, step.At, step.Effects)
-            : replication.BecomeLeader(step.Self, server, step.At, step.Effects);
+        if (reply.IsTrial)
+        {
+            return StartElection(step.Self, server, step.At, step.Effects);
+        }
+
+        return replication.BecomeLeader(step.Self, server, step.At, step.Effects);
     }
 
     private static RaftServer OnPreVoteRequest(RaftStep step, RaftServer server, VoteRequest request)
     {
+        var hasLeader = server.HearsLeader || server.Role == RaftRole.Leader;
         var isGranted = request.Term > server.Term
-            && !server.HearsLeader
-            && server.Role != RaftRole.Leader
+            && !hasLeader
             && RaftRules.IsUpToDate(server.Log, request.LastTerm, request.LastIndex);
-        step.Effects.Send(
-            step.From, new VoteReply(isGranted ? request.Term : server.Term, isGranted, IsTrial: true));
+        var term = isGranted ? request.Term : server.Term;
+        step.Effects.Send(step.From, new VoteReply(term, isGranted, IsTrial: true));
         return server;
     }
 
@@ -123,7 +131,12 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
             Leader = -1,
         };
         RequestVotes(self, candidate, candidate.Term, isTrial: false, effects);
-        return IsMajority(candidate.Votes) ? replication.BecomeLeader(self, candidate, at, effects) : candidate;
+        if (IsMajority(candidate.Votes))
+        {
+            return replication.BecomeLeader(self, candidate, at, effects);
+        }
+
+        return candidate;
     }
 
     private void RequestVotes(int self, RaftServer server, int term, bool isTrial, Effects<RaftMessage> effects)

@@ -20,6 +20,7 @@ public readonly record struct RaftCommand(RaftCommandKind Kind, long Value, int 
     public static RaftCommand NoOp { get; } = new(RaftCommandKind.NoOp, 0, -1, 0);
 
     /// <summary>The command's kind and value, encoded as an operation for client histories.</summary>
+    /// <remarks>The lowest two bits hold the kind.</remarks>
     public long Code => (Value << 2) | (long)Kind;
 }
 

@@ -50,47 +50,72 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
 
     /// <summary>Returns the replication and election commands of the live servers.</summary>
     protected IEnumerable<GuardedCommand<RaftGroup>> ListRpcCommands(RaftGroup group) =>
-        Enumerable.Range(0, options.Servers).Where(group.IsUp).SelectMany(server => group.Servers[server].Role switch
-        {
-            RaftRole.Leader => Others(server).Select(other => Copy(group, server, other)),
-            RaftRole.Candidate => Others(server).Select(other => Ask(group, server, other)),
-            _ => [Stand(group, server)],
-        });
+        Enumerable.Range(0, options.Servers).Where(group.IsUp).SelectMany(server => ListCommandsOf(group, server));
 
-    private IEnumerable<int> Others(int server) => Enumerable.Range(0, options.Servers).Where(value => value != server);
-
-    private GuardedCommand<RaftGroup> Copy(RaftGroup group, int leader, int follower)
+    private static void NarrateCopy(
+        TraceWriter writer, Sequence<RaftServer> before, Sequence<RaftServer> after, int leader, int follower)
     {
         var from = Name(leader);
         var to = Name(follower);
-        var name = $"{from} copies its log to {to}";
-        if ((group.IsUp(follower) ? WhyNotCopy(group, leader, follower) : $"{to} is down.") is { } refusal)
+        var log = after[follower].Log;
+        var request = $"{from} sends {to} what it lacks, with commit index {before[leader].Commit}.";
+        var handling = log.Equals(before[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.";
+        var outcome = after[leader].Commit > before[leader].Commit
+            ? $"{from} calls its log committed up to entry {after[leader].Commit}."
+            : $"{from} knows that {to} has its log.";
+        writer.Call(leader, follower, (request, handling, $"{to} answers {from}.", outcome));
+    }
+
+    private IEnumerable<GuardedCommand<RaftGroup>> ListCommandsOf(RaftGroup group, int server) =>
+        group.Servers[server].Role switch
+        {
+            RaftRole.Leader => Others(server).Select(other => CopyLog(group, server, other)),
+            RaftRole.Candidate => Others(server).Select(other => AskForVote(group, server, other)),
+            _ => [StartElection(group, server)],
+        };
+
+    private IEnumerable<int> Others(int server) => Enumerable.Range(0, options.Servers).Where(other => other != server);
+
+    private GuardedCommand<RaftGroup> CopyLog(RaftGroup group, int leader, int follower)
+    {
+        var name = $"{Name(leader)} copies its log to {Name(follower)}";
+        if (!group.IsUp(follower))
+        {
+            return Cannot(name, group, $"{Name(follower)} is down.");
+        }
+
+        if (WhyNotCopy(group, leader, follower) is { } refusal)
         {
             return Cannot(name, group, refusal);
         }
 
         var servers = Calls.Replicate(group.Servers, leader, follower);
-        var log = servers[follower].Log;
         if (servers == group.Servers)
         {
             return Cannot(name, group, "It has the log and knows what is committed.");
         }
 
-        return Can(name, group with { Servers = servers }, writer => writer.Call(leader, follower, (
-            $"{from} sends {to} what it lacks, with commit index {group.Servers[leader].Commit}.",
-            log.Equals(group.Servers[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.",
-            $"{to} answers {from}.",
-            servers[leader].Commit > group.Servers[leader].Commit
-                ? $"{from} calls its log committed up to entry {servers[leader].Commit}."
-                : $"{from} knows that {to} has its log.")));
+        return Can(
+            name,
+            group with { Servers = servers },
+            writer => NarrateCopy(writer, group.Servers, servers, leader, follower));
     }
 
-    private GuardedCommand<RaftGroup> Stand(RaftGroup group, int server)
+    private string? WhyNotInTerm(int term)
+    {
+        if (term > lastTerm)
+        {
+            return $"This model ends with term {lastTerm}.";
+        }
+
+        return term < lastTerm ? $"A majority has already voted in term {term}." : null;
+    }
+
+    private GuardedCommand<RaftGroup> StartElection(RaftGroup group, int server)
     {
         var term = group.Servers[server].Term + 1;
         var name = $"{Name(server)} stands in term {term}";
-        var refusal = WhyNotStand(group, server) ?? (term > lastTerm ? $"This model ends with term {lastTerm}."
-            : term < lastTerm ? $"A majority has already voted in term {term}." : null);
+        var refusal = WhyNotStand(group, server) ?? WhyNotInTerm(term);
         if (refusal is not null)
         {
             return Cannot(name, group, refusal);
@@ -103,7 +128,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             TraceEventKind.Timer);
     }
 
-    private GuardedCommand<RaftGroup> Ask(RaftGroup group, int candidate, int voter)
+    private GuardedCommand<RaftGroup> AskForVote(RaftGroup group, int candidate, int voter)
     {
         var from = Name(candidate);
         var to = Name(voter);
@@ -115,19 +140,23 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var reason = servers[voter].VotedFor >= 0
             ? $"it has voted for {Name(servers[voter].VotedFor)}"
             : $"its log, {log}, is newer";
-        var refusal = !group.IsUp(voter) ? $"{to} is down."
-            : servers == group.Servers ? $"{char.ToUpperInvariant(reason[0])}{reason[1..]}." : null;
-        if (refusal is not null)
+        if (!group.IsUp(voter))
         {
-            return Cannot(name, group, refusal);
+            return Cannot(name, group, $"{to} is down.");
         }
 
-        return Can(name, group with { Servers = servers }, writer => writer.Call(candidate, voter, (
-            $"{from} asks {to} for its vote in term {term}.",
-            isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.",
-            $"{to} answers {from}.",
-            servers[candidate].Role == RaftRole.Leader
-                ? $"{from} leads term {term}."
-                : $"{from} waits for more.")));
+        if (servers == group.Servers)
+        {
+            return Cannot(name, group, $"{char.ToUpperInvariant(reason[0])}{reason[1..]}.");
+        }
+
+        return Can(name, group with { Servers = servers }, writer =>
+        {
+            var request = $"{from} asks {to} for its vote in term {term}.";
+            var handling = isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.";
+            var isElected = servers[candidate].Role == RaftRole.Leader;
+            var outcome = isElected ? $"{from} leads term {term}." : $"{from} waits for more.";
+            writer.Call(candidate, voter, (request, handling, $"{to} answers {from}.", outcome));
+        });
     }
 }

@@ -46,8 +46,16 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <summary>Creates a log of no-op entries with the given terms, as papers draw logs.</summary>
     /// <param name="terms">The terms of the entries, in order; each at least 1 and not below the one before.</param>
     /// <exception cref="ArgumentOutOfRangeException">A term is less than 1 or less than the previous term.</exception>
-    public static RaftLog OfTerms(params IEnumerable<int> terms) =>
-        terms.Aggregate(Empty, (log, term) => log.Append(new RaftEntry(term, RaftCommand.NoOp)));
+    public static RaftLog OfTerms(params IEnumerable<int> terms)
+    {
+        var log = Empty;
+        foreach (var term in terms)
+        {
+            log = log.Append(new RaftEntry(term, RaftCommand.NoOp));
+        }
+
+        return log;
+    }
 
     /// <summary>Returns the term of the entry at an index, or 0 for index 0.</summary>
     /// <param name="index">From 0 to <see cref="LastIndex"/>.</param>
@@ -62,13 +70,13 @@ public sealed class RaftLog : IEquatable<RaftLog>
     public RaftLog Append(RaftEntry entry)
     {
         var minTerm = Math.Max(1, LastTerm);
-        if (entry.Term >= minTerm)
+        if (entry.Term < minTerm)
         {
-            return new RaftLog(this, entry);
+            throw new ArgumentOutOfRangeException(
+                nameof(entry), entry.Term, $"The term of the next entry must be at least {minTerm}.");
         }
 
-        throw new ArgumentOutOfRangeException(
-            nameof(entry), entry.Term, $"The term of the next entry must be at least {minTerm}.");
+        return new RaftLog(this, entry);
     }
 
     /// <summary>Returns the prefix of the log up to and including an index.</summary>
@@ -113,17 +121,26 @@ public sealed class RaftLog : IEquatable<RaftLog>
             return null;
         }
 
-        var kept = 0;
-        while (kept < entries.Count
-            && previousIndex + kept < LastIndex
-            && TermAt(previousIndex + kept + 1) == entries[kept].Term)
+        var matching = 0;
+        while (matching < entries.Count
+            && previousIndex + matching < LastIndex
+            && TermAt(previousIndex + matching + 1) == entries[matching].Term)
         {
-            kept++;
+            matching++;
         }
 
-        return kept == entries.Count
-            ? this
-            : entries.Skip(kept).Aggregate(UpTo(previousIndex + kept), (log, entry) => log.Append(entry));
+        if (matching == entries.Count)
+        {
+            return this;
+        }
+
+        var log = UpTo(previousIndex + matching);
+        for (var i = matching; i < entries.Count; i++)
+        {
+            log = log.Append(entries[i]);
+        }
+
+        return log;
     }
 
     /// <inheritdoc/>

@@ -70,7 +70,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
             return _clients.Start(self, effects);
         }
 
-        var server = Options.Begin.IsEmpty ? new RaftServer(0, -1, RaftLog.Empty) : Options.Begin[self];
+        var server = Options.Begin.IsEmpty ? new RaftServer(Term: 0, VotedFor: -1, RaftLog.Empty) : Options.Begin[self];
         if (server.Role == RaftRole.Leader)
         {
             effects.SetTimer(HeartbeatTimer, 0, Options.Heartbeat);

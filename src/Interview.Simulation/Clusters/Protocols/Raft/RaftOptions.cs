@@ -14,9 +14,12 @@ public sealed record RaftOptions
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="servers"/> is outside its range.</exception>
     public RaftOptions(int servers)
     {
-        Servers = servers is >= 1 and <= MostServers
-            ? servers
-            : throw new ArgumentOutOfRangeException(nameof(servers), servers, $"Must be from 1 to {MostServers}.");
+        if (servers is < 1 or > MostServers)
+        {
+            throw new ArgumentOutOfRangeException(nameof(servers), servers, $"Must be from 1 to {MostServers}.");
+        }
+
+        Servers = servers;
     }
 
     /// <summary>The number of servers, from 1 to 31. Their process indexes start at 0.</summary>
@@ -61,10 +64,16 @@ public sealed record RaftOptions
     public ImmutableArray<RaftServer> Begin
     {
         get;
-        init => field = value.IsEmpty || value.Length == Servers
-            ? value
-            : throw new ArgumentOutOfRangeException(
-                nameof(value), value.Length, $"The number of states must be 0 or {Servers}.");
+        init
+        {
+            if (!value.IsEmpty && value.Length != Servers)
+            {
+                throw new ArgumentOutOfRangeException(
+                    nameof(value), value.Length, $"The number of states must be 0 or {Servers}.");
+            }
+
+            field = value;
+        }
     } = [];
 
     /// <summary>Each client's workload. Client process indexes follow those of the servers.</summary>

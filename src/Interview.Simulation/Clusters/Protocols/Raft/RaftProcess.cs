@@ -37,15 +37,18 @@ public sealed record RaftServer(int Term, int VotedFor, RaftLog Log) : RaftProce
     /// <summary>Returns the server's state right after it wins its term's election.</summary>
     /// <param name="self">The server's process index.</param>
     /// <param name="servers">The number of servers; at least 1.</param>
-    public RaftServer Elected(int self, int servers) => this with
+    public RaftServer Elected(int self, int servers)
     {
-        Role = RaftRole.Leader,
-        Leader = self,
-        Votes = 0,
-        HearsLeader = false,
-        Leadership = new(
-            Sequence.Repeat(servers, new RaftProgress(Log.LastIndex + 1, 0, 0, RaftProgress.Never)), 0, []),
-    };
+        var progress = new RaftProgress(Next: Log.LastIndex + 1, Match: 0, Round: 0, ConfirmedAt: RaftProgress.Never);
+        return this with
+        {
+            Role = RaftRole.Leader,
+            Leader = self,
+            Votes = 0,
+            HearsLeader = false,
+            Leadership = new(Sequence.Repeat(servers, progress), Round: 0, Reads: []),
+        };
+    }
 }
 
 /// <summary>The roles of a Raft server.</summary>

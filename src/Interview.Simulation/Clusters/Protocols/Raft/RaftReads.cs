@@ -31,7 +31,7 @@ internal static class RaftReads
     public static RaftServer Answer(RaftOptions options, int self, RaftServer leader, Effects<RaftMessage> effects)
     {
         var leadership = leader.Leadership!;
-        if (leadership.Reads.Count == 0 || !KnowsCommitted(leader))
+        if (leadership.Reads.Count == 0 || !HasCommittedInOwnTerm(leader))
         {
             return leader;
         }
@@ -46,12 +46,18 @@ internal static class RaftReads
         var answered = 0;
         while (answered < leadership.Reads.Count && leadership.Reads[answered].Round <= confirmed)
         {
-            var read = leadership.Reads[answered++];
+            var read = leadership.Reads[answered];
             effects.Send(read.Client, new ClientReply(read.Serial, leader.Register.Value));
+            answered++;
         }
 
-        var left = Sequence.Over(leadership.Reads.Items.RemoveRange(0, answered));
-        return answered == 0 ? leader : leader with { Leadership = leadership with { Reads = left } };
+        if (answered == 0)
+        {
+            return leader;
+        }
+
+        var remaining = Sequence.Over(leadership.Reads.Items.RemoveRange(0, answered));
+        return leader with { Leadership = leadership with { Reads = remaining } };
     }
 
     /// <summary>
@@ -66,8 +72,8 @@ internal static class RaftReads
             confirmed[i] = i == step.Self ? step.At : leader.Leadership!.Progress[i].ConfirmedAt;
         }
 
-        return KnowsCommitted(leader) && step.At < RaftRules.ReachedByMajority<long>(confirmed) + options.Lease;
+        return HasCommittedInOwnTerm(leader) && step.At < RaftRules.ReachedByMajority<long>(confirmed) + options.Lease;
     }
 
-    private static bool KnowsCommitted(RaftServer leader) => leader.Log.TermAt(leader.Commit) == leader.Term;
+    private static bool HasCommittedInOwnTerm(RaftServer leader) => leader.Log.TermAt(leader.Commit) == leader.Term;
 }

@@ -29,8 +29,7 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
     /// <param name="deduplicate">Whether to skip a command whose serial number was already applied.</param>
     public RaftRegister Do(in RaftCommand command, bool deduplicate)
     {
-        if (command.Kind == RaftCommandKind.NoOp
-            || (deduplicate && Find(command.Client) is { } last && last.Serial >= command.Serial))
+        if (command.Kind == RaftCommandKind.NoOp || (deduplicate && HasApplied(command)))
         {
             return this;
         }
@@ -38,6 +37,9 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
         var value = command.Kind == RaftCommandKind.Add ? Value + command.Value : command.Value;
         return new RaftRegister(value, With(new RaftSession(command.Client, command.Serial, value)));
     }
+
+    private bool HasApplied(in RaftCommand command) =>
+        Find(command.Client) is { } last && last.Serial >= command.Serial;
 
     private Sequence<RaftSession> With(RaftSession session)
     {
@@ -47,9 +49,8 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
             place++;
         }
 
-        return place < Sessions.Count && Sessions[place].Client == session.Client
-            ? Sessions.With(place, session)
-            : Sequence.Over(Sessions.Items.Insert(place, session));
+        var hasSession = place < Sessions.Count && Sessions[place].Client == session.Client;
+        return hasSession ? Sessions.With(place, session) : Sequence.Over(Sessions.Items.Insert(place, session));
     }
 }
 

@@ -16,9 +16,12 @@ internal sealed class RaftReplication(RaftOptions options)
         effects.Note($"S{self + 1} leads term {server.Term}.");
         effects.NameNote("becomes leader");
         var leader = server.Elected(self, options.Servers);
-        return options.NoOpAtStart
-            ? Heartbeat(self, Append(self, leader, RaftCommand.NoOp, effects), at, effects)
-            : Heartbeat(self, leader, at, effects);
+        if (options.NoOpAtStart)
+        {
+            leader = Append(self, leader, RaftCommand.NoOp, effects);
+        }
+
+        return Heartbeat(self, leader, at, effects);
     }
 
     /// <summary>Sends each follower its missing entries or a heartbeat, and resets the heartbeat timer.</summary>
@@ -57,9 +60,11 @@ internal sealed class RaftReplication(RaftOptions options)
     }
 
     /// <summary>Adds an entry to a leader's log.</summary>
-    public RaftServer Append(int self, RaftServer leader, in RaftCommand command, Effects<RaftMessage> effects) =>
-        AdvanceCommit(
-            self, leader with { Log = leader.Log.Append(new RaftEntry(leader.Term, command)) }, effects);
+    public RaftServer Append(int self, RaftServer leader, in RaftCommand command, Effects<RaftMessage> effects)
+    {
+        var log = leader.Log.Append(new RaftEntry(leader.Term, command));
+        return AdvanceCommit(self, leader with { Log = log }, effects);
+    }
 
     /// <summary>Handles an AppendEntries request.</summary>
     public RaftServer OnAppendRequest(RaftStep step, RaftServer server, AppendRequest request)
@@ -114,22 +119,20 @@ internal sealed class RaftReplication(RaftOptions options)
         }
 
         var known = leadership.Progress[step.From];
-        var match = reply.IsAccepted ? Math.Max(known.Match, reply.Index) : known.Match;
-        var next = reply.IsAccepted ? Math.Max(known.Next, match + 1) : Math.Min(known.Next, reply.Index + 1);
-        var now = new RaftProgress(
-            Math.Max(next, match + 1),
-            match,
-            Math.Max(known.Round, reply.Round),
-            options.Reads == ReadMode.Lease ? Math.Max(known.ConfirmedAt, reply.SentAt) : RaftProgress.Never);
-        var leader = now == known
-            ? server
-            : server with { Leadership = leadership with { Progress = leadership.Progress.With(step.From, now) } };
-        if (!reply.IsAccepted)
+        var progress = UpdateProgress(known, reply);
+        var leader = server;
+        if (progress != known)
         {
-            step.Effects.Send(step.From, Request(leader, now.Next - 1, step.At));
+            var allProgress = leadership.Progress.With(step.From, progress);
+            leader = server with { Leadership = leadership with { Progress = allProgress } };
         }
 
-        if (match != known.Match)
+        if (!reply.IsAccepted)
+        {
+            step.Effects.Send(step.From, Request(leader, progress.Next - 1, step.At));
+        }
+
+        if (progress.Match != known.Match)
         {
             leader = AdvanceCommit(step.Self, leader, step.Effects);
         }
@@ -158,6 +161,16 @@ internal sealed class RaftReplication(RaftOptions options)
         };
     }
 
+    private RaftProgress UpdateProgress(RaftProgress known, AppendReply reply)
+    {
+        var match = reply.IsAccepted ? Math.Max(known.Match, reply.Index) : known.Match;
+        var next = reply.IsAccepted ? Math.Max(known.Next, match + 1) : Math.Min(known.Next, reply.Index + 1);
+        var confirmedAt = options.Reads == ReadMode.Lease
+            ? Math.Max(known.ConfirmedAt, reply.SentAt)
+            : RaftProgress.Never;
+        return new RaftProgress(Math.Max(next, match + 1), match, Math.Max(known.Round, reply.Round), confirmedAt);
+    }
+
     private AppendRequest Request(RaftServer leader, int previous, long at) => new(
         leader.Term,
         previous,
@@ -178,13 +191,13 @@ internal sealed class RaftReplication(RaftOptions options)
 
         var commit = RaftRules.Commit(
             leader.Log, leader.Term, leader.Commit, RaftRules.ReachedByMajority<int>(reached), options.CommitRule);
-        var done = Apply(leader, commit);
+        var applied = Apply(leader, commit);
         for (var index = leader.Commit + 1; index <= commit; index++)
         {
-            Acknowledge(done, leader.Log[index], effects);
+            Acknowledge(applied, leader.Log[index], effects);
         }
 
-        return done;
+        return applied;
     }
 
     /// <summary>Applies entries up to an index. The commit index never decreases.</summary>

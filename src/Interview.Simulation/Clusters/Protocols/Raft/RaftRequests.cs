@@ -17,9 +17,9 @@ internal sealed class RaftRequests(RaftOptions options, RaftReplication replicat
             return RaftReads.OnRead(options, step, server, command.Serial, replication);
         }
 
-        if (options.Deduplicate && server.Register.Find(command.Client) is { } done && done.Serial >= command.Serial)
+        if (options.Deduplicate && server.Register.Find(command.Client) is { } last && last.Serial >= command.Serial)
         {
-            step.Effects.Send(step.From, new ClientReply(done.Serial, done.Result));
+            step.Effects.Send(step.From, new ClientReply(last.Serial, last.Result));
             return server;
         }
 

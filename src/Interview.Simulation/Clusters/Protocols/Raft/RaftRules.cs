@@ -88,7 +88,8 @@ public static class RaftRules
             return VoteResult.Won;
         }
 
-        return yes + votes.Count((bool?)null) >= majority ? VoteResult.Pending : VoteResult.Lost;
+        var missing = votes.Count((bool?)null);
+        return yes + missing >= majority ? VoteResult.Pending : VoteResult.Lost;
     }
 
     /// <summary>
@@ -125,8 +126,16 @@ public static class RaftRules
     /// Section 5.4.2: an entry of an earlier term is not committed by counting its copies; an entry of the leader's own
     /// term is, and commits all before it.
     /// </remarks>
-    public static int Commit(RaftLog log, int term, int commit, int onMajority, CommitRule rule) =>
-        onMajority > commit && (rule == CommitRule.AnyTerm || log.TermAt(onMajority) == term) ? onMajority : commit;
+    public static int Commit(RaftLog log, int term, int commit, int onMajority, CommitRule rule)
+    {
+        if (onMajority <= commit)
+        {
+            return commit;
+        }
+
+        var canCommit = rule == CommitRule.AnyTerm || log.TermAt(onMajority) == term;
+        return canCommit ? onMajority : commit;
+    }
 }
 
 /// <summary>The rule for which entries a leader can commit by counting replicas.</summary>

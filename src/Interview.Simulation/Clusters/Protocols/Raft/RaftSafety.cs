@@ -51,10 +51,10 @@ public static class RaftSafety
 
     private static bool Match(RaftLog left, RaftLog right)
     {
-        (left, right) = left.LastIndex <= right.LastIndex ? (left, right) : (right, left);
-        right = right.UpTo(left.LastIndex);
-        for (var index = left.LastIndex; index > 0; index--, left = left.UpTo(index), right = right.UpTo(index))
+        for (var index = Math.Min(left.LastIndex, right.LastIndex); index > 0; index--)
         {
+            left = left.UpTo(index);
+            right = right.UpTo(index);
             if (left.LastTerm == right.LastTerm)
             {
                 return left.Equals(right);
@@ -64,11 +64,16 @@ public static class RaftSafety
         return true;
     }
 
-    private static bool IsComplete(RaftServer leader, RaftServer right) =>
-        leader.Role != RaftRole.Leader
-        || leader.Term < right.Term
-        || (leader.Log.LastIndex >= right.Commit
-            && leader.Log.UpTo(right.Commit).Equals(right.Log.UpTo(right.Commit)));
+    private static bool IsComplete(RaftServer leader, RaftServer other)
+    {
+        if (leader.Role != RaftRole.Leader || leader.Term < other.Term)
+        {
+            return true;
+        }
+
+        return leader.Log.LastIndex >= other.Commit
+            && leader.Log.UpTo(other.Commit).Equals(other.Log.UpTo(other.Commit));
+    }
 
     private static bool ForPairs(ReadOnlySpan<RaftProcess> processes, Func<RaftServer, RaftServer, bool> holds)
     {

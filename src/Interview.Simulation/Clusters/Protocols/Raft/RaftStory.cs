@@ -55,9 +55,13 @@ internal sealed class RaftStory
     {
         foreach (var action in Enabled())
         {
-            if (action.Kind == ClusterActionKind.Deliver && action.Process == to && action.Other == from
-                && !(skipsVotes && IsAboutVote(action))
-                && _system.TryApply(_state, action, out _))
+            var isOnLink = action.Kind == ClusterActionKind.Deliver && action.Process == to && action.Other == from;
+            if (!isOnLink || (skipsVotes && IsAboutVote(action)))
+            {
+                continue;
+            }
+
+            if (_system.TryApply(_state, action, out _))
             {
                 Take(action);
                 return true;

@@ -18,14 +18,16 @@ internal sealed class RaftText(RaftOptions options)
     {
         VoteRequest { IsTrial: true } sent => Text($"a question whether it would vote for it in term {sent.Term}"),
         VoteRequest sent => Text($"a request for its vote in term {sent.Term}, with a log that ends {End(sent)}"),
-        VoteReply { IsTrial: true } sent => Text($"{(sent.IsGranted ? "yes" : "no")} to a trial in term {sent.Term}"),
-        VoteReply sent => Text($"{(sent.IsGranted ? "a vote" : "no vote")} in term {sent.Term}"),
+        VoteReply { IsTrial: true, IsGranted: true } sent => Text($"yes to a trial in term {sent.Term}"),
+        VoteReply { IsTrial: true } sent => Text($"no to a trial in term {sent.Term}"),
+        VoteReply { IsGranted: true } sent => Text($"a vote in term {sent.Term}"),
+        VoteReply sent => Text($"no vote in term {sent.Term}"),
         AppendRequest { Entries.Count: 0 } sent => Text($"a heartbeat of term {sent.Term}, commit index {sent.Commit}"),
         AppendRequest sent => Text($"{Entries(sent)} with commit index {sent.Commit}"),
         AppendReply { IsAccepted: true } sent => Text($"that its log agrees up to index {sent.Index}"),
         AppendReply sent => Text($"a refusal in term {sent.Term}"),
-        ClientRequest { Command: var asked } =>
-            $"\"{DescribeCommand(asked.Kind, asked.Value)}\"{Serial(", serial", asked.Serial)}",
+        ClientRequest { Command: var command } =>
+            $"\"{DescribeCommand(command.Kind, command.Value)}\"{Serial(", serial", command.Serial)}",
         ClientReply sent => Text($"the result {sent.Value}{Serial(" for serial", sent.Serial)}"),
         ClientRefusal { Leader: >= 0 } sent => $"a hint that {Name(sent.Leader)} leads",
         _ => "a note that it does not lead",
@@ -38,7 +40,7 @@ internal sealed class RaftText(RaftOptions options)
             into.Add(new StateChange("role", Role(server.Role)));
             into.Add(new StateChange("term", Text($"{server.Term}")));
             into.Add(new StateChange("vote", server.VotedFor < 0 ? "none" : Name(server.VotedFor)));
-            into.Add(new StateChange("log", Ending(server.Log)));
+            into.Add(new StateChange("log", DescribeLog(server.Log)));
             into.Add(new StateChange("commit", Text($"{server.Commit}")));
             into.Add(new StateChange("value", Text($"{server.Register.Value}")));
         }
@@ -49,8 +51,13 @@ internal sealed class RaftText(RaftOptions options)
         }
     }
 
-    public static string DescribeOperation(long operation) =>
-        DescribeCommand((RaftCommandKind)(operation & 3), operation >> 2);
+    /// <summary>Describes an operation that's encoded as in <see cref="RaftCommand.Code"/>.</summary>
+    public static string DescribeOperation(long operation)
+    {
+        var kind = (RaftCommandKind)(operation & 0b11);
+        var value = operation >> 2;
+        return DescribeCommand(kind, value);
+    }
 
     public static string? WhyIgnored(RaftProcess state, in Input<RaftMessage> input) => (state, input.Message) switch
     {
@@ -74,7 +81,7 @@ internal sealed class RaftText(RaftOptions options)
     private string Serial(string before, int serial) => options.Deduplicate ? Text($"{before} {serial}") : string.Empty;
 
     /// <summary>Formats a log's terms, truncating a long log to its last entries.</summary>
-    private static string Ending(RaftLog log) => log.LastIndex switch
+    private static string DescribeLog(RaftLog log) => log.LastIndex switch
     {
         0 => "empty",
         <= MaxShownTerms => log.ToString(),
@@ -110,7 +117,7 @@ internal sealed class RaftText(RaftOptions options)
             return Text($"entry {first} of term {request.Entries[0].Term}");
         }
 
-        return Text(
-            $"entries {first} to {last} of terms {string.Join(' ', request.Entries.Select(entry => entry.Term))}");
+        var terms = string.Join(' ', request.Entries.Select(entry => entry.Term));
+        return Text($"entries {first} to {last} of terms {terms}");
     }
 }

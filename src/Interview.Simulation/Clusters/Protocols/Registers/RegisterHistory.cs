@@ -9,6 +9,7 @@ namespace Interview.Simulation.Clusters.Protocols.Registers;
 public static class RegisterHistory
 {
     private const string Register = "x";
+    private const long ReadOperation = 0;
 
     /// <summary>A cache indexed by digest. Entries are replaced atomically, so threads can share it.</summary>
     private static readonly Verdict?[] Verdicts = new Verdict?[1 << 14];
@@ -29,9 +30,12 @@ public static class RegisterHistory
     public static bool IsLinearizable(ClientHistory history)
     {
         ref var slot = ref Verdicts[history.Digest % (ulong)Verdicts.Length];
-        if (slot is not { } known || !known.History.Equals(history))
+        var known = slot;
+        if (known is null || !known.History.Equals(history))
         {
-            slot = known = new(history, Consistency.Linearizable(Model, Of(history.OnOneLine())).IsLegal);
+            var isLinearizable = Consistency.Linearizable(Model, Of(history.OnOneLine())).IsLegal;
+            known = new Verdict(history, isLinearizable);
+            slot = known;
         }
 
         return known.IsLinearizable;
@@ -40,7 +44,7 @@ public static class RegisterHistory
     private static Operation<Request, string> OperationOf(RecordedOperation operation)
     {
         var client = string.Create(CultureInfo.InvariantCulture, $"{operation.Client}");
-        var input = operation.Operation == 0
+        var input = operation.Operation == ReadOperation
             ? Request.Read(Register)
             : Request.Write(Register, ((char)operation.Operation).ToString());
         return operation is { Result: { } result, Return: { } end }
@@ -49,7 +53,7 @@ public static class RegisterHistory
     }
 
     private static string Answer(RecordedOperation operation, long result) =>
-        operation.Operation == 0 ? ((char)result).ToString() : Request.Done;
+        operation.Operation == ReadOperation ? ((char)result).ToString() : Request.Done;
 
     private sealed record Verdict(ClientHistory History, bool IsLinearizable);
 }

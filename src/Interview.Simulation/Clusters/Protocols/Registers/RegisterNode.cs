@@ -50,7 +50,7 @@ public abstract class RegisterNode<TServer, TInternal>
         var letter = (char)('A' + self - Servers);
         effects.Invoke(letter);
         effects.Send(self % Servers, new(RegisterMessageKind.Put, self, letter, default));
-        return new(null, new RegisterClient(1, self));
+        return new(null, new RegisterClient(Begun: 1, Awaited: self));
     }
 
     /// <inheritdoc/>
@@ -58,12 +58,20 @@ public abstract class RegisterNode<TServer, TInternal>
         int self,
         in RegisterProcess<TServer> state,
         in Input<RegisterMessage<TInternal>> input,
-        Effects<RegisterMessage<TInternal>> effects) => (state.Server, input.Kind) switch
+        Effects<RegisterMessage<TInternal>> effects)
+    {
+        if (state.Server is not { } server)
         {
-            (null, _) => new(null, OnClient(self, state.Client, input.Message, effects)),
-            ({ } server, InputKind.Timer) => new(OnTimer(self, server, input.Timer, effects), default),
-            ({ } server, _) => new(OnServer(self, server, input.From, input.Message, effects), default),
-        };
+            return new(null, OnClient(self, state.Client, input.Message, effects));
+        }
+
+        if (input.Kind == InputKind.Timer)
+        {
+            return new(OnTimer(self, server, input.Timer, effects), default);
+        }
+
+        return new(OnServer(self, server, input.From, input.Message, effects), default);
+    }
 
     /// <inheritdoc/>
     /// <remarks>A crashed client abandons its pending request.</remarks>
@@ -239,7 +247,7 @@ public abstract class RegisterNode<TServer, TInternal>
                 var request = 2 * self;
                 effects.Send(
                     (self + 1) % Servers, new(RegisterMessageKind.Get, request, RegisterValue.Empty, default));
-                return new RegisterClient(2, request);
+                return new RegisterClient(Begun: 2, Awaited: request);
             case RegisterMessageKind.GetOk:
                 effects.Return(message.Value);
                 return state with { Awaited = null };

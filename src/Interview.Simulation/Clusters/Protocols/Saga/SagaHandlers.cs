@@ -16,11 +16,9 @@ internal sealed class SagaHandlers(SagaOptions options)
                 return state;
             case SagaMessageKind.Do when state.Effect != SagaEffect.Undone:
                 effects.Send(from, new(SagaMessageKind.Done, self));
-                return state.Effect == SagaEffect.Nothing
-                    ? state with { Effect = options.PendingStates ? SagaEffect.Pending : SagaEffect.Done }
-                    : state;
+                return CommitStep(state);
             case SagaMessageKind.Undo when state.IsInForce:
-                return Attempt(self, state, effects);
+                return StartCompensation(self, state, effects);
             case SagaMessageKind.Undo:
                 effects.Send(from, new(SagaMessageKind.Undone, self));
                 return state;
@@ -37,18 +35,33 @@ internal sealed class SagaHandlers(SagaOptions options)
 
     public static SagaService OnTimer(int self, SagaService state, int timer, Effects<SagaMessage> effects)
     {
-        effects.CancelTimer(timer == Succeeds ? Fails : Succeeds);
-        effects.Send(0, new(timer == Succeeds ? SagaMessageKind.Undone : SagaMessageKind.UndoFailed, self));
-        return timer == Succeeds
-            ? state with { Effect = SagaEffect.Undone, IsUndoing = false }
-            : state with { Failures = state.Failures + 1, IsUndoing = false };
+        if (timer == Succeeds)
+        {
+            effects.CancelTimer(Fails);
+            effects.Send(0, new(SagaMessageKind.Undone, self));
+            return state with { Effect = SagaEffect.Undone, IsUndoing = false };
+        }
+
+        effects.CancelTimer(Succeeds);
+        effects.Send(0, new(SagaMessageKind.UndoFailed, self));
+        return state with { Failures = state.Failures + 1, IsUndoing = false };
+    }
+
+    private SagaService CommitStep(SagaService state)
+    {
+        if (state.Effect != SagaEffect.Nothing)
+        {
+            return state;
+        }
+
+        return state with { Effect = options.PendingStates ? SagaEffect.Pending : SagaEffect.Done };
     }
 
     /// <summary>
     /// Starts a compensation by racing two timers. Success takes a fixed time, and the failure timer's range is sized
     /// to win with the configured probability. In an untimed run, either can win.
     /// </summary>
-    private SagaService Attempt(int self, SagaService state, Effects<SagaMessage> effects)
+    private SagaService StartCompensation(int self, SagaService state, Effects<SagaMessage> effects)
     {
         if (state.IsUndoing)
         {

@@ -18,7 +18,7 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 public sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>
 {
-    private const int Resend = 0;
+    private const int ResendTimer = 0;
     private const int ReadTimer = 1;
 
     private readonly SagaOrchestration _orchestration = new(options.Validate());
@@ -55,11 +55,16 @@ public sealed class SagaNode(SagaOptions options)
                 return SendCommand(waiting, effects);
             case SagaOrchestrator waiting:
                 var after = _orchestration.OnReply(waiting, input.Message);
-                return after is null ? state : SendCommand(after, effects);
+                if (after is null)
+                {
+                    return state;
+                }
+
+                return SendCommand(after, effects);
+            case SagaService service when input.Kind == InputKind.Timer:
+                return SagaHandlers.OnTimer(self, service, input.Timer, effects);
             case SagaService service:
-                return input.Kind == InputKind.Timer
-                    ? SagaHandlers.OnTimer(self, service, input.Timer, effects)
-                    : _handlers.OnMessage(self, service, input.From, input.Message, effects);
+                return _handlers.OnMessage(self, service, input.From, input.Message, effects);
             default:
                 return Read((SagaReader)state, input, effects);
         }
@@ -78,11 +83,11 @@ public sealed class SagaNode(SagaOptions options)
     {
         switch (state)
         {
-            case SagaOrchestrator one:
-                digest.Add((int)one.Stage).Add(one.Step);
+            case SagaOrchestrator orchestrator:
+                digest.Add((int)orchestrator.Stage).Add(orchestrator.Step);
                 break;
-            case SagaService one:
-                digest.Add((int)one.Effect).Add(one.Failures).Add(one.IsUndoing ? 1 : 0);
+            case SagaService service:
+                digest.Add((int)service.Effect).Add(service.Failures).Add(service.IsUndoing ? 1 : 0);
                 break;
             default:
                 digest.Add(((SagaReader)state).HasActed ? 1 : 0);
@@ -120,7 +125,7 @@ public sealed class SagaNode(SagaOptions options)
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch
     {
-        Resend => "the resend timer",
+        ResendTimer => "the resend timer",
         ReadTimer => "the reading timer",
         SagaHandlers.Succeeds => "the end of the compensation",
         _ => "the failure of the compensation",
@@ -131,14 +136,14 @@ public sealed class SagaNode(SagaOptions options)
     {
         if (state.IsOver)
         {
-            effects.CancelTimer(Resend);
+            effects.CancelTimer(ResendTimer);
             return state;
         }
 
         effects.Send(state.Step, SagaOrchestration.Command(state));
         if (Options.ResendMicroseconds > 0)
         {
-            effects.SetTimer(Resend, Options.ResendMicroseconds, Options.ResendMicroseconds);
+            effects.SetTimer(ResendTimer, Options.ResendMicroseconds, Options.ResendMicroseconds);
         }
 
         return state;
@@ -152,6 +157,6 @@ public sealed class SagaNode(SagaOptions options)
             return state;
         }
 
-        return state.HasActed ? state : new(input.Message.Effect == SagaEffect.Done);
+        return state.HasActed ? state : new(HasActed: input.Message.Effect == SagaEffect.Done);
     }
 }

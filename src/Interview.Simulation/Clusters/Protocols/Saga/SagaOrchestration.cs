@@ -4,14 +4,16 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 internal sealed class SagaOrchestration(SagaOptions options)
 {
     /// <summary>Returns the command for the orchestrator's current stage and step.</summary>
-    public static SagaMessage Command(SagaOrchestrator state) => new(
-        state.Stage switch
+    public static SagaMessage Command(SagaOrchestrator state)
+    {
+        var kind = state.Stage switch
         {
             SagaStage.Forward => SagaMessageKind.Do,
             SagaStage.Backward => SagaMessageKind.Undo,
             _ => SagaMessageKind.Confirm,
-        },
-        state.Step);
+        };
+        return new(kind, state.Step);
+    }
 
     /// <summary>Returns the orchestrator's state after a reply, or null if the reply is unexpected.</summary>
     public SagaOrchestrator? OnReply(SagaOrchestrator state, SagaMessage answer)
@@ -27,10 +29,10 @@ internal sealed class SagaOrchestration(SagaOptions options)
                 state with { Step = state.Step + 1 },
             (SagaStage.Forward, SagaMessageKind.Done) when options.PendingStates => new(SagaStage.Confirming, 1),
             (SagaStage.Forward, SagaMessageKind.Done) => new(SagaStage.Done, 0),
-            (SagaStage.Forward, SagaMessageKind.Refused) => Back(state.Step - 1),
-            (SagaStage.Backward, SagaMessageKind.Undone) => Back(state.Step - 1),
-            (SagaStage.Backward, SagaMessageKind.UndoFailed) =>
-                options.Retries ? state : new(SagaStage.GaveUp, 0),
+            (SagaStage.Forward, SagaMessageKind.Refused) => GoBackTo(state.Step - 1),
+            (SagaStage.Backward, SagaMessageKind.Undone) => GoBackTo(state.Step - 1),
+            (SagaStage.Backward, SagaMessageKind.UndoFailed) when options.Retries => state,
+            (SagaStage.Backward, SagaMessageKind.UndoFailed) => new(SagaStage.GaveUp, 0),
             (SagaStage.Confirming, SagaMessageKind.Confirmed) when state.Step < options.Steps =>
                 state with { Step = state.Step + 1 },
             (SagaStage.Confirming, SagaMessageKind.Confirmed) => new(SagaStage.Done, 0),
@@ -38,6 +40,6 @@ internal sealed class SagaOrchestration(SagaOptions options)
         };
     }
 
-    private static SagaOrchestrator Back(int step) =>
+    private static SagaOrchestrator GoBackTo(int step) =>
         step == 0 ? new(SagaStage.Compensated, 0) : new(SagaStage.Backward, step);
 }

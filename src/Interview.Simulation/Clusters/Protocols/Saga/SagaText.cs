@@ -24,13 +24,13 @@ internal static class SagaText
     {
         switch (state)
         {
-            case SagaOrchestrator one:
-                into.Add(new StateChange("saga", Format(one.Stage)));
-                into.Add(new StateChange("step", one.IsOver ? "none" : Text($"{one.Step}")));
+            case SagaOrchestrator orchestrator:
+                into.Add(new StateChange("saga", Format(orchestrator.Stage)));
+                into.Add(new StateChange("step", orchestrator.IsOver ? "none" : Text($"{orchestrator.Step}")));
                 break;
-            case SagaService one:
-                into.Add(new StateChange("effect", Format(one.Effect)));
-                into.Add(new StateChange("failures", Text($"{one.Failures}")));
+            case SagaService service:
+                into.Add(new StateChange("effect", Format(service.Effect)));
+                into.Add(new StateChange("failures", Text($"{service.Failures}")));
                 break;
             default:
                 into.Add(new StateChange("acted", ((SagaReader)state).HasActed ? "yes" : "no"));

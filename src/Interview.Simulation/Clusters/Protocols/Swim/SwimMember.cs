@@ -21,10 +21,11 @@ public readonly record struct SwimView(SwimStatus Status, int Incarnation)
     /// <remarks>
     /// Das, Gupta and Motivala 2002, section 4.2: dead is final, and suspected overrides alive in the same incarnation.
     /// </remarks>
-    public bool Overrides(SwimView other) => other.Status != SwimStatus.Dead && Status switch
+    public bool Overrides(SwimView other) => (Status, other.Status) switch
     {
-        SwimStatus.Dead => true,
-        SwimStatus.Suspected when other.Status == SwimStatus.Alive => Incarnation >= other.Incarnation,
+        (_, SwimStatus.Dead) => false,
+        (SwimStatus.Dead, _) => true,
+        (SwimStatus.Suspected, SwimStatus.Alive) => Incarnation >= other.Incarnation,
         _ => Incarnation > other.Incarnation,
     };
 }

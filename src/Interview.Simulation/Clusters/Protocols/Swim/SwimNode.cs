@@ -18,9 +18,11 @@ namespace Interview.Simulation.Clusters.Protocols.Swim;
 public sealed class SwimNode(SwimOptions options)
     : INode<SwimMember, SwimMessage>, INarratedNode<SwimMember, SwimMessage>
 {
-    private const int Period = 0;
-    private const int Answer = 1;
-    private const int Suspicion = 2;
+    private const int PeriodTimer = 0;
+    private const int AnswerTimer = 1;
+
+    /// <summary>Each member has its own suspicion timer, whose ID is this plus the member's index.</summary>
+    private const int FirstSuspicionTimer = 2;
 
     /// <summary>The group size and failure detection settings for SWIM.</summary>
     public SwimOptions Options { get; } = options.Validate();
@@ -29,14 +31,13 @@ public sealed class SwimNode(SwimOptions options)
     public static Property<ClusterState<SwimMember, SwimMessage>> KnowsOnlyWhatIs { get; } = new(
         "nobody knows of an incarnation before the member itself",
         PropertyKind.Always,
-        state => state.Nodes.All(node => node.Views.Index().All(view =>
-            view.Item.Incarnation <= state.Nodes[view.Index].Views[view.Index].Incarnation)));
+        state => HasNoFutureIncarnation(state.Nodes));
 
     /// <inheritdoc/>
     public SwimMember Start(int self, Effects<SwimMessage> effects)
     {
-        effects.SetTimer(Period, 0, Options.PeriodMicroseconds);
-        return new(Sequence.Repeat(Options.Members, default(SwimView)), 0, -1, IsAnswered: false);
+        effects.SetTimer(PeriodTimer, 0, Options.PeriodMicroseconds);
+        return new(Sequence.Repeat(Options.Members, default(SwimView)), Period: 0, Target: -1, IsAnswered: false);
     }
 
     /// <inheritdoc/>
@@ -44,24 +45,22 @@ public sealed class SwimNode(SwimOptions options)
     {
         if (input.Kind == InputKind.Deliver)
         {
-            return OnMessage(
-                self, Learn(self, state, input.Message.Views, effects), input.From, input.Message, effects);
+            var updated = MergeViews(self, state, input.Message.Views, effects);
+            return OnMessage(self, updated, input.From, input.Message, effects);
         }
 
         return input.Timer switch
         {
-            Period => Begin(self, state, effects),
-            Answer => AskProxies(self, state, effects),
-            _ when state.Views[input.Timer - Suspicion].Status == SwimStatus.Suspected =>
-                SetStatus(state, input.Timer - Suspicion, SwimStatus.Dead, effects),
-            _ => state,
+            PeriodTimer => BeginPeriod(self, state, effects),
+            AnswerTimer => AskProxies(self, state, effects),
+            _ => OnSuspicionTimeout(state, input.Timer - FirstSuspicionTimer, effects),
         };
     }
 
     /// <inheritdoc/>
     public SwimMember Restart(int self, in SwimMember crashed, Effects<SwimMessage> effects)
     {
-        effects.SetTimer(Period, 0, Options.PeriodMicroseconds);
+        effects.SetTimer(PeriodTimer, 0, Options.PeriodMicroseconds);
         var next = new SwimView(SwimStatus.Alive, crashed.Views[self].Incarnation + 1);
         return crashed with
         {
@@ -107,31 +106,62 @@ public sealed class SwimNode(SwimOptions options)
     /// <inheritdoc/>
     public string DescribeTimer(int timer) => timer switch
     {
-        Period => "the period timer",
-        Answer => "the answer timer",
-        _ => $"the suspicion of {Name(timer - Suspicion)}",
+        PeriodTimer => "the period timer",
+        AnswerTimer => "the answer timer",
+        _ => $"the suspicion of {Name(timer - FirstSuspicionTimer)}",
     };
+
+    private static bool HasNoFutureIncarnation(Sequence<SwimMember> members)
+    {
+        foreach (var observer in members)
+        {
+            for (var member = 0; member < observer.Views.Count; member++)
+            {
+                var ownView = members[member].Views[member];
+                if (observer.Views[member].Incarnation > ownView.Incarnation)
+                {
+                    return false;
+                }
+            }
+        }
+
+        return true;
+    }
 
     private static string Name(int member) => string.Create(CultureInfo.InvariantCulture, $"M{member + 1}");
 
     private static string Names(SwimMember state, SwimStatus status)
     {
         var names = state.Views.Index().Where(item => item.Item.Status == status).Select(item => Name(item.Index));
-        return string.Join(' ', names) is { Length: > 0 } some ? some : "nobody";
+        var text = string.Join(' ', names);
+        return text.Length > 0 ? text : "nobody";
     }
 
-    private SwimMember Begin(int self, SwimMember state, Effects<SwimMessage> effects)
+    private SwimMember OnSuspicionTimeout(SwimMember state, int member, Effects<SwimMessage> effects)
     {
-        var after = state is { Target: >= 0, IsAnswered: false }
-            && state.Views[state.Target].Status == SwimStatus.Alive
-                ? SetStatus(state, state.Target, SwimStatus.Suspected, effects)
-                : state;
-        effects.SetTimer(Period, Options.PeriodMicroseconds, Options.PeriodMicroseconds);
-        var target = Next(after, self, state.Target < 0 ? self : state.Target);
+        if (state.Views[member].Status != SwimStatus.Suspected)
+        {
+            return state;
+        }
+
+        return SetStatus(state, member, SwimStatus.Dead, effects);
+    }
+
+    private SwimMember BeginPeriod(int self, SwimMember state, Effects<SwimMessage> effects)
+    {
+        var after = state;
+        var isProbeUnanswered = state.Target >= 0 && !state.IsAnswered;
+        if (isProbeUnanswered && state.Views[state.Target].Status == SwimStatus.Alive)
+        {
+            after = SetStatus(state, state.Target, SwimStatus.Suspected, effects);
+        }
+
+        effects.SetTimer(PeriodTimer, Options.PeriodMicroseconds, Options.PeriodMicroseconds);
+        var target = NextPeer(after, self, state.Target < 0 ? self : state.Target);
         after = after with { Period = state.Period + 1, Target = target, IsAnswered = false };
         if (target >= 0)
         {
-            effects.SetTimer(Answer, Options.AnswerMicroseconds, Options.AnswerMicroseconds);
+            effects.SetTimer(AnswerTimer, Options.AnswerMicroseconds, Options.AnswerMicroseconds);
             effects.Send(target, new(SwimMessageKind.Ping, self, target, after.Period, after.Views));
         }
 
@@ -140,10 +170,15 @@ public sealed class SwimNode(SwimOptions options)
 
     private SwimMember AskProxies(int self, SwimMember state, Effects<SwimMessage> effects)
     {
-        var proxy = state.Target;
-        for (var asked = 0; asked < Options.Proxies && !state.IsAnswered; asked++)
+        if (state.IsAnswered)
         {
-            proxy = Next(state, self, proxy);
+            return state;
+        }
+
+        var proxy = state.Target;
+        for (var asked = 0; asked < Options.Proxies; asked++)
+        {
+            proxy = NextPeer(state, self, proxy);
             if (proxy < 0 || proxy == state.Target)
             {
                 break;
@@ -175,15 +210,15 @@ public sealed class SwimNode(SwimOptions options)
     }
 
     /// <summary>Merges newer views, and refutes any suspicion of this member with a new incarnation.</summary>
-    private SwimMember Learn(int self, SwimMember state, Sequence<SwimView> views, Effects<SwimMessage> effects)
+    private SwimMember MergeViews(int self, SwimMember state, Sequence<SwimView> views, Effects<SwimMessage> effects)
     {
         for (var member = 0; member < views.Count; member++)
         {
             var heard = views[member];
             if (member != self && heard.Overrides(state.Views[member]))
             {
-                state =
-                    SetStatus(state with { Views = state.Views.With(member, heard) }, member, heard.Status, effects);
+                state = state with { Views = state.Views.With(member, heard) };
+                state = SetStatus(state, member, heard.Status, effects);
             }
             else if (member == self
                 && heard.Status == SwimStatus.Suspected
@@ -199,20 +234,21 @@ public sealed class SwimNode(SwimOptions options)
 
     private SwimMember SetStatus(SwimMember state, int member, SwimStatus status, Effects<SwimMessage> effects)
     {
+        var timer = FirstSuspicionTimer + member;
         if (status == SwimStatus.Suspected)
         {
-            effects.SetTimer(Suspicion + member, Options.SuspicionMicroseconds, Options.SuspicionMicroseconds);
+            effects.SetTimer(timer, Options.SuspicionMicroseconds, Options.SuspicionMicroseconds);
         }
         else
         {
-            effects.CancelTimer(Suspicion + member);
+            effects.CancelTimer(timer);
         }
 
         return state with { Views = state.Views.With(member, state.Views[member] with { Status = status }) };
     }
 
     /// <summary>Returns the next peer in round-robin order that isn't dead, or -1.</summary>
-    private int Next(SwimMember state, int self, int after)
+    private int NextPeer(SwimMember state, int self, int after)
     {
         for (var step = 1; step <= Options.Members; step++)
         {

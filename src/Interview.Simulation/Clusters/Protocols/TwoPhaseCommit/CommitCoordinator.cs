@@ -7,7 +7,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
 {
     public static Coordinator Start(int self, CommitOptions options, Effects<CommitMessage> effects)
     {
-        var state = new Coordinator(0, -1, CommitDecision.None);
+        var state = new Coordinator(Promised: 0, LoggedIn: -1, CommitDecision.None);
         if (self > 0)
         {
             return state;
@@ -42,7 +42,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         int self, Coordinator state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
         message.Kind switch
         {
-            CommitMessageKind.Yes => Count(state, from, effects),
+            CommitMessageKind.Yes => CountVote(state, from, effects),
             CommitMessageKind.No when state is { Ballot: 0, Proposal: CommitDecision.None } =>
                 Propose(self, state, CommitDecision.Abort, effects),
             CommitMessageKind.Ask => Answer(self, state, from, effects),
@@ -52,7 +52,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
                 Learn(state, message.Decision, effects),
             CommitMessageKind.Log => Log(state, from, message, effects),
             CommitMessageKind.HasLogged when IsAwaited(state, message) =>
-                DecideIfLogged(self, state with { Answers = state.Answers | 1UL << from }, effects),
+                DecideIfLogged(self, state with { Answers = state.Answers | (1UL << from) }, effects),
             _ => state,
         };
 
@@ -68,7 +68,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         effects.Note($"{CommitText.Lane(self, options).Id} takes over in ballot {ballot}.");
         Broadcast(self, new(CommitMessageKind.Join, CommitDecision.None, ballot), effects);
         SetTimeout(self, effects);
-        var leads = state with
+        var leader = state with
         {
             Ballot = ballot,
             Promised = ballot,
@@ -77,7 +77,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
             FoundIn = state.LoggedIn,
             Found = state.Logged,
         };
-        return ProposeIfJoined(self, leads, effects);
+        return ProposeIfJoined(self, leader, effects);
     }
 
     /// <summary>Asks the next participant for its vote.</summary>
@@ -87,7 +87,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         var after = state with { Asked = state.Asked + 1 };
         if (after.Asked < options.Participants)
         {
-            NextStep(effects);
+            SetStepTimer(effects);
         }
         else
         {
@@ -97,18 +97,19 @@ internal sealed class CommitCoordinator(CommitOptions options)
         return after;
     }
 
-    private Coordinator Count(Coordinator state, int from, Effects<CommitMessage> effects)
+    private Coordinator CountVote(Coordinator state, int from, Effects<CommitMessage> effects)
     {
         if (state is not { Ballot: 0, Proposal: CommitDecision.None })
         {
             return state;
         }
 
-        var after = state with { Votes = state.Votes | 1UL << (from - options.Coordinators) };
+        var participant = from - options.Coordinators;
+        var after = state with { Votes = state.Votes | (1UL << participant) };
         if (after.Votes == options.AllVotes)
         {
             effects.CancelTimer(CommitNode.TimeoutTimer);
-            NextStep(effects);
+            SetStepTimer(effects);
         }
 
         return after;
@@ -143,7 +144,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         }
 
         effects.CancelTimer(CommitNode.TimeoutTimer);
-        NextStep(effects);
+        SetStepTimer(effects);
         Broadcast(self, new(CommitMessageKind.Decide, state.Proposal), effects);
         return state with { Outcome = state.Proposal, Told = 0 };
     }
@@ -166,7 +167,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         effects.Send(options.Coordinators + state.Told, new(CommitMessageKind.Decide, state.Outcome));
         if (state.Told + 1 < options.Participants)
         {
-            NextStep(effects);
+            SetStepTimer(effects);
         }
 
         return state with { Told = state.Told + 1 };
@@ -212,11 +213,13 @@ internal sealed class CommitCoordinator(CommitOptions options)
             return state;
         }
 
-        var after = state with { Answers = state.Answers | 1UL << from };
-        var heard = message.LoggedIn > state.FoundIn
-            ? after with { FoundIn = message.LoggedIn, Found = message.Decision }
-            : after;
-        return ProposeIfJoined(self, heard, effects);
+        var after = state with { Answers = state.Answers | (1UL << from) };
+        if (message.LoggedIn > state.FoundIn)
+        {
+            after = after with { FoundIn = message.LoggedIn, Found = message.Decision };
+        }
+
+        return ProposeIfJoined(self, after, effects);
     }
 
     private Coordinator ProposeIfJoined(int self, Coordinator state, Effects<CommitMessage> effects)
@@ -226,7 +229,8 @@ internal sealed class CommitCoordinator(CommitOptions options)
             return state;
         }
 
-        return Propose(self, state, state.FoundIn < 0 ? CommitDecision.Abort : state.Found, effects);
+        var decision = state.FoundIn < 0 ? CommitDecision.Abort : state.Found;
+        return Propose(self, state, decision, effects);
     }
 
     private static Coordinator Log(
@@ -256,13 +260,13 @@ internal sealed class CommitCoordinator(CommitOptions options)
         }
     }
 
-    private void NextStep(Effects<CommitMessage> effects) =>
+    private void SetStepTimer(Effects<CommitMessage> effects) =>
         effects.SetTimer(CommitNode.StepTimer, options.StepMicroseconds, options.StepMicroseconds);
 
     /// <summary>Each coordinator waits longer than the one before it, so that they do not race.</summary>
     private void SetTimeout(int self, Effects<CommitMessage> effects)
     {
-        var patience = options.PatienceMicroseconds * (self + 1);
-        effects.SetTimer(CommitNode.TimeoutTimer, patience, patience);
+        var timeout = options.PatienceMicroseconds * (self + 1);
+        effects.SetTimer(CommitNode.TimeoutTimer, timeout, timeout);
     }
 }

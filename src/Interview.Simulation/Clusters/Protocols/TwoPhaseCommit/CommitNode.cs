@@ -44,10 +44,16 @@ public sealed class CommitNode(CommitOptions options)
         };
 
     /// <inheritdoc/>
-    public CommitProcess Restart(int self, in CommitProcess crashed, Effects<CommitMessage> effects) =>
-        crashed is Coordinator node
-            ? _coordinator.TakeOver(self, new Coordinator(node.Promised, node.LoggedIn, node.Logged), effects)
-            : _participant.Restart((Participant)crashed, effects);
+    public CommitProcess Restart(int self, in CommitProcess crashed, Effects<CommitMessage> effects)
+    {
+        if (crashed is Coordinator node)
+        {
+            var recovered = new Coordinator(node.Promised, node.LoggedIn, node.Logged);
+            return _coordinator.TakeOver(self, recovered, effects);
+        }
+
+        return _participant.Restart((Participant)crashed, effects);
+    }
 
     /// <inheritdoc/>
     public void AddTo(in CommitProcess state, Fingerprint digest)

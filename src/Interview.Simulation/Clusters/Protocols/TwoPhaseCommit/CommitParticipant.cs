@@ -14,7 +14,7 @@ internal sealed class CommitParticipant(CommitOptions options)
     {
         if (crashed.IsInDoubt)
         {
-            WaitToAsk(effects);
+            SetQueryTimer(effects);
         }
 
         return crashed.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : crashed;
@@ -37,7 +37,8 @@ internal sealed class CommitParticipant(CommitOptions options)
             return state.Phase == ParticipantPhase.Working ? new(ParticipantPhase.Aborted) : state;
         }
 
-        for (var other = 0; other < (options.PeersTalk ? options.Processes : options.Coordinators); other++)
+        var processesToAsk = options.PeersTalk ? options.Processes : options.Coordinators;
+        for (var other = 0; other < processesToAsk; other++)
         {
             if (other != self)
             {
@@ -45,7 +46,7 @@ internal sealed class CommitParticipant(CommitOptions options)
             }
         }
 
-        WaitToAsk(effects);
+        SetQueryTimer(effects);
         return state;
     }
 
@@ -54,7 +55,7 @@ internal sealed class CommitParticipant(CommitOptions options)
         if (state.Phase == ParticipantPhase.Working)
         {
             effects.CancelTimer(CommitNode.TimeoutTimer);
-            WaitToAsk(effects);
+            SetQueryTimer(effects);
             effects.Send(from, new(CommitMessageKind.Yes));
             return new(ParticipantPhase.Prepared);
         }
@@ -84,12 +85,16 @@ internal sealed class CommitParticipant(CommitOptions options)
     /// </summary>
     private Participant Answer(Participant state, int from, Effects<CommitMessage> effects)
     {
-        var after = state.Phase == ParticipantPhase.Working ? Learn(state, CommitDecision.Abort, effects) : state;
+        var after = state;
+        if (state.Phase == ParticipantPhase.Working)
+        {
+            after = Learn(state, CommitDecision.Abort, effects);
+        }
+
         if (!after.IsInDoubt)
         {
-            var isCommitted = after.Phase == ParticipantPhase.Committed;
-            effects.Send(
-                from, new(CommitMessageKind.Decide, isCommitted ? CommitDecision.Commit : CommitDecision.Abort));
+            var decision = after.Phase == ParticipantPhase.Committed ? CommitDecision.Commit : CommitDecision.Abort;
+            effects.Send(from, new(CommitMessageKind.Decide, decision));
         }
         else if (options.SaysInDoubt)
         {
@@ -99,6 +104,6 @@ internal sealed class CommitParticipant(CommitOptions options)
         return after;
     }
 
-    private void WaitToAsk(Effects<CommitMessage> effects) =>
+    private void SetQueryTimer(Effects<CommitMessage> effects) =>
         effects.SetTimer(CommitNode.QueryTimer, options.AskMicroseconds, options.AskMicroseconds);
 }

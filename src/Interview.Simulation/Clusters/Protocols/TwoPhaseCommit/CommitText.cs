@@ -42,8 +42,8 @@ internal static class CommitText
         }
 
         var coordinator = (Coordinator)state;
-        into.Add(
-            new StateChange("votes", Text($"{BitOperations.PopCount(coordinator.Votes)} of {options.Participants}")));
+        var votes = BitOperations.PopCount(coordinator.Votes);
+        into.Add(new StateChange("votes", Text($"{votes} of {options.Participants}")));
         into.Add(new StateChange("log", Format(coordinator.Logged)));
         into.Add(new StateChange("decision", Format(coordinator.Outcome)));
     }

@@ -14,9 +14,10 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// </remarks>
 public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, ThreePhaseMessage>
 {
-    private const int Next = 0;
+    private const int CoordinatorIndex = 0;
+    private const int StepTimer = 0;
     private const int TimeoutTimer = 1;
-    private const int Verdict = 2;
+    private const int DecisionTimer = 2;
     private const long StepMicroseconds = 10_000;
     private const long TimeoutMicroseconds = 500_000;
     private const long AnswerMicroseconds = 100_000;
@@ -28,7 +29,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         var seen = 0;
         foreach (var process in processes[1..])
         {
-            seen |= 1 << (int)process.Phase;
+            seen |= Bit(process.Phase);
         }
 
         return !Has(seen, ThreePhase.Committed) || !Has(seen, ThreePhase.Aborted);
@@ -37,7 +38,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     /// <inheritdoc/>
     public ThreePhaseProcess Start(int self, Effects<ThreePhaseMessage> effects)
     {
-        Set(self == 0 ? Next : TimeoutTimer, effects);
+        StartTimer(self == CoordinatorIndex ? StepTimer : TimeoutTimer, effects);
         return default;
     }
 
@@ -48,10 +49,12 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         in Input<ThreePhaseMessage> input,
         Effects<ThreePhaseMessage> effects) => (self, input.Kind) switch
         {
-            (0, InputKind.Deliver) => Count(state, input.From, input.Message, effects),
-            (0, _) => input.Timer == Next ? SendNext(state, effects) : StopWaiting(state, effects),
+            (CoordinatorIndex, InputKind.Deliver) => CountReply(state, input.From, input.Message, effects),
+            (CoordinatorIndex, _) when input.Timer == StepTimer => SendNext(state, effects),
+            (CoordinatorIndex, _) => StopWaiting(state, effects),
             (_, InputKind.Deliver) => OnMessage(state, input.From, input.Message, effects),
-            _ => input.Timer == TimeoutTimer ? Ask(self, state, effects) : Decide(state),
+            (_, InputKind.Timer) when input.Timer == TimeoutTimer => Ask(self, state, effects),
+            _ => Decide(state),
         };
 
     /// <inheritdoc/>
@@ -66,13 +69,17 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     public void AddTo(in ThreePhaseMessage message, Fingerprint digest) =>
         digest.Add((int)message.Kind).Add((int)message.Phase);
 
-    private static bool Has(int seen, ThreePhase phase) => (seen >> (int)phase & 1) != 0;
+    private static int Bit(ThreePhase phase) => 1 << (int)phase;
 
-    private static void Set(int timer, Effects<ThreePhaseMessage> effects)
+    private static bool Has(int seen, ThreePhase phase) => (seen & Bit(phase)) != 0;
+
+    private static bool IsDecided(ThreePhase phase) => phase is ThreePhase.Committed or ThreePhase.Aborted;
+
+    private static void StartTimer(int timer, Effects<ThreePhaseMessage> effects)
     {
         var time = timer switch
         {
-            Next => StepMicroseconds,
+            StepTimer => StepMicroseconds,
             TimeoutTimer => TimeoutMicroseconds,
             _ => AnswerMicroseconds,
         };
@@ -84,33 +91,44 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     {
         var phase = state.Phase == ThreePhase.Working ? ThreePhase.Prepared : state.Phase;
         effects.Send(state.Sent + 1, new(ThreePhaseMessageKind.Enter, phase));
-        Set(state.Sent + 1 < participants ? Next : TimeoutTimer, effects);
+        var hasMoreToSend = state.Sent + 1 < participants;
+        StartTimer(hasMoreToSend ? StepTimer : TimeoutTimer, effects);
         return state with { Sent = state.Sent + 1 };
     }
 
-    private ThreePhaseProcess Count(
+    private ThreePhaseProcess CountReply(
         ThreePhaseProcess state, int from, ThreePhaseMessage message, Effects<ThreePhaseMessage> effects)
     {
-        var isAwaited = message.Phase == state.Phase + 1
-            || (state.Phase == ThreePhase.PreCommitted && message.Phase == ThreePhase.PreCommitted);
         if (state.Phase == ThreePhase.Working && message.Phase == ThreePhase.Aborted)
         {
             return StopWaiting(state, effects);
         }
 
-        var answers = state.Answers | 1UL << from;
-        if (!isAwaited || message.Kind != ThreePhaseMessageKind.Entered)
+        if (message.Kind != ThreePhaseMessageKind.Entered || !IsAwaited(state.Phase, message.Phase))
         {
             return state;
         }
 
-        if (answers == ((1UL << participants) - 1) << 1)
+        // Bit 0 belongs to the coordinator, so the participants' bits start at 1.
+        var allParticipants = ((1UL << participants) - 1) << 1;
+        var answers = state.Answers | (1UL << from);
+        if (answers != allParticipants)
         {
-            return Begin(state.Phase == ThreePhase.Working ? ThreePhase.PreCommitted : ThreePhase.Committed, effects);
+            return state with { Answers = answers };
         }
 
-        return state with { Answers = answers };
+        var nextPhase = state.Phase == ThreePhase.Working ? ThreePhase.PreCommitted : ThreePhase.Committed;
+        return Begin(nextPhase, effects);
     }
+
+    private static bool IsAwaited(ThreePhase coordinator, ThreePhase reported) => (coordinator, reported) switch
+    {
+        (ThreePhase.Working, ThreePhase.Prepared) => true,
+        (ThreePhase.Prepared, ThreePhase.PreCommitted) => true,
+        (ThreePhase.PreCommitted, ThreePhase.PreCommitted or ThreePhase.Committed) => true,
+        (ThreePhase.Committed, ThreePhase.Aborted) => true,
+        _ => false,
+    };
 
     /// <summary>Stops waiting for replies: aborts if votes are missing, and commits otherwise.</summary>
     private static ThreePhaseProcess StopWaiting(ThreePhaseProcess state, Effects<ThreePhaseMessage> effects) =>
@@ -124,41 +142,57 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     private static ThreePhaseProcess Begin(ThreePhase phase, Effects<ThreePhaseMessage> effects)
     {
         effects.CancelTimer(TimeoutTimer);
-        Set(Next, effects);
-        return new(phase, 0, 0, 0);
+        StartTimer(StepTimer, effects);
+        return new(phase, Sent: 0, Answers: 0, Seen: 0);
     }
 
     private static ThreePhaseProcess OnMessage(
         ThreePhaseProcess state, int from, ThreePhaseMessage message, Effects<ThreePhaseMessage> effects)
     {
-        var isOver = state.Phase >= ThreePhase.Committed;
         switch (message.Kind)
         {
             case ThreePhaseMessageKind.Enter:
-                var after = isOver || message.Phase <= state.Phase ? state : state with { Phase = message.Phase };
-                effects.Send(from, new(ThreePhaseMessageKind.Entered, after.Phase));
-                if (after.Phase < ThreePhase.Committed)
-                {
-                    Set(TimeoutTimer, effects);
-                }
-
-                return after;
+                return OnEnter(state, from, message.Phase, effects);
             case ThreePhaseMessageKind.Ask:
                 effects.Send(from, new(ThreePhaseMessageKind.Tell, state.Phase));
                 return state;
             case ThreePhaseMessageKind.Tell:
-                return state with { Seen = state.Seen | 1 << (int)message.Phase };
+                return state with { Seen = state.Seen | Bit(message.Phase) };
             default:
                 return state;
         }
     }
 
+    private static ThreePhaseProcess OnEnter(
+        ThreePhaseProcess state, int from, ThreePhase phase, Effects<ThreePhaseMessage> effects)
+    {
+        // The phases are declared in protocol order, and a participant never goes back.
+        var isLaterPhase = phase > state.Phase;
+        if (isLaterPhase && !IsDecided(state.Phase))
+        {
+            state = state with { Phase = phase };
+        }
+
+        effects.Send(from, new(ThreePhaseMessageKind.Entered, state.Phase));
+        if (!IsDecided(state.Phase))
+        {
+            StartTimer(TimeoutTimer, effects);
+        }
+
+        return state;
+    }
+
     /// <summary>Handles a participant's timeout: aborts if it hasn't voted, and otherwise polls its peers.</summary>
     private ThreePhaseProcess Ask(int self, ThreePhaseProcess state, Effects<ThreePhaseMessage> effects)
     {
-        if (state.Phase is not (ThreePhase.Prepared or ThreePhase.PreCommitted))
+        if (IsDecided(state.Phase))
         {
-            return state.Phase == ThreePhase.Working ? state with { Phase = ThreePhase.Aborted } : state;
+            return state;
+        }
+
+        if (state.Phase == ThreePhase.Working)
+        {
+            return state with { Phase = ThreePhase.Aborted };
         }
 
         for (var other = 1; other <= participants; other++)
@@ -169,20 +203,20 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
             }
         }
 
-        Set(Verdict, effects);
+        StartTimer(DecisionTimer, effects);
         return state with { Seen = 0 };
     }
 
     private static ThreePhaseProcess Decide(ThreePhaseProcess state)
     {
-        var seen = state.Seen | 1 << (int)state.Phase;
-        var commits = Has(seen, ThreePhase.Committed)
-            || (Has(seen, ThreePhase.PreCommitted) && !Has(seen, ThreePhase.Aborted));
-        if (state.Phase >= ThreePhase.Committed)
+        if (IsDecided(state.Phase))
         {
             return state;
         }
 
+        var seen = state.Seen | Bit(state.Phase);
+        var commits = Has(seen, ThreePhase.Committed)
+            || (Has(seen, ThreePhase.PreCommitted) && !Has(seen, ThreePhase.Aborted));
         return state with { Phase = commits ? ThreePhase.Committed : ThreePhase.Aborted };
     }
 }
