@@ -6,11 +6,9 @@ using Interview.Data.Teams.Marking;
 using Interview.Data.Writing;
 using Interview.Practice;
 using Interview.Questions;
-using Interview.Questions.Kinds.Cloze;
-using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Open;
-using Interview.Questions.Kinds.Predict;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Sessions;
@@ -25,7 +23,7 @@ public sealed class TypedAnswers
     public const int MaxTextLength = 2 * OpenQuestion.MaxLength;
 
     /// <summary>The maximum length of a typed number with its unit, in characters.</summary>
-    public const int MaxNumberLength = 40;
+    public const int MaxNumberLength = NumericKind.MaxLength;
 
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _questions;
@@ -53,9 +51,7 @@ public sealed class TypedAnswers
     public static TimeSpan Grace { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Determines whether a question is answered by typing instead of by choosing.</summary>
-    public static bool IsTyped(Question question) => question
-        is OpenQuestion or CodeQuestion or NumericQuestion or ClozeQuestion { Words.IsEmpty: true }
-        or PredictQuestion { Drill.Choices.IsEmpty: true };
+    public static bool IsTyped(Question question) => QuestionKinds.Get(question).GetTypedInput(question) is not null;
 
     /// <summary>
     /// Saves an item's draft, unless it has changed since the client read it. Late text is stored separately from the
@@ -142,14 +138,8 @@ public sealed class TypedAnswers
             return SessionOutcome.Succeeded;
         }, cancel));
 
-    private static bool IsTooLong(Question question, string text) => question switch
-    {
-        OpenQuestion => text.Length > OpenQuestion.MaxLength,
-        NumericQuestion => text.Length > MaxNumberLength,
-        PredictQuestion => text.Length > PredictQuestion.MaxLength,
-        ClozeQuestion => text.Split(ClozeQuestion.Separator).Any(gap => gap.Length > Gap.MaxLength),
-        _ => false,
-    };
+    private static bool IsTooLong(Question question, string text) =>
+        QuestionKinds.Get(question).GetTypedInput(question)?.IsTooLong(text) == true;
 
     /// <summary>
     /// Saves text as the answer. Invalid text leaves the item unanswered, because the previous text was only partly

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using Interview.Exchange.Markup;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Open;
@@ -31,6 +34,14 @@ internal static class BankItem
             IsVariant = question.Family is not null,
             IsSimulated = question.Scenario is not null || question.Check is not null || question.Run is not null,
         };
+        return QuestionKinds.IsExternal(question) ? item : AddAnswer(item, question);
+    }
+
+    /// <summary>A number as every format writes it.</summary>
+    public static string FormatNumber(decimal value) => new Quantity(value, "").ToString();
+
+    private static Item AddAnswer(Item item, Question question)
+    {
         return question switch
         {
             ChoiceQuestion choice => item with
@@ -49,12 +60,15 @@ internal static class BankItem
             },
             MatchQuestion match => Rows(item, match),
             ClozeQuestion cloze => item with { Prompt = Gaps.GetPrompt(cloze), Words = cloze.Words },
-            _ => item,
+
+            // The model answer is part of the explanation.
+            OpenQuestion => item,
+
+            // These need the judge or the simulator, so only their files can be exported.
+            CodeQuestion or DrillQuestion => item,
+            _ => throw new UnreachableException($"The kind \"{question.Kind}\" has no export."),
         };
     }
-
-    /// <summary>A number as every format writes it.</summary>
-    public static string FormatNumber(decimal value) => new Quantity(value, "").ToString();
 
     private static ImmutableArray<string> ListTags(Question question) =>
     [

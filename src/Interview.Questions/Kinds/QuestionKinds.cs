@@ -19,7 +19,7 @@ namespace Interview.Questions.Kinds;
 /// <summary>The registry of question kinds.</summary>
 internal static class QuestionKinds
 {
-    private static readonly ImmutableArray<IQuestionKind> All =
+    public static ImmutableArray<IQuestionKind> All { get; } =
     [
         new SingleChoiceKind(), new MultipleChoiceKind(), new TrueFalseKind(), new NumericKind(), new OrderKind(),
         new MatchKind(), new ClozeKind(), new OpenKind(), new PredictKind(), new ScheduleKind(), new FixKind(),
@@ -35,4 +35,17 @@ internal static class QuestionKinds
 
     /// <summary>The kind with a name, or null.</summary>
     public static IQuestionKind? Find(string? name) => All.FirstOrDefault(kind => kind.Name == name);
+
+    /// <summary>Returns the kind with a name.</summary>
+    /// <exception cref="NotSupportedException">No kind has that name.</exception>
+    public static IQuestionKind Get(string name) =>
+        Find(name) ?? throw new NotSupportedException($"The kind \"{name}\" isn't registered.");
+
+    /// <summary>Returns a question's kind.</summary>
+    /// <exception cref="NotSupportedException">It's defined in this assembly, but isn't registered.</exception>
+    public static IQuestionKind Get(Question question) =>
+        IsExternal(question) ? new ExternalKind(question.Kind) : Get(question.Kind);
+
+    /// <summary>Determines whether another assembly defines a question's type, which then has no entry here.</summary>
+    public static bool IsExternal(Question question) => question.GetType().Assembly != typeof(Question).Assembly;
 }

@@ -8,7 +8,7 @@ using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Open;
-using Interview.Web.Hiring.Interviewing;
+using Interview.Web.Library.Answering;
 using Interview.Web.Shared.Drafts;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
@@ -226,10 +226,12 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
     public void A_key_has_the_letters_of_the_options_as_they_are_printed()
     {
         var question = Bank.Questions.OfType<ChoiceQuestion>().First(choice => choice.Kind == "single-choice");
+        var kind = QuestionKinds.Get(question);
+        var order = PracticeOrder.Compute(question);
 
-        var letter = Assert.Single(SpokenOptions.DescribeKey(question));
+        var letter = Assert.Single(kind.DescribeKey(question, order));
 
-        Assert.Equal(question.RightAnswer.Plain, SpokenOptions.ListOptions(question).ElementAt(letter - 'A').Plain);
+        Assert.Equal(question.RightAnswer.Plain, kind.ListSpokenOptions(question, order).ElementAt(letter - 'A').Plain);
     }
 
     private static async Task<string> Start(Member member, string set, params Member[] colleagues)

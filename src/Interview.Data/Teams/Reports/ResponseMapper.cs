@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Interview.Questions;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Cloze;
-using Interview.Questions.Kinds.Fix;
-using Interview.Questions.Kinds.Match;
-using Interview.Questions.Kinds.Order;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -51,18 +46,8 @@ internal sealed class ResponseMapper
     /// </summary>
     public string? Map(string response)
     {
-        var carried = _corrected switch
-        {
-            ChoiceQuestion choice =>
-                AreMatched(part => choice.Options[part.Place].IsRight) ? MapChoices(response) : null,
-            FixQuestion => AreMatched(_ => true) ? MapChoices(response) : null,
-            OrderQuestion => Reorder(response.Split(','), ','),
-            ClozeQuestion => Reorder(response.Split(ClozeQuestion.Separator), ClozeQuestion.Separator),
-            MatchQuestion match => AreMatched(part => match.Rows.Any(row => row.Partner == part.Place))
-                ? Reorder([.. response.Split(',').Select(MapIndex)], ',')
-                : null,
-            _ => response,
-        };
+        var parts = new PartMap(_asked, _places, _after.Length);
+        var carried = QuestionKinds.Get(_corrected).MapResponse(_corrected, response, parts);
         return carried is null ? null : _corrected.Read(carried).Response;
     }
 
@@ -79,39 +64,4 @@ internal sealed class ResponseMapper
 
     private IEnumerable<QuestionPart> ListUnmatched(QuestionPart old) =>
         _after.Where(now => now.IsRow == old.IsRow && !_places.ContainsValue(now.Place));
-
-    private bool AreMatched(Func<QuestionPart, bool> isNeeded) =>
-        _after.Where(isNeeded).All(part => _places.ContainsValue(part.Place));
-
-    private string MapChoices(string response) => string.Join(',', response.Split(',').Select(MapIndex));
-
-    /// <summary>
-    /// Maps a part's index to its new value. A removed part maps to a value that no question accepts.
-    /// </summary>
-    private string MapIndex(string place)
-    {
-        if (place.Length == 0)
-        {
-            return "";
-        }
-
-        if (_places.TryGetValue(int.Parse(place, CultureInfo.InvariantCulture), out var now))
-        {
-            return now.ToString(CultureInfo.InvariantCulture);
-        }
-
-        return "?";
-    }
-
-    /// <summary>
-    /// Puts the entries for steps, gaps, or rows in their new order. Null if one was added or removed.
-    /// </summary>
-    private string? Reorder(string[] entries, char separator)
-    {
-        var (firstBefore, firstAfter) = _asked is MatchQuestion ? (_asked.OptionCount, _corrected.OptionCount) : (0, 0);
-        var moved = _places.Where(pair => pair.Key >= firstBefore).OrderBy(pair => pair.Value).ToList();
-        return moved.Count == entries.Length && moved.Count == _after.Length - firstAfter
-            ? string.Join(separator, moved.Select(pair => entries[pair.Key - firstBefore]))
-            : null;
-    }
 }

@@ -5,18 +5,24 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Claim;
 
-/// <summary>Reads a claim drill: the claimed invariant and the allowed ways to refute it.</summary>
-internal sealed class ClaimKind : IQuestionKind
+/// <summary>A drill with a claimed invariant, and the allowed ways to refute it.</summary>
+internal sealed class ClaimKind : FreeResponseKind<ClaimQuestion>
 {
     public const string KindName = "claim";
 
     private const string Claims = "claims";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Claims, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
+    public override string Label => "True or false, with proof";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Simulation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => [Claims, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
+
+    public override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var drill = BreakReader.Read(file, Claims);
@@ -31,4 +37,8 @@ internal sealed class ClaimKind : IQuestionKind
             Phrases = file.Registers.GetPhrases(drill.Scenario),
         };
     }
+
+    protected override int EstimateMinutes(ClaimQuestion question) => DrillQuestion.UsualMinutes;
+
+    protected override TypedInput? GetTypedInput(ClaimQuestion question) => null;
 }

@@ -3,20 +3,27 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Cloze;
 
-/// <summary>Reads a text with gaps, and the words to choose from.</summary>
-internal sealed class ClozeKind : IQuestionKind
+/// <summary>A text with gaps, and the words to choose from.</summary>
+internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
 {
     public const string KindName = "cloze";
 
     private const string Words = "words";
     private const int MaxGaps = 6;
     private const int MinTooMany = 2;
+    private const int WordsAroundGap = 4;
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Words];
+    public override string Label => "Fill the gaps";
 
-    public Question Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.FillInTheBlank;
+
+    public override string AuthoringHint => "Put each answer in double braces: {{quorum}}.";
+
+    public override ImmutableArray<string> Keys => [Words];
+
+    public override Question Read(QuestionFile file)
     {
         var gaps = GapReader.Take(file);
         if (gaps.IsEmpty)
@@ -39,6 +46,36 @@ internal sealed class ClozeKind : IQuestionKind
         return new ClozeQuestion(
             file.Head(file), file.Body.Render(gapped), gaps, [.. words.Select(word => word.Value)]);
     }
+
+    protected override int EstimateMinutes(ClozeQuestion question) => 2;
+
+    protected override double ComputeGuessChance(ClozeQuestion question) =>
+        question.Words.IsEmpty ? 0 : 1 / Arrangements.Count(question.Words.Length, question.Gaps.Length);
+
+    protected override TypedInput? GetTypedInput(ClozeQuestion question) =>
+        question.Words.IsEmpty ? new(Gap.MaxLength, AcceptsNumbers: true, ClozeQuestion.Separator) : null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(ClozeQuestion question, ImmutableArray<int> order) => [];
+
+    protected override IEnumerable<RichText> ListSpokenOptions(ClozeQuestion question, ImmutableArray<int> order) =>
+        question.Words.Select(RichText.Of);
+
+    protected override IEnumerable<string> ListParts(ClozeQuestion question)
+    {
+        // A gap has no text of its own, so the words around it identify it.
+        var between = question.Prompt.Plain.Split(ClozeQuestion.Blank).Select(SplitWords).ToList();
+        for (var place = 0; place < question.Gaps.Length; place++)
+        {
+            var before = between[place].TakeLast(WordsAroundGap);
+            var after = between[place + 1].Take(WordsAroundGap);
+            yield return string.Join(' ', before.Append(ClozeQuestion.Blank).Concat(after));
+        }
+    }
+
+    protected override string? MapResponse(ClozeQuestion corrected, string response, PartMap parts) =>
+        parts.Reorder(response, ClozeQuestion.Separator);
+
+    private static string[] SplitWords(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     private static bool HasGap(RichText text) => text.Html.Contains(ClozeQuestion.GapHtml, StringComparison.Ordinal);
 

@@ -5,28 +5,34 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Code;
 
-/// <summary>Reads an exercise. Nothing is judged here: see <see cref="ExerciseProof"/>.</summary>
-internal sealed class CodeKind : IQuestionKind
+/// <summary>A coding exercise. Reading one judges nothing: see <see cref="ExerciseProof"/>.</summary>
+internal sealed class CodeKind : FreeResponseKind<CodeQuestion>
 {
     public const string KindName = "code";
 
     private const int DefaultMinutes = 20;
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => ["without"];
+    public override string Label => "Write the code";
 
-    public ImmutableArray<string> Sections =>
+    public override QuestionGroup Group => QuestionGroup.Code;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => ["without"];
+
+    public override ImmutableArray<string> Sections =>
     [
         CodeSections.Start, CodeSections.Check, CodeSections.Solution, CodeSections.Mistakes, CodeSections.Say,
         CodeSections.EquivalentMutants,
     ];
 
-    public bool ExplainsItself => true;
+    public override bool ExplainsItself => true;
 
-    public bool IsOptional(string section) => section == CodeSections.EquivalentMutants;
+    public override bool IsOptional(string section) => section == CodeSections.EquivalentMutants;
 
-    public Question? Read(QuestionFile file)
+    public override Question? Read(QuestionFile file)
     {
         var fields = file.Fields;
         var sections = new CodeSections(file);
@@ -58,4 +64,9 @@ internal sealed class CodeKind : IQuestionKind
             Lines = (start.Line, check.Line),
         };
     }
+
+    protected override int EstimateMinutes(CodeQuestion question) => question.Minutes;
+
+    // Only the limit for all drafts applies. The question rejects code that's too long to judge.
+    protected override TypedInput? GetTypedInput(CodeQuestion question) => new(int.MaxValue, AcceptsNumbers: false);
 }

@@ -8,6 +8,9 @@ namespace Interview.Questions.Kinds.Drills;
 /// <summary>A question that the simulator grades, so its file contains no answer.</summary>
 public abstract record DrillQuestion : Question
 {
+    /// <summary>How long a drill usually takes.</summary>
+    internal const int UsualMinutes = 4;
+
     [SetsRequiredMembers]
     private protected DrillQuestion(QuestionHead head, int line)
         : base(head)

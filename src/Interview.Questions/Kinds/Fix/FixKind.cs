@@ -6,8 +6,8 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Fix;
 
-/// <summary>Reads a fix drill: its mitigations, required invariants, and progress conditions.</summary>
-internal sealed class FixKind : IQuestionKind
+/// <summary>A drill with mitigations, required invariants, and progress conditions.</summary>
+internal sealed class FixKind : UnshuffledKind<FixQuestion>
 {
     public const string KindName = "fix";
 
@@ -15,11 +15,17 @@ internal sealed class FixKind : IQuestionKind
     private const string Keeps = "keeps";
     private const string Still = "still";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Fixes, Keeps, Still];
+    public override string Label => "Fix it";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Simulation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => [Fixes, Keeps, Still];
+
+    public override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var offered = file.Fields.Maps(Fixes).Select(map => ReadOffered(map, file)).ToImmutableArray();
@@ -61,6 +67,24 @@ internal sealed class FixKind : IQuestionKind
             return null;
         }
     }
+
+    protected override int EstimateMinutes(FixQuestion question) => DrillQuestion.UsualMinutes;
+
+    protected override double ComputeGuessChance(FixQuestion question) =>
+        1.0 / Math.Max(2, question.Drill.Offered.Length);
+
+    protected override TypedInput? GetTypedInput(FixQuestion question) => null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(FixQuestion question, ImmutableArray<int> order) => [];
+
+    protected override IEnumerable<RichText> ListSpokenOptions(FixQuestion question, ImmutableArray<int> order) =>
+        question.Labels;
+
+    protected override IEnumerable<string> ListParts(FixQuestion question) =>
+        question.Labels.Select(label => label.Plain);
+
+    protected override string? MapResponse(FixQuestion corrected, string response, PartMap parts) =>
+        Enumerable.Range(0, parts.Count).All(parts.WasAsked) ? parts.MapPositions(response) : null;
 
     private static (Mitigation Mitigation, RichText Label) ReadOffered(YamlMap map, QuestionFile file)
     {

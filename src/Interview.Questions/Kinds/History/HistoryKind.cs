@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Reading;
 using Interview.Simulation.Scenarios.Drills;
 using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.History;
 
-/// <summary>Reads a history in a block of code, and what is asked about it.</summary>
-internal sealed class HistoryKind : IQuestionKind
+/// <summary>A drill with a history in a block of code, and what is asked about it.</summary>
+internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
 {
     public const string KindName = "history";
 
@@ -16,11 +17,17 @@ internal sealed class HistoryKind : IQuestionKind
     private const string Consistency = "consistency";
     private const string Anomaly = "anomaly";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Asks];
+    public override string Label => "Name the anomaly";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Simulation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => [Asks];
+
+    public override Question? Read(QuestionFile file)
     {
         var asks = file.Fields.Text(Asks);
         var line = file.Fields.LineOf(Asks);
@@ -44,6 +51,22 @@ internal sealed class HistoryKind : IQuestionKind
             ? new HistoryQuestion(head, line, drill)
             : null;
     }
+
+    protected override int EstimateMinutes(HistoryQuestion question) => DrillQuestion.UsualMinutes;
+
+    protected override double ComputeGuessChance(HistoryQuestion question) => 1.0 / question.Drill.Words.Length;
+
+    protected override TypedInput? GetTypedInput(HistoryQuestion question) => null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(HistoryQuestion question, ImmutableArray<int> order) =>
+        QuestionOption.FromWords(question.Drill.Words.Select(word => (word.Name, word.Label)));
+
+    protected override IEnumerable<RichText> ListSpokenOptions(HistoryQuestion question, ImmutableArray<int> order) =>
+        question.Drill.Words.Select(word => RichText.Of(word.Label));
+
+    protected override IEnumerable<string> ListParts(HistoryQuestion question) => [];
+
+    protected override string? MapResponse(HistoryQuestion corrected, string response, PartMap parts) => response;
 
     private static HistoryDrill? Drill(string asks, FencedCodeBlock history, QuestionFile file)
     {

@@ -4,19 +4,25 @@ using Markdig.Extensions.Tables;
 
 namespace Interview.Questions.Kinds.Match;
 
-/// <summary>Reads a matching question from a table of items, matches, and reasons.</summary>
-internal sealed class MatchKind : IQuestionKind
+/// <summary>A table of items, their matches, and the reasons.</summary>
+internal sealed class MatchKind : QuestionKind<MatchQuestion>
 {
     public const string KindName = "match";
 
     private const int Min = 2;
     private const int Max = 9;
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [];
+    public override string Label => "Match";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Matching;
+
+    public override string AuthoringHint => "Each row of the table is a pair.";
+
+    public override ImmutableArray<string> Keys => [];
+
+    public override Question? Read(QuestionFile file)
     {
         var table = PromptEnd.Take<Table>(
             file, _ => true, "table", "Add one, with the items on the left and their matches on the right.");
@@ -54,6 +60,42 @@ internal sealed class MatchKind : IQuestionKind
             rows[0].Right.Plain,
             [.. placed.Select(entry => entry.AsRow(partners))],
             partners);
+    }
+
+    public override string ToSubmission(string shown, ImmutableArray<int> order) => Positions.ToFile(shown, order);
+
+    protected override int EstimateMinutes(MatchQuestion question) => 2;
+
+    protected override double ComputeGuessChance(MatchQuestion question) =>
+        1 / Arrangements.Count(question.Partners.Length, question.Rows.Length);
+
+    protected override TypedInput? GetTypedInput(MatchQuestion question) => null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(MatchQuestion question, ImmutableArray<int> order) => [];
+
+    protected override IEnumerable<RichText> ListSpokenOptions(MatchQuestion question, ImmutableArray<int> order) =>
+        order.Select(index => question.Partners[index]);
+
+    protected override IEnumerable<RichText> ListRows(MatchQuestion question) => question.Rows.Select(row => row.Text);
+
+    protected override string DescribeKey(MatchQuestion question, ImmutableArray<RichText> options) =>
+        string.Join(", ", question.Rows.Select(
+            (row, index) => $"{index + 1}{OptionLetters.Get(options, question.Partners[row.Partner])}"));
+
+    protected override string FromResponse(MatchQuestion question, string response, ImmutableArray<int> order) =>
+        Positions.Map(response, partner => Positions.Format(order.IndexOf(partner)));
+
+    protected override IEnumerable<string> ListParts(MatchQuestion question) =>
+        question.Partners.Select(partner => partner.Plain);
+
+    protected override string? MapResponse(MatchQuestion corrected, string response, PartMap parts)
+    {
+        if (!corrected.Rows.All(row => parts.WasAsked(row.Partner)))
+        {
+            return null;
+        }
+
+        return parts.Reorder(parts.MapPositions(response), ',', parts.Asked.OptionCount, corrected.OptionCount);
     }
 
     private static void CheckExtras(List<Entry> entries, FaultList faults)

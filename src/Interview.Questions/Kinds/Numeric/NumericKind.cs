@@ -3,16 +3,25 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Numeric;
 
-/// <summary>Reads a number with a unit, how exact it must be, and the numbers of known misconceptions.</summary>
-internal sealed class NumericKind : IQuestionKind
+/// <summary>A number with a unit, how exact it must be, and the numbers of known misconceptions.</summary>
+internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
 {
     public const string KindName = "numeric";
 
-    public string Name => KindName;
+    /// <summary>The maximum length of a typed number with its unit, in characters.</summary>
+    public const int MaxLength = 40;
 
-    public ImmutableArray<string> Keys => ["answer", "tolerance", "mistakes", AnswerSettings.Key];
+    public override string Name => KindName;
 
-    public Question Read(QuestionFile file)
+    public override string Label => "A number";
+
+    public override QuestionGroup Group => QuestionGroup.Calculation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => ["answer", "tolerance", "mistakes", AnswerSettings.Key];
+
+    public override Question Read(QuestionFile file)
     {
         var fields = file.Fields;
         var faults = file.Faults;
@@ -32,6 +41,10 @@ internal sealed class NumericKind : IQuestionKind
             AnswerSetting = fields.OptionalText(AnswerSettings.Key),
         };
     }
+
+    protected override int EstimateMinutes(NumericQuestion question) => 3;
+
+    protected override TypedInput? GetTypedInput(NumericQuestion question) => new(MaxLength, AcceptsNumbers: true);
 
     private static NumericMistake ReadMistake(YamlMap map, Quantity answer, Quantity tolerance, QuestionFile file)
     {

@@ -5,8 +5,8 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.Open;
 
-/// <summary>Reads an open question's model answer and self-grading rubric.</summary>
-internal sealed class OpenKind : IQuestionKind
+/// <summary>An open question, with a model answer and a rubric for self-grading.</summary>
+internal sealed class OpenKind : FreeResponseKind<OpenQuestion>
 {
     public const string KindName = "open";
 
@@ -16,19 +16,47 @@ internal sealed class OpenKind : IQuestionKind
     private const int MinPoints = 3;
     private const int MaxPoints = 8;
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [];
+    public override string Label => "In your own words";
 
-    public ImmutableArray<string> Sections => [ModelAnswer, Rubric];
+    public override QuestionGroup Group => QuestionGroup.Written;
 
-    public Question Read(QuestionFile file)
+    public override string AuthoringHint => "The answer goes below “## Model answer”.";
+
+    public override ImmutableArray<string> Keys => [];
+
+    public override ImmutableArray<string> Sections => [ModelAnswer, Rubric];
+
+    public override Question Read(QuestionFile file)
     {
         return new OpenQuestion(file.Head(file), file.Body.Render(file.Sections[ModelAnswer]), ReadPoints(file))
         {
             HasRubric = file.Sections[Rubric].Count > 0,
         };
     }
+
+    protected override int EstimateMinutes(OpenQuestion question)
+    {
+        if (question.Rubric.Length < MinPoints)
+        {
+            return 6;
+        }
+
+        // A written question with a full rubric gets the time that the template of its level gives it.
+        return question.Level switch
+        {
+            <= 2 => 13,
+            3 => 18,
+            _ => 25,
+        };
+    }
+
+    protected override TypedInput? GetTypedInput(OpenQuestion question) =>
+        new(OpenQuestion.MaxLength, AcceptsNumbers: false);
+
+    protected override string FromResponse(OpenQuestion question, string response, ImmutableArray<int> order) =>
+        question.Describe(response).Plain;
 
     private static ImmutableArray<RubricPoint> ReadPoints(QuestionFile file)
     {

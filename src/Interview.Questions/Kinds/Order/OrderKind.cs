@@ -5,8 +5,8 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.Order;
 
-/// <summary>Reads an ordering question's steps and their ordering constraints.</summary>
-internal sealed class OrderKind : IQuestionKind
+/// <summary>Steps to put in order, and their ordering constraints.</summary>
+internal sealed class OrderKind : QuestionKind<OrderQuestion>
 {
     public const string KindName = "order";
 
@@ -14,11 +14,17 @@ internal sealed class OrderKind : IQuestionKind
     private const int MinSteps = 3;
     private const int MaxSteps = 9;
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Before];
+    public override string Label => "Put in order";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Ordering;
+
+    public override string AuthoringHint => "Number the steps in the correct order.";
+
+    public override ImmutableArray<string> Keys => [Before];
+
+    public override Question? Read(QuestionFile file)
     {
         var list = PromptEnd.Take<ListBlock>(
             file, list => list.IsOrdered, "numbered list", "Write the steps in a correct order: 1. first, 2. second.");
@@ -36,6 +42,35 @@ internal sealed class OrderKind : IQuestionKind
         var pairs = file.Fields.Has(Before) ? ReadPairs(steps.Length, file) : StepPairs.Chain(steps.Length);
         return new OrderQuestion(head, steps, pairs);
     }
+
+    public override string ToSubmission(string shown, ImmutableArray<int> order) =>
+        Positions.Reorder(shown, Enumerable.Range(0, order.Length).Select(step => order.IndexOf(step)));
+
+    protected override int EstimateMinutes(OrderQuestion question) => 2;
+
+    protected override double ComputeGuessChance(OrderQuestion question) =>
+        1 / Arrangements.Count(question.Steps.Length, question.Steps.Length);
+
+    protected override TypedInput? GetTypedInput(OrderQuestion question) => null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(OrderQuestion question, ImmutableArray<int> order) => [];
+
+    protected override IEnumerable<RichText> ListSpokenOptions(OrderQuestion question, ImmutableArray<int> order) =>
+        order.Select(index => question.Steps[index].Text);
+
+    protected override IEnumerable<RichText> ListRows(OrderQuestion question) => [];
+
+    protected override string DescribeKey(OrderQuestion question, ImmutableArray<RichText> options) =>
+        string.Join(", ", question.Steps.Select(step => OptionLetters.Get(options, step.Text)));
+
+    protected override string FromResponse(OrderQuestion question, string response, ImmutableArray<int> order) =>
+        Positions.Reorder(response, order);
+
+    protected override IEnumerable<string> ListParts(OrderQuestion question) =>
+        question.Steps.Select(step => step.Text.Plain);
+
+    protected override string? MapResponse(OrderQuestion corrected, string response, PartMap parts) =>
+        parts.Reorder(response, ',');
 
     private static OrderStep ReadStep(ListItemBlock item, QuestionFile file)
     {

@@ -5,18 +5,24 @@ using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Predict;
 
-/// <summary>Reads which fact of which scenario is asked for.</summary>
-internal sealed class PredictKind : IQuestionKind
+/// <summary>A drill that asks for a fact of a scenario.</summary>
+internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
 {
     public const string KindName = "predict";
 
     private const string Ask = "ask";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Ask];
+    public override string Label => "Predict the outcome";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Simulation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => [Ask];
+
+    public override Question? Read(QuestionFile file)
     {
         var fact = file.Fields.Text(Ask);
         var head = file.Head(file);
@@ -34,4 +40,22 @@ internal sealed class PredictKind : IQuestionKind
 
         return new PredictQuestion(head, file.Fields.LineOf(Ask), new PredictDrill(scenario, settings, fact));
     }
+
+    protected override int EstimateMinutes(PredictQuestion question) => DrillQuestion.UsualMinutes;
+
+    protected override double ComputeGuessChance(PredictQuestion question) =>
+        question.Drill.Choices.IsEmpty ? 0 : 1.0 / question.Drill.Choices.Length;
+
+    protected override TypedInput? GetTypedInput(PredictQuestion question) =>
+        question.Drill.Choices.IsEmpty ? new(PredictQuestion.MaxLength, AcceptsNumbers: true) : null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(PredictQuestion question, ImmutableArray<int> order) =>
+        QuestionOption.FromWords(question.Drill.Choices.Select(word => (word.ToLowerInvariant(), word)));
+
+    protected override IEnumerable<RichText> ListSpokenOptions(PredictQuestion question, ImmutableArray<int> order) =>
+        question.Drill.Choices.Select(RichText.Of);
+
+    protected override IEnumerable<string> ListParts(PredictQuestion question) => [];
+
+    protected override string? MapResponse(PredictQuestion corrected, string response, PartMap parts) => response;
 }

@@ -4,18 +4,24 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.Schedule;
 
-/// <summary>Reads the invariant to break and the limits on a run.</summary>
-internal sealed class ScheduleKind : IQuestionKind
+/// <summary>A drill with an invariant to break, and limits on the run.</summary>
+internal sealed class ScheduleKind : FreeResponseKind<ScheduleQuestion>
 {
     public const string KindName = "schedule";
 
     private const string Breaks = "breaks";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [Breaks, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
+    public override string Label => "Break it";
 
-    public Question? Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.Simulation;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => [Breaks, BreakReader.MaySet, BreakReader.Budget, BreakReader.Steps];
+
+    public override Question? Read(QuestionFile file)
     {
         var head = file.Head(file);
         var drill = BreakReader.Read(file, Breaks);
@@ -30,4 +36,8 @@ internal sealed class ScheduleKind : IQuestionKind
             Phrases = file.Registers.GetPhrases(drill.Scenario),
         };
     }
+
+    protected override int EstimateMinutes(ScheduleQuestion question) => DrillQuestion.UsualMinutes;
+
+    protected override TypedInput? GetTypedInput(ScheduleQuestion question) => null;
 }

@@ -3,16 +3,18 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Kinds.SingleChoice;
 
-/// <summary>Reads a task list of which one item is right.</summary>
-internal sealed class SingleChoiceKind : IQuestionKind
+/// <summary>A task list of which one item is right.</summary>
+internal sealed class SingleChoiceKind : ChoiceKind<SingleChoiceQuestion>
 {
     public const string KindName = "single-choice";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => [AnswerSettings.Key, QuestionReader.KeepOrder];
+    public override string Label => "One answer";
 
-    public Question Read(QuestionFile file)
+    public override ImmutableArray<string> Keys => [AnswerSettings.Key, QuestionReader.KeepOrder];
+
+    public override Question Read(QuestionFile file)
     {
         var options = OptionsReader.Take(file);
         var right = options.Count(option => option.IsRight);
@@ -27,4 +29,7 @@ internal sealed class SingleChoiceKind : IQuestionKind
             OptionSettings = [.. file.Fields.Texts(AnswerSettings.Key).Select(text => text.Value)],
         };
     }
+
+    protected override double ComputeGuessChance(SingleChoiceQuestion question) =>
+        question.Options.Average(option => option.IsRight ? 1 : 0);
 }

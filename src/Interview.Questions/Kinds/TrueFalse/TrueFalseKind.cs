@@ -4,16 +4,22 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.TrueFalse;
 
-/// <summary>Reads a claim, whether it is true, and the misconception of those who think otherwise.</summary>
-internal sealed class TrueFalseKind : IQuestionKind
+/// <summary>A claim, whether it is true, and the misconception of those who think otherwise.</summary>
+internal sealed class TrueFalseKind : UnshuffledKind<TrueFalseQuestion>
 {
     public const string KindName = "true-false";
 
-    public string Name => KindName;
+    public override string Name => KindName;
 
-    public ImmutableArray<string> Keys => ["answer"];
+    public override string Label => "True or false";
 
-    public Question Read(QuestionFile file)
+    public override QuestionGroup Group => QuestionGroup.MultipleChoice;
+
+    public override string? AuthoringHint => null;
+
+    public override ImmutableArray<string> Keys => ["answer"];
+
+    public override Question Read(QuestionFile file)
     {
         var answer = file.Fields.Text("answer");
         if (answer is not ("true" or "false" or ""))
@@ -25,6 +31,23 @@ internal sealed class TrueFalseKind : IQuestionKind
         return new TrueFalseQuestion(
             file.Head(file), answer == "true", comment.Misconception ?? "", comment.Feedback);
     }
+
+    protected override int EstimateMinutes(TrueFalseQuestion question) => 2;
+
+    protected override double ComputeGuessChance(TrueFalseQuestion question) => 0.5;
+
+    protected override TypedInput? GetTypedInput(TrueFalseQuestion question) => null;
+
+    protected override IEnumerable<QuestionOption> ListOptions(TrueFalseQuestion question, ImmutableArray<int> order) =>
+        QuestionOption.FromWords([("true", "True"), ("false", "False")]);
+
+    // The spoken prompt asks "True or false?" instead.
+    protected override IEnumerable<RichText> ListSpokenOptions(TrueFalseQuestion question, ImmutableArray<int> order) =>
+        [];
+
+    protected override IEnumerable<string> ListParts(TrueFalseQuestion question) => [];
+
+    protected override string? MapResponse(TrueFalseQuestion corrected, string response, PartMap parts) => response;
 
     private static Comment ReadComment(QuestionFile file)
     {

@@ -1,32 +1,43 @@
+using System.Diagnostics;
 using Interview.Playback.Drawing;
+using Interview.Questions.Kinds;
 
 namespace Interview.Web.Hiring.Assessing;
 
 /// <summary>Tells candidates which kinds of question to expect, in the email and on their first page.</summary>
 internal static class QuestionKindText
 {
-    private static readonly (string Label, string[] Kinds)[] Groups =
-    [
-        ("multiple choice", ["single-choice", "multiple-choice", "true-false"]),
-        ("calculations", ["numeric"]),
-        ("matching", ["match"]),
-        ("ordering", ["order"]),
-        ("fill in the blank", ["cloze"]),
-        ("problems in a simulated system", ["claim", "fix", "history", "predict", "schedule"]),
-        ("written answers", ["open"]),
-    ];
-
     /// <summary>Whether candidates write code.</summary>
-    public static bool HasCode(IReadOnlyList<string> kinds) => kinds.Contains("code", StringComparer.Ordinal);
+    public static bool HasCode(IReadOnlyList<string> kinds) => HasGroup(kinds, QuestionGroup.Code);
 
     /// <summary>Describes the question kinds in up to two sentences. Empty if no kind is recognized.</summary>
     public static string Describe(IReadOnlyList<string> kinds)
     {
-        var labels = Groups.Where(group => group.Kinds.Intersect(kinds, StringComparer.Ordinal).Any())
-            .Select(group => group.Label)
+        var labels = Enum.GetValues<QuestionGroup>()
+            .Where(group => HasGroup(kinds, group))
+            .Select(GetLabel)
+            .OfType<string>()
             .ToList();
         var code = HasCode(kinds) ? "You'll write code in Python, so use a computer with a keyboard. " : "";
         var subject = HasCode(kinds) ? "Other questions" : "Questions";
         return labels.Count == 0 ? code.TrimEnd() : $"{code}{subject} can include {Prose.FormatList(labels)}.";
     }
+
+    private static bool HasGroup(IReadOnlyList<string> kinds, QuestionGroup group) =>
+        kinds.Any(kind => QuestionKinds.Find(kind)?.Group == group);
+
+    private static string? GetLabel(QuestionGroup group) => group switch
+    {
+        QuestionGroup.MultipleChoice => "multiple choice",
+        QuestionGroup.Calculation => "calculations",
+        QuestionGroup.Matching => "matching",
+        QuestionGroup.Ordering => "ordering",
+        QuestionGroup.FillInTheBlank => "fill in the blank",
+        QuestionGroup.Simulation => "problems in a simulated system",
+        QuestionGroup.Written => "written answers",
+
+        // Code has a sentence of its own.
+        QuestionGroup.Code or QuestionGroup.None => null,
+        _ => throw new UnreachableException($"The group {group} has no label."),
+    };
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Questions;
-using Interview.Web.Library.Questions;
+using Interview.Questions.Kinds;
 
 namespace Interview.Web.Hiring.Sets;
 
@@ -12,13 +12,13 @@ internal static class DrawKindLabels
     [
         .. bank.Questions
             .DistinctBy(question => question.Kind, StringComparer.Ordinal)
-            .Select(question => (question.Kind, Name: QuestionKindLabels.Get(question)))
+            .Select(question => (question.Kind, Name: QuestionKinds.Get(question).Label))
             .OrderBy(entry => entry.Name, StringComparer.Ordinal),
     ];
 
     /// <summary>The name of a kind.</summary>
     public static string GetLabel(QuestionBank bank, string kind) =>
         bank.Questions.FirstOrDefault(question => question.Kind == kind) is { } question
-            ? QuestionKindLabels.Get(question)
+            ? QuestionKinds.Get(question).Label
             : kind;
 }

@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
-using Interview.Questions.Kinds.Code;
-using Interview.Questions.Kinds.Drills;
-using Interview.Questions.Kinds.Numeric;
-using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds;
 
 namespace Interview.Web.Hiring.Sets;
 
@@ -42,19 +39,13 @@ internal sealed record SetCoverage(int Minutes, ImmutableArray<(string Title, do
         }
     }
 
-    public static int EstimateMinutes(Question question) => question switch
+    public static int EstimateMinutes(Question question)
     {
-        { SuggestedMinutes: { } minutes } => minutes,
-        CodeQuestion exercise => exercise.Minutes,
-        _ when SetQuestionLabels.IsMockStage(question) => 10,
-        OpenQuestion { Rubric.Length: < 3 } => 6,
+        if (question.SuggestedMinutes is { } minutes)
+        {
+            return minutes;
+        }
 
-        // A written question with a full rubric gets the time that the template of its level gives it.
-        OpenQuestion { Level: <= 2 } => 13,
-        OpenQuestion { Level: 3 } => 18,
-        OpenQuestion => 25,
-        DrillQuestion => 4,
-        NumericQuestion => 3,
-        _ => 2,
-    };
+        return SetQuestionLabels.IsMockStage(question) ? 10 : QuestionKinds.Get(question).EstimateMinutes(question);
+    }
 }

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Mocks.Rounds;
 using Interview.Playback.Formatting;
 using Interview.Questions;
-using Interview.Web.Library.Questions;
+using Interview.Questions.Kinds;
 
 namespace Interview.Web.Hiring.Sets;
 
@@ -12,7 +12,7 @@ internal static class SetQuestionLabels
     public static bool IsMockStage(Question question) => question.Id.StartsWith("mocks/", StringComparison.Ordinal);
 
     public static string GetKind(Question question) =>
-        IsMockStage(question) ? "Mock interview stage" : QuestionKindLabels.Get(question);
+        IsMockStage(question) ? "Mock interview stage" : QuestionKinds.Get(question).Label;
 
     public static string GetKindAndLevel(Question question) =>
         $"{GetKind(question)} · {LevelLabels.GetLabel(question.Level)}";

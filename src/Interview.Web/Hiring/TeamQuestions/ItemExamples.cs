@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.SingleChoice;
-using Interview.Web.Library.Questions;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
@@ -21,7 +21,7 @@ internal static class ItemExamples
                 question is SingleChoiceQuestion { Run.Options.IsEmpty: false, Family: null })),
             .. FindShortest("Different numbers for each candidate", bank.Questions.Where(question =>
                 question.Family is not null)),
-            .. plain.GroupBy(QuestionKindLabels.Get, StringComparer.Ordinal)
+            .. plain.GroupBy(question => QuestionKinds.Get(question).Label, StringComparer.Ordinal)
             .OrderBy(kind => kind.Key, StringComparer.Ordinal)
                 .Where(kind => kind.Key != "One answer").SelectMany(kind => FindShortest(kind.Key, kind)),
         ];

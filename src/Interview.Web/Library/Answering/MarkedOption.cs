@@ -1,3 +1,4 @@
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.MultipleChoice;
 using Interview.Web.Shared.Controls;
 
@@ -25,7 +26,9 @@ internal sealed record MarkedOption(QuestionOption Option)
     /// <summary>Marks a question's options, in the order in which they're shown.</summary>
     public static List<MarkedOption> ListAll(QuestionCardState card)
     {
-        var options = QuestionOption.ListAll(card.Item).Select((option, place) => Mark(card, option, place)).ToList();
+        var options = OptionPositions.ListOptions(card.Item)
+            .Select((option, place) => Mark(card, option, place))
+            .ToList();
         var opening = FindDefault(card, options);
         return options.ConvertAll(option => option == opening ? option with { IsDefault = true } : option);
     }

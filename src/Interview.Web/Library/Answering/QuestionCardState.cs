@@ -95,6 +95,6 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
         RuledOut is { } place && OptionPositions.IsPicked(draft, place) ? OptionPositions.Toggle(draft, place) : draft;
 
     /// <summary>Whether a draft is an option that has already failed. Choosing it again only shows its run.</summary>
-    public bool IsTriedOption(string draft) => QuestionOption.ListAll(Item)
+    public bool IsTriedOption(string draft) => OptionPositions.ListOptions(Item)
         .Any(option => option.Value == draft && Tries.Contains(option.Response, StringComparer.Ordinal));
 }

@@ -1,7 +1,15 @@
+using System.Diagnostics;
 using Interview.Practice.Statistics;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Cloze;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.MultipleChoice;
+using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds.Order;
 using Interview.Questions.Kinds.TrueFalse;
 
 namespace Interview.Web.Library.Questions;
@@ -19,7 +27,10 @@ internal static class GuessScore
             (right, wrong) => ComputeScore(many, right, wrong)),
         ChoiceQuestion choiceQuestion =>
             RandomGuess.OfOne([.. choiceQuestion.Options.Select(option => option.IsRight ? 1.0 : 0.0)]),
-        _ => null,
+        NumericQuestion or OrderQuestion or MatchQuestion or ClozeQuestion => null,
+        OpenQuestion or CodeQuestion or DrillQuestion => null,
+        _ when QuestionKinds.IsExternal(question) => null,
+        _ => throw new UnreachableException($"The kind \"{question.Kind}\" has no score for a guess."),
     };
 
     private static double ComputeScore(MultipleChoiceQuestion question, int right, int wrong)

@@ -1,5 +1,6 @@
 using Interview.Mocks.Rounds;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Controls;
 
@@ -22,7 +23,7 @@ internal static class QuestionFilters
     /// <summary>Lists the kinds among the given questions.</summary>
     public static IEnumerable<FilterOption> ListKinds(IEnumerable<Question> questions) => questions
         .DistinctBy(question => question.Kind, StringComparer.Ordinal)
-        .Select(question => new FilterOption(question.Kind, QuestionKindLabels.Get(question)));
+        .Select(question => new FilterOption(question.Kind, QuestionKinds.Get(question).Label));
 
     /// <summary>Lists the question statuses, with their counts if provided.</summary>
     public static IEnumerable<FilterOption> ListStatuses(IReadOnlyDictionary<QuestionStatus, int>? counts = null) =>

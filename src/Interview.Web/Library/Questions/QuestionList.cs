@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Bookmarks;
 using Interview.Playback.Formatting;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Search;
 
@@ -59,7 +60,7 @@ public sealed record QuestionList(
             return new QuestionRow(
                 question,
                 topic?.Title ?? question.Topic,
-                QuestionKindLabels.Get(question),
+                QuestionKinds.Get(question).Label,
                 status(question.Id),
                 kept.GetValueOrDefault(entry.Id!),
                 () => query.Text.Length == 0 ? [] : SearchExcerpt.Build(entry.Texts(), found.Forms));

@@ -4,8 +4,8 @@ using Interview.Data.Drafts;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Cloze;
-using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Shared.Visitors;
@@ -54,11 +54,14 @@ internal static class DraftEndpoints
     {
         // Normalize here, because the transaction runs without this visitor's culture.
         var numbers = TypedNumber.Normalize(text);
-        return (question, typed) => question switch
+        return (question, typed) =>
         {
-            OpenQuestion => OpenQuestion.Submission(found: "", typed),
-            CodeQuestion => typed,
-            _ => numbers,
+            if (question is OpenQuestion)
+            {
+                return OpenQuestion.Submission(found: "", typed);
+            }
+
+            return QuestionKinds.Get(question).GetTypedInput(question) is { AcceptsNumbers: true } ? numbers : typed;
         };
     }
 

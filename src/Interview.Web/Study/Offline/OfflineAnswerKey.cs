@@ -12,7 +12,7 @@ namespace Interview.Web.Study.Offline;
 internal sealed class OfflineAnswerKey(SessionItem item)
 {
     /// <summary>The values of the options' inputs. It's empty if only the server can grade the question.</summary>
-    public string[] Options { get; } = [.. QuestionOption.ListAll(item).Select(option => option.Value)];
+    public string[] Options { get; } = [.. OptionPositions.ListOptions(item).Select(option => option.Value)];
 
     public int HintCount { get; } = Enumerable.Range(0, 2).Count(used => QuizHints.HasMore(item with { Hints = used }));
 

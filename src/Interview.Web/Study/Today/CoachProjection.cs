@@ -7,7 +7,6 @@ using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.TrueFalse;
-using Interview.Web.Library.Questions;
 using Interview.Web.Library.Speaking;
 
 namespace Interview.Web.Study.Today;
@@ -69,7 +68,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             IsBeforePlan = answer.At < planMadeAt,
             IsCrammed = !answer.MovesSchedule,
             Variant = question?.Family?.IndexOf(answer.Seed) ?? 0,
-            GuessChance = question is null ? null : GuessChance.Compute(question),
+            GuessChance = question is null ? null : QuestionKinds.Get(question).ComputeGuessChance(question),
             IsHinted = answer.IsHinted,
             Misconception = FindMisconception(answer),
             Certainty = answer.Certainty,

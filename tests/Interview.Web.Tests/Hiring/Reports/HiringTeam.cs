@@ -54,8 +54,8 @@ internal sealed class HiringTeam
         return id;
     }
 
-    /// <summary>Creates an assessment with one point per question, and returns its URL.</summary>
-    public async Task<string> Assesses(params string[] questions)
+    /// <summary>Publishes a set with one point per question, and returns its ID.</summary>
+    public async Task<Guid> Publishes(params string[] questions)
     {
         var sets = _app.Services.GetRequiredService<QuestionSets>();
         var set = (await sets.Create(_owner, Id, "Senior", Cancel)).Value;
@@ -63,6 +63,13 @@ internal sealed class HiringTeam
             "Core", 1, 60, IsShuffled: false, [.. questions.Select(question => new FixedPart(question))]);
         await sets.Save(_owner, Id, set, "Senior", new SetDefinition([section], []), Cancel);
         Assert.Empty((await sets.Publish(_owner, Id, set, Cancel))!.Faults);
+        return set;
+    }
+
+    /// <summary>Creates an assessment with one point per question, and returns its URL.</summary>
+    public async Task<string> Assesses(params string[] questions)
+    {
+        var set = await Publishes(questions);
         var now = DateTimeOffset.UtcNow;
         var terms = new AssessmentTerms
         {

@@ -1,5 +1,5 @@
+using Interview.Questions.Kinds;
 using Interview.Questions.Tests;
-using Interview.Web.Library.Questions;
 
 namespace Interview.Web.Tests.Library.Answering;
 
@@ -17,6 +17,7 @@ public sealed class KindWordsTests
 
         Assert.Equal(
             ["A number", "One answer", "Put in order", "Several answers", "True or false"],
-            folder.Load().Questions.Select(QuestionKindLabels.Get).Order(StringComparer.Ordinal));
+            folder.Load().Questions.Select(question => QuestionKinds.Get(question).Label)
+                .Order(StringComparer.Ordinal));
     }
 }

@@ -3,7 +3,7 @@ using Interview.Mocks.Rounds;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Questions;
-using Interview.Web.Library.Questions;
+using Interview.Questions.Kinds;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Today;
 
@@ -106,14 +106,14 @@ internal sealed class SimulatedLearner(string kind, int seed)
         var isRight = isRemembered || _random.NextDouble() < GetChance(question);
         _answers.Add(new DayAnswer(day, question.Id, isRight)
         {
-            GuessChance = GuessChance.Compute(question),
+            GuessChance = QuestionKinds.Get(question).ComputeGuessChance(question),
             IsInExam = isInExam,
         });
     }
 
     private double GetChance(Question question) => kind switch
     {
-        Guesser or Parrot => GuessChance.Compute(question),
+        Guesser or Parrot => QuestionKinds.Get(question).ComputeGuessChance(question),
         "35% right" => 0.35,
         "60% right" => 0.6,
         "85% right" => 0.85,

@@ -5,8 +5,8 @@ using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Practice.Coaching;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.SingleChoice;
-using Interview.Web.Library.Questions;
 using Interview.Web.Library.Speaking;
 using Interview.Web.Study.Today;
 using Interview.Web.Tests.Hosting;
@@ -56,6 +56,9 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         await Get<PracticeCards>().AnswerOffline(user, question, new(response), new(Guid.NewGuid(), null, age), Cancel);
     }
 
+    private static double ComputeGuessChance(Question question) =>
+        QuestionKinds.Get(question).ComputeGuessChance(question);
+
     private async Task AssertMatchesReplay(Guid user, Goal goal, Question[] existing)
     {
         var whole = Get<BankSyllabus>().WithOwnQuestions([]);
@@ -67,7 +70,7 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         var answers = (await Get<AnswerLog>().ListForUser(user, Cancel))
             .Select(answer => new DayAnswer(empty.GetDay(answer.At), answer.Question, answer.WasKnown)
             {
-                GuessChance = GuessChance.Compute(Get<QuestionBank>().Find(answer.Question)!),
+                GuessChance = ComputeGuessChance(Get<QuestionBank>().Find(answer.Question)!),
                 Misconception = answer.Miss is var (response, _)
                     && Get<QuestionBank>().Find(answer.Question) is SingleChoiceQuestion choice
                     ? choice.Options[int.Parse(response, CultureInfo.InvariantCulture)].Misconception

@@ -1,8 +1,10 @@
+using System.Diagnostics;
 using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.History;
 using Interview.Questions.Kinds.Predict;
+using Interview.Questions.Kinds.Schedule;
 
 namespace Interview.Web.Library.Answering.Drills;
 
@@ -15,6 +17,7 @@ internal static class DrillInstructions
         FixQuestion => "Pick the changes that fix the system. A simulation checks every outcome.",
         HistoryQuestion => "Look at who read and wrote what, and classify the history.",
         PredictQuestion => "Predict the outcome. A simulation runs it and checks your answer.",
-        _ => "You're in control of this system. Make it break the invariant.",
+        ScheduleQuestion => "You're in control of this system. Make it break the invariant.",
+        _ => throw new UnreachableException($"The kind \"{drill.Kind}\" has no instructions."),
     };
 }

@@ -3,6 +3,7 @@ using Interview.Data.Teams.Items;
 using Interview.Exchange.Items;
 using Interview.Playback.Formatting;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -56,7 +57,7 @@ public sealed partial class QuestionGrid(
     [Parameter] public RenderFragment<GridRow>? RowFooter { get; set; }
 
     private static IEnumerable<SelectOption> BulkKinds => KindConverter.Kinds
-        .Select(kind => new SelectOption(kind, QuestionKindLabels.Get(kind))).Prepend(new("", "Kind"));
+        .Select(kind => new SelectOption(kind, QuestionKinds.Get(kind).Label)).Prepend(new("", "Kind"));
 
     private bool IsForTeam => Pictures is null;
 
@@ -120,8 +121,7 @@ public sealed partial class QuestionGrid(
     }
 
     private static IEnumerable<SelectOption> ListKinds(GridRow row) => row.Kinds.Order(StringComparer.Ordinal)
-        .Select(kind => new SelectOption(
-            kind, kind == row.Question.Kind ? QuestionKindLabels.Get(row.Question) : QuestionKindLabels.Get(kind)));
+        .Select(kind => new SelectOption(kind, QuestionKinds.Get(kind).Label));
 
     private bool IsLocked(GridRow row) => IsReadOnly || row.State == ItemState.Retired;
 

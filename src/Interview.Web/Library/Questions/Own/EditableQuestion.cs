@@ -1,11 +1,6 @@
 using Interview.Exchange.OwnMarkdown;
 using Interview.Questions;
-using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Cloze;
-using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.Numeric;
-using Interview.Questions.Kinds.Open;
-using Interview.Questions.Kinds.Order;
 using Interview.Questions.Kinds.TrueFalse;
 
 namespace Interview.Web.Library.Questions.Own;
@@ -30,19 +25,6 @@ internal sealed record EditableQuestion(string Title, string? Answer, string Bod
     /// <summary>Creates the editable parts from a form's posted values.</summary>
     public static EditableQuestion Of(Question question, string? title, string? answer, string? body) =>
         new(title ?? "", Of(question).Answer is null ? null : answer ?? "", body ?? "");
-
-    /// <summary>
-    /// Explains how to write the answer in the question's text. Returns null if the answer has its own field.
-    /// </summary>
-    public static string? GetAnswerHint(Question question) => question switch
-    {
-        ChoiceQuestion => "Start each option with - [x] if it's correct, or with - [ ] if it isn't.",
-        ClozeQuestion => "Put each answer in double braces: {{quorum}}.",
-        OrderQuestion => "Number the steps in the correct order.",
-        MatchQuestion => "Each row of the table is a pair.",
-        OpenQuestion => "The answer goes below “## Model answer”.",
-        _ => null,
-    };
 
     /// <summary>Returns the question's full source with the edits applied.</summary>
     public string ApplyTo(string source)

@@ -2,9 +2,9 @@ using Interview.Architecture.Tests;
 using Interview.Practice.Coaching;
 using Interview.Practice.Estimates;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;
-using Interview.Web.Library.Questions;
 
 namespace Interview.Web.Tests.Study.Progress.Agreement;
 
@@ -119,7 +119,7 @@ internal sealed class LearnerModel
         _seenOn[key] = MorningList.Day;
         if (!IsCramming || familiarity == Familiarity.New)
         {
-            var guessChance = Math.Max(GuessChance.Compute(question), hints > 0 ? 0.5 : 0);
+            var guessChance = Math.Max(QuestionKinds.Get(question).ComputeGuessChance(question), hints > 0 ? 0.5 : 0);
             _estimates.Record(MorningList.Day, question.Topic, isCorrect, guessChance, familiarity);
         }
     }

@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace Interview.Questions.Kinds;
+
+/// <summary>Reads and rewrites comma-separated positions, such as <c>0,3</c>.</summary>
+internal static class Positions
+{
+    /// <summary>An entry that no question accepts.</summary>
+    public const string Invalid = "?";
+
+    /// <summary>Parses the entries that aren't empty. One that isn't a position becomes null.</summary>
+    public static IEnumerable<int?> Parse(string text) =>
+        text.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(ParseEntry);
+
+    public static string Format(int position) => position.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Converts screen positions to file positions.</summary>
+    public static string ToFile(string shown, ImmutableArray<int> order) =>
+        Map(shown, place => place < order.Length ? Format(order[place]) : Invalid);
+
+    /// <summary>Replaces each position. An empty entry stays empty.</summary>
+    public static string Map(string text, Func<int, string> replace)
+    {
+        return string.Join(',', text.Split(',').Select(MapEntry));
+
+        string MapEntry(string entry)
+        {
+            if (entry.Length == 0)
+            {
+                return "";
+            }
+
+            return ParseEntry(entry) is { } position ? replace(position) : Invalid;
+        }
+    }
+
+    /// <summary>Reorders the entries; there is one per option.</summary>
+    public static string Reorder(string text, IEnumerable<int> order)
+    {
+        var entries = text.Split(',');
+        return string.Join(',', order.Select(place => place < entries.Length ? entries[place] : Invalid));
+    }
+
+    private static int? ParseEntry(string entry) =>
+        int.TryParse(entry, NumberStyles.None, CultureInfo.InvariantCulture, out var position) ? position : null;
+}

@@ -1,0 +1,15 @@
+namespace Interview.Questions.Kinds;
+
+/// <summary>The kinds that a candidate needn't tell apart, in the order in which an invitation lists them.</summary>
+internal enum QuestionGroup
+{
+    None,
+    MultipleChoice,
+    Calculation,
+    Matching,
+    Ordering,
+    FillInTheBlank,
+    Simulation,
+    Written,
+    Code,
+}
