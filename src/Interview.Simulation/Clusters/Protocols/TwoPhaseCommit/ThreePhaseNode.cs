@@ -126,7 +126,6 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         (ThreePhase.Working, ThreePhase.Prepared) => true,
         (ThreePhase.Prepared, ThreePhase.PreCommitted) => true,
         (ThreePhase.PreCommitted, ThreePhase.PreCommitted or ThreePhase.Committed) => true,
-        (ThreePhase.Committed, ThreePhase.Aborted) => true,
         _ => false,
     };
 
