@@ -110,17 +110,23 @@ internal sealed class LsmTreeModel
     {
         var data = (Ratio - 1) * BigInteger.Pow(Ratio, Levels - 1);
         var full = BigInteger.Pow(Ratio, Levels) - 1;
-        var space = Fraction.Of(full + (IsTiered ? (Ratio - 1) * data : 0), data);
-        run.Fact(
-            LsmTreeScenario.SpaceAmplification,
-            Number.ToFactValue(space, 3),
-            IsTiered
-                ? new FormulaStep(
-                    "All levels before a merge, and up to T - 1 more copies of the data on the last.",
-                    $"({Ratio}^{Levels} - 1) / {data} + {Ratio} - 1 = {Figure.Format(space)}")
-                : new FormulaStep(
-                    "All levels before a merge, divided by the data size.",
-                    $"({Ratio}^{Levels} - 1) / {data} = {Figure.Format(space)}"));
+        var extraCopies = IsTiered ? Ratio - 1 : 0;
+        var space = Fraction.Of(full + (extraCopies * data), data);
+        run.Fact(LsmTreeScenario.SpaceAmplification, Number.ToFactValue(space, 3), SpaceStep(data, space));
+    }
+
+    private FormulaStep SpaceStep(BigInteger data, Fraction space)
+    {
+        if (IsTiered)
+        {
+            return new(
+                "All levels before a merge, and up to T - 1 more copies of the data on the last.",
+                $"({Ratio}^{Levels} - 1) / {data} + {Ratio} - 1 = {Figure.Format(space)}");
+        }
+
+        return new(
+            "All levels before a merge, divided by the data size.",
+            $"({Ratio}^{Levels} - 1) / {data} = {Figure.Format(space)}");
     }
 
     private static string Seconds(double seconds) => ProseNumber.Count(

@@ -40,12 +40,21 @@ internal static class LsmTreeTrace
     private static void Merge(TraceBuilder trace, LsmTreeModel model, int level)
     {
         var above = NewFiles + level - 1;
-        var why = model.IsTiered ? $"Level {level - 1} has {model.Ratio} runs, so they're merged into one for"
-            : level == 1 ? "Each new file is merged into"
-            : $"Level {level - 1} is full, so it's merged into";
         trace.Deliver(
-            above, above + 1, $"{why} level {level}.", Total(model, level),
+            above, above + 1, DescribeMerge(model, level), Total(model, level),
             new StateChange("written", Speed(model.Rate * model.WrittenTo(level))));
+    }
+
+    private static string DescribeMerge(LsmTreeModel model, int level)
+    {
+        if (model.IsTiered)
+        {
+            return $"Level {level - 1} has {model.Ratio} runs, so they're merged into one for level {level}.";
+        }
+
+        return level == 1
+            ? $"Each new file is merged into level {level}."
+            : $"Level {level - 1} is full, so it's merged into level {level}.";
     }
 
     private static void End(TraceBuilder trace, LsmTreeModel model)

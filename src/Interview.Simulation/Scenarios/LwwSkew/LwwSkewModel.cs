@@ -19,7 +19,7 @@ internal sealed class LwwSkewModel
 
     private readonly HybridTime _stampA;
     private readonly HybridTime _stampB;
-    private readonly bool _winsTies;
+    private readonly bool _bWinsTies;
 
     public LwwSkewModel(Settings settings)
     {
@@ -34,7 +34,7 @@ internal sealed class LwwSkewModel
             _ => (new HybridTime(ReadingOfA, 0), new HybridTime(ReadingOfB, 0)),
         };
 
-        _winsTies = settings.Text(LwwSkewScenario.Tie) == LwwSkewScenario.HigherId;
+        _bWinsTies = settings.Text(LwwSkewScenario.Tie) == LwwSkewScenario.HigherId;
         Survivor = OutranksA(_stampB) ? "B" : "A";
         Tries = [.. ListTries(settings.Whole(LwwSkewScenario.Tries))];
     }
@@ -84,8 +84,10 @@ internal sealed class LwwSkewModel
 
     private bool OutranksA(HybridTime stampOfB)
     {
-        var writeOfA = new LwwRegister<string, (HybridTime, int)>("A", (_stampA, _winsTies ? 1 : 2));
-        return writeOfA.Write("B", (stampOfB, _winsTies ? 2 : 1)).Value == "B";
+        var tieRankOfA = _bWinsTies ? 1 : 2;
+        var tieRankOfB = _bWinsTies ? 2 : 1;
+        var writeOfA = new LwwRegister<string, (HybridTime, int)>("A", (_stampA, tieRankOfA));
+        return writeOfA.Write("B", (stampOfB, tieRankOfB)).Value == "B";
     }
 
     private IEnumerable<LwwTry> ListTries(int maxTries)

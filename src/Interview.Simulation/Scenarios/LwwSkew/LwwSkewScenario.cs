@@ -123,9 +123,11 @@ public sealed class LwwSkewScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new LwwSystem(new LwwSkewModel(settings)).ToModel();
 
-    private static FactValue GetKeptAt(LwwSkewModel model) => model.Tries[^1] is { Survives: true } kept
-        ? new DecimalValue((double)kept.At, kept.At.Scale)
-        : new WordValue("never");
+    private static FactValue GetKeptAt(LwwSkewModel model)
+    {
+        var lastTry = model.Tries[^1];
+        return lastTry.Survives ? new DecimalValue((double)lastTry.At, lastTry.At.Scale) : new WordValue("never");
+    }
 
     private static string Comparison(LwwSkewModel model) => model switch
     {
@@ -155,8 +157,12 @@ public sealed class LwwSkewScenario : IPlayableScenario
         return new FormulaStep("B's timestamp is higher no matter when B writes", $"{model.StampB} > {model.StampA}");
     }
 
-    private static string Explain(LwwSkewModel model) =>
-        $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped {model.StampA} and B's "
-        + $"{model.StampB}{(model.AreEqual ? "; they are equal, and by the tie rule" : ", so")} "
-        + $"{model.Survivor}'s write survives.";
+    private static string Explain(LwwSkewModel model)
+    {
+        var writes = $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped "
+            + $"{model.StampA} and B's {model.StampB}";
+        return model.AreEqual
+            ? $"{writes}; they are equal, and by the tie rule {model.Survivor}'s write survives."
+            : $"{writes}, so {model.Survivor}'s write survives.";
+    }
 }

@@ -12,11 +12,16 @@ internal static class LwwSkewTrace
     private const long MicrosecondsPerSecond = 1_000_000;
 
     /// <summary>Returns the lanes for the two replicas and the key's owner, if any.</summary>
-    public static ImmutableArray<Lane> LanesOf(LwwSkewModel model) =>
-    [
-        new("A", "replica"), new("B", "replica"),
-        .. model.HasOwner ? [new Lane("owner", "owner of the key")] : ImmutableArray<Lane>.Empty,
-    ];
+    public static ImmutableArray<Lane> LanesOf(LwwSkewModel model)
+    {
+        ImmutableArray<Lane> replicas = [new("A", "replica"), new("B", "replica")];
+        if (!model.HasOwner)
+        {
+            return replicas;
+        }
+
+        return [.. replicas, new("owner", "owner of the key")];
+    }
 
     public static Trace Build(LwwSkewModel model)
     {
@@ -66,13 +71,14 @@ internal static class LwwSkewTrace
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
-    private static void Write(TraceBuilder trace, LwwSkewModel model, int node, string byClock)
+    private static void Write(TraceBuilder trace, LwwSkewModel model, int node, string localWriteText)
     {
-        var (name, stamp) = node == A ? ("A", model.StampA) : ("B", model.StampB);
+        var name = node == A ? "A" : "B";
+        var stamp = node == A ? model.StampA : model.StampB;
         StateChange[] written = [new("value", name), new("stamp", stamp)];
         if (!model.HasOwner)
         {
-            trace.Add(node, TraceEventKind.Local, byClock, [.. written]);
+            trace.Add(node, TraceEventKind.Local, localWriteText, [.. written]);
             return;
         }
 

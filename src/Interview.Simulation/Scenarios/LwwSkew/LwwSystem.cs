@@ -34,27 +34,67 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     {
         if (lane == Owner)
         {
-            return [new("newest", state.HasWrittenB ? model.StampB : state.HasWrittenA ? model.StampA : "none")];
+            return [new("newest", GetNewestStamp(state))];
         }
 
-        var own = lane == A ? state.HasWrittenA : state.HasWrittenB;
-        var other = lane == A ? state.ToA == LwwTransfer.Arrived : state.ToB == LwwTransfer.Arrived;
-        var value = own && other ? model.Survivor : own == (lane == A) ? "A" : "B";
-        if (own || other)
+        return GetStoredValue(state, lane) switch
         {
-            return [new("value", value), new("stamp", value == "A" ? model.StampA : model.StampB)];
-        }
-
-        return [new("value", "none"), new("stamp", "none")];
+            null => [new("value", "none"), new("stamp", "none")],
+            "A" => [new("value", "A"), new("stamp", model.StampA)],
+            _ => [new("value", "B"), new("stamp", model.StampB)],
+        };
     }
 
-    public override IEnumerable<GuardedCommand<LwwState>> Commands(LwwState state) =>
-    [
-        .. state.HasWrittenA ? [] : (GuardedCommand<LwwState>[])[WriteA(state)],
-        .. state.HasWrittenB ? [] : (GuardedCommand<LwwState>[])[.. DeliverMessage(state), WriteB(state)],
-        .. state.HasWrittenA && state.HasWrittenB ? Transfer(state, B, state.ToB) : [],
-        .. state.HasWrittenA && state.HasWrittenB ? Transfer(state, A, state.ToA) : [],
-    ];
+    public override IEnumerable<GuardedCommand<LwwState>> Commands(LwwState state)
+    {
+        List<GuardedCommand<LwwState>> commands = [];
+        if (!state.HasWrittenA)
+        {
+            commands.Add(WriteA(state));
+        }
+
+        if (state is { HasWrittenA: true, HasHeard: false, HasWrittenB: false })
+        {
+            commands.Add(DeliverMessage(state));
+        }
+
+        if (!state.HasWrittenB)
+        {
+            commands.Add(WriteB(state));
+        }
+
+        if (state.HasWrittenA && state.HasWrittenB)
+        {
+            commands.AddRange(Transfer(state, B, state.ToB));
+            commands.AddRange(Transfer(state, A, state.ToA));
+        }
+
+        return commands;
+    }
+
+    private string GetNewestStamp(LwwState state)
+    {
+        if (state.HasWrittenB)
+        {
+            return model.StampB;
+        }
+
+        return state.HasWrittenA ? model.StampA : "none";
+    }
+
+    /// <summary>Returns whose write a replica stores, or null if it has neither.</summary>
+    private string? GetStoredValue(LwwState state, int replica)
+    {
+        var hasWriteOfA = replica == A ? state.HasWrittenA : state.ToB == LwwTransfer.Arrived;
+        var hasWriteOfB = replica == B ? state.HasWrittenB : state.ToA == LwwTransfer.Arrived;
+        return (hasWriteOfA, hasWriteOfB) switch
+        {
+            (true, true) => model.Survivor,
+            (true, false) => "A",
+            (false, true) => "B",
+            (false, false) => null,
+        };
+    }
 
     private GuardedCommand<LwwState> WriteA(LwwState state) => Can(
         $"A writes, stamped {model.StampA}",
@@ -66,44 +106,48 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
             writer.Send(A, Heard, "A sends B a message that carries its stamp.");
         });
 
-    private IEnumerable<GuardedCommand<LwwState>> DeliverMessage(LwwState state)
+    private GuardedCommand<LwwState> DeliverMessage(LwwState state)
     {
         const string Name = "the message of A reaches B";
-        if (state is { HasWrittenA: true, HasHeard: false })
+        if (!model.HasHeard)
         {
-            yield return model.HasHeard
-                ? Can(Name, state with { HasHeard = true }, writer =>
-                    writer.Receive(B, Heard, "B receives the message of A before it writes."))
-                : Cannot(Name, state, "With these settings, it arrives too late, after B's write.");
+            return Cannot(Name, state, "With these settings, it arrives too late, after B's write.");
         }
+
+        return Can(Name, state with { HasHeard = true }, writer =>
+            writer.Receive(B, Heard, "B receives the message of A before it writes."));
     }
 
     private GuardedCommand<LwwState> WriteB(LwwState state)
     {
         var name = $"B writes, stamped {model.StampB}";
-        return state switch
+        if (!state.HasWrittenA)
         {
-            { HasWrittenA: false } =>
-                Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A."),
-            { HasHeard: false } when model.HasHeard =>
-                Cannot(name, state, "With these settings, it hears from A first."),
-            _ => Can(name, state with { HasWrittenB = true }, writer => TraceWrite(
-                writer,
-                B,
-                $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time.")),
-        };
+            return Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A.");
+        }
+
+        if (model.HasHeard && !state.HasHeard)
+        {
+            return Cannot(name, state, "With these settings, it hears from A first.");
+        }
+
+        return Can(name, state with { HasWrittenB = true }, writer => TraceWrite(
+            writer,
+            B,
+            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time."));
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
-    private void TraceWrite(TraceWriter writer, int node, string byClock)
+    private void TraceWrite(TraceWriter writer, int node, string localWriteText)
     {
         if (!model.HasOwner)
         {
-            writer.AddEvent(node, byClock);
+            writer.AddEvent(node, localWriteText);
             return;
         }
 
-        var (name, stamp) = node == A ? ("A", model.StampA) : ("B", model.StampB);
+        var name = node == A ? "A" : "B";
+        var stamp = node == A ? model.StampA : model.StampB;
         writer.Call(node, Owner, (
             $"{name} sends its write to the owner of the key.", $"The owner numbers it: {stamp}.",
             $"The owner answers {name}: {stamp}.", $"{name} stores its write as {stamp}."));
@@ -111,7 +155,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
 
     private IEnumerable<GuardedCommand<LwwState>> Transfer(LwwState state, int to, LwwTransfer transfer)
     {
-        var from = 1 - to;
+        var from = to == A ? B : A;
         var name = Lanes[to].Id;
         var write = $"the write of {Lanes[from].Id}";
         LwwState After(LwwTransfer next) => to == A ? state with { ToA = next } : state with { ToB = next };
@@ -127,10 +171,14 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
                 After(LwwTransfer.Arrived),
                 writer => writer.Receive(to, name, $"{name} receives {write} and keeps that of {model.Survivor}."));
             var lost = $"{write} is lost on its way to {name}";
-            yield return state.Losses == 0
-                ? Cannot(lost, state, "This run can lose only one message.")
-                : Can(lost, After(LwwTransfer.Unsent) with { Losses = 0 }, writer =>
-                    writer.Drop(to, name, Sentence(lost)));
+            if (state.Losses == 0)
+            {
+                yield return Cannot(lost, state, "This run can lose only one message.");
+                yield break;
+            }
+
+            yield return Can(lost, After(LwwTransfer.Unsent) with { Losses = 0 }, writer =>
+                writer.Drop(to, name, Sentence(lost)));
         }
     }
 }

@@ -28,7 +28,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private bool CanFail =>
         model.Routing is MonotonicReadsScenario.StickyFailover or MonotonicReadsScenario.MaxPosition;
 
-    private bool IsFree => model.Routing is MonotonicReadsScenario.Random or MonotonicReadsScenario.MaxPosition;
+    private bool CanPickReplica => model.Routing is MonotonicReadsScenario.Random or MonotonicReadsScenario.MaxPosition;
 
     public override long? TimeOf(CountReadState before, CountReadState after) => SecondOf(before.Read) * 1_000_000L;
 
@@ -81,17 +81,17 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     private IEnumerable<GuardedCommand<CountReadState>> Ask(CountReadState state, int replica)
     {
         var second = SecondOf(state.Read);
-        var asked = Name(replica);
-        var name = $"the client reads from {asked} at second {second}";
+        var name = $"the client reads from {Name(replica)} at second {second}";
         var isDown = state.IsDown && replica == 0;
-        if (isDown || (!IsFree && RouteOf(state) != replica))
+        var isRoutedElsewhere = !CanPickReplica && RouteOf(state) != replica;
+        if (isDown || isRoutedElsewhere)
         {
             yield return Cannot(name, state, isDown ? "A is down." : WhyNot(replica));
             yield break;
         }
 
-        var own = second - model.LagOf(replica);
-        var passesOn = model.Routing == MonotonicReadsScenario.MaxPosition && own < state.Highest;
+        var localCount = second - model.LagOf(replica);
+        var passesOn = model.Routing == MonotonicReadsScenario.MaxPosition && localCount < state.Highest;
         if (passesOn && state.IsDown)
         {
             yield return Can(name, state with { Read = state.Read + 1 }, writer => writer.Exchange(
@@ -99,41 +99,44 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
             yield break;
         }
 
-        var value = passesOn ? second - model.LagOf(1 - replica) : own;
+        var value = passesOn ? second - model.LagOf(1 - replica) : localCount;
         yield return Can(name, After(state, value), writer =>
         {
-            Question(writer, replica, passesOn, value);
+            TraceRead(writer, replica, passesOn, value);
             writer.Receive(Client, string.Empty, $"The client sees {value}.");
         });
 
         var lost = $"{name}, and the answer is lost";
-        yield return state.Losses == 0
-            ? Cannot(lost, state, "This run can lose only one response.")
-            : Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
-            {
-                Question(writer, replica, passesOn, value);
-                writer.Drop(Client, string.Empty, "The answer does not reach the client.");
-            });
+        if (state.Losses == 0)
+        {
+            yield return Cannot(lost, state, "This run can lose only one response.");
+            yield break;
+        }
+
+        yield return Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
+        {
+            TraceRead(writer, replica, passesOn, value);
+            writer.Drop(Client, string.Empty, "The answer does not reach the client.");
+        });
     }
 
     private string WhyNot(int replica) => model.Routing == MonotonicReadsScenario.Alternate
         ? $"Reads alternate between the replicas, and it's {Name(1 - replica)}'s turn."
         : "The client is pinned to A.";
 
-    private static void Question(TraceWriter writer, int replica, bool passesOn, int value)
+    private static void TraceRead(TraceWriter writer, int replica, bool passesOn, int value)
     {
         var asked = Name(replica);
         var other = Name(1 - replica);
-        writer.Exchange(Client, replica + 1, $"The client asks {asked}.", passesOn
-            ? $"{asked} is behind what the client has seen."
-            : $"{asked} looks up the count.");
-        var answers = passesOn ? 1 - replica : replica;
+        var onReceipt = passesOn ? $"{asked} is behind what the client has seen." : $"{asked} looks up the count.";
+        writer.Exchange(Client, replica + 1, $"The client asks {asked}.", onReceipt);
+        var responder = passesOn ? 1 - replica : replica;
         if (passesOn)
         {
             writer.Exchange(
-                replica + 1, answers + 1, $"{asked} passes the read on to {other}.", $"{other} looks up the count.");
+                replica + 1, responder + 1, $"{asked} passes the read on to {other}.", $"{other} looks up the count.");
         }
 
-        writer.Send(answers + 1, string.Empty, $"{Name(answers)} answers {value}.");
+        writer.Send(responder + 1, string.Empty, $"{Name(responder)} answers {value}.");
     }
 }

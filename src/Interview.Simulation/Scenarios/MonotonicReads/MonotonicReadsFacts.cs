@@ -35,32 +35,45 @@ internal static class MonotonicReadsFacts
 
     public static void AddFacts(RunBuilder run, MonotonicReadsModel model, ulong seed)
     {
-        var apart = Difference(model);
-        var drops = model.IsRandom
-            ? Fraction.Of(model.CanPairDrop ? Pairs : 0, 4)
-            : Fraction.Of(model.Drops, 1);
-        var counted = model.IsRandom
-            ? new FormulaStep("The mean over nine pairs.", $"{Pairs} * {(model.CanPairDrop ? "1/4" : "0")} = {drops}")
-            : new FormulaStep("Reads that show less than the one just before.", $"{model.Values}: {drops}");
+        var lagStep = Difference(model);
+        var (drops, counted) = CountDrops(model);
         FactValue values = new WordValue(model.IsRandom ? "drawn anew in each run" : model.Values);
         run.Fact(Values.Name, values, new FormulaStep("At second t a replica shows t - lag.", Example(model)))
-            .Fact(Drops.Name, Number(drops), apart, counted)
-            .Fact(CanGoBack.Name, new YesNoValue(!model.Verdict.Holds), apart)
-            .Fact(PassedOn.Name, new WholeValue(model.Shown.Count(read => read.Asked != read.Answers)), apart);
-        AddPairDrop(run, model, drops, apart, seed);
+            .Fact(Drops.Name, Number(drops), lagStep, counted)
+            .Fact(CanGoBack.Name, new YesNoValue(!model.Verdict.Holds), lagStep)
+            .Fact(PassedOn.Name, new WholeValue(model.Shown.Count(read => read.Asked != read.Answers)), lagStep);
+        AddPairDrop(run, model, drops, lagStep, seed);
+    }
+
+    private static (Fraction Drops, FormulaStep Step) CountDrops(MonotonicReadsModel model)
+    {
+        if (!model.IsRandom)
+        {
+            var count = Fraction.Of(model.Drops, 1);
+            return (count, new("Reads that show less than the one just before.", $"{model.Values}: {count}"));
+        }
+
+        var mean = Fraction.Of(model.CanPairDrop ? Pairs : 0, 4);
+        var chancePerPair = model.CanPairDrop ? "1/4" : "0";
+        return (mean, new("The mean over nine pairs.", $"{Pairs} * {chancePerPair} = {mean}"));
     }
 
     private static void AddPairDrop(
-        RunBuilder run, MonotonicReadsModel model, Fraction drops, FormulaStep apart, ulong seed)
+        RunBuilder run, MonotonicReadsModel model, Fraction drops, FormulaStep lagStep, ulong seed)
     {
         var share = Fraction.Of(drops.Numerator, drops.Denominator * Pairs);
-        var step = model.IsRandom
-            ? new FormulaStep(
-                "There are four ways to route two reads. Only fresher replica, then staler replica, can go backward.",
-                $"{(model.CanPairDrop ? 1 : 0)} / 4 = {share}")
-            : new FormulaStep("Drops among the nine pairs.", $"{drops} / {Pairs} = {share}");
-        run.Fact(
-            PairDrop.Name, new FractionValue(share), [apart, step], model.IsRandom ? Sample(model, seed) : null);
+        if (!model.IsRandom)
+        {
+            var counted = new FormulaStep("Drops among the nine pairs.", $"{drops} / {Pairs} = {share}");
+            run.Fact(PairDrop.Name, new FractionValue(share), [lagStep, counted], null);
+            return;
+        }
+
+        var backwardRoutes = model.CanPairDrop ? 1 : 0;
+        var step = new FormulaStep(
+            "There are four ways to route two reads. Only fresher replica, then staler replica, can go backward.",
+            $"{backwardRoutes} / 4 = {share}");
+        run.Fact(PairDrop.Name, new FractionValue(share), [lagStep, step], Sample(model, seed));
     }
 
     private static FactValue Number(Fraction number) =>
@@ -69,12 +82,17 @@ internal static class MonotonicReadsFacts
     private static Estimate Sample(MonotonicReadsModel model, ulong seed)
     {
         var random = new Xoshiro256(seed);
-        var drops = Enumerable.Range(0, Trials).Count(_ =>
+        var drops = 0;
+        for (var trial = 0; trial < Trials; trial++)
         {
-            var first = model.LagOf(random.Below(2));
-            var second = model.LagOf(random.Below(2));
-            return model.IntervalSeconds - second < -first;
-        });
+            var firstLag = model.LagOf(random.Below(2));
+            var secondLag = model.LagOf(random.Below(2));
+            if (secondLag - firstLag > model.IntervalSeconds)
+            {
+                drops++;
+            }
+        }
+
         return new Estimate(drops, Trials);
     }
 

@@ -83,20 +83,26 @@ public sealed class MonotonicReadsScenario : IPlayableScenario
         var model = new MonotonicReadsModel(settings, seed);
         var run = new RunBuilder(this, settings, seed);
         MonotonicReadsFacts.AddFacts(run, model, seed);
-        var breaches = model.Verdict.Breaches;
         return run
-            .Verdict(
-                NeverBack,
-                breaches.IsEmpty,
-                breaches is [var first, ..]
-                    ? $"Read {first.Later + 1} shows {model.Shown[first.Later].Value} after read {first.Earlier + 1} "
-                        + $"showed {model.Shown[first.Earlier].Value}; in all, {breaches.Length} of "
-                        + $"{MonotonicReadsModel.Reads} reads {(breaches.Length == 1 ? "is" : "are")} behind an "
-                        + "earlier one."
-                    : $"The reads show {model.Values}: never less than before.")
+            .Verdict(NeverBack, model.Verdict.Breaches.IsEmpty, Explain(model))
             .Build(MonotonicReadsTrace.Build(model));
     }
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new CountReadSystem(new MonotonicReadsModel(settings, seed: 1)).ToModel();
+
+    private static string Explain(MonotonicReadsModel model)
+    {
+        var breaches = model.Verdict.Breaches;
+        if (breaches.IsEmpty)
+        {
+            return $"The reads show {model.Values}: never less than before.";
+        }
+
+        var first = breaches[0];
+        var verb = breaches.Length == 1 ? "is" : "are";
+        return $"Read {first.Later + 1} shows {model.Shown[first.Later].Value} after read {first.Earlier + 1} "
+            + $"showed {model.Shown[first.Earlier].Value}; in all, {breaches.Length} of "
+            + $"{MonotonicReadsModel.Reads} reads {verb} behind an earlier one.";
+    }
 }

@@ -99,12 +99,12 @@ internal sealed class MultiLeaderTrace
 
     private void Write(int client, int region, string value)
     {
-        var who = client == ClientWest ? "C1" : "C2";
-        var where = region == West ? "west" : "east";
-        var asked = _trace.Add(client, TraceEventKind.Send, $"{who} asks the {where} to write {value}.");
-        _trace.Receive(region, asked, $"The {where} stores {value}.", Value(value));
-        var done = _trace.Add(region, TraceEventKind.Send, $"The {where} acknowledges {value}.");
-        _trace.Receive(client, done, $"{who} counts on its write of {value}.");
+        var clientName = client == ClientWest ? "C1" : "C2";
+        var regionName = region == West ? "west" : "east";
+        var asked = _trace.Add(client, TraceEventKind.Send, $"{clientName} asks the {regionName} to write {value}.");
+        _trace.Receive(region, asked, $"The {regionName} stores {value}.", Value(value));
+        var done = _trace.Add(region, TraceEventKind.Send, $"The {regionName} acknowledges {value}.");
+        _trace.Receive(client, done, $"{clientName} counts on its write of {value}.");
     }
 
     private void SetTime(long microseconds) => _trace.AtMicroseconds = microseconds;

@@ -15,21 +15,17 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
     new Lane("C1", "client in the west"), new Lane("west", "region"), new Lane("east", "region"),
     new Lane("C2", "client in the east"))
 {
+    private const int ClientWest = 0;
     private const int West = 1;
     private const int East = 2;
+    private const int ClientEast = 3;
 
     public override TwoLeaderState Initial { get; } = new(
         CopyStep.None, CopyStep.None, IsMilkLater: false, KnewOther: false, Cuts: 1, IsCut: false);
 
     public override ImmutableArray<Promise<TwoLeaderState>> Promises =>
     [
-        new(
-            "no-silent-loss",
-            state => !LosesWrites(policy) || !state.HasMet,
-            state => policy == LastArrival
-                ? "A region has overwritten its own acknowledged write; no client has been told."
-                : $"The write of {Item(isEggs: state.IsMilkLater)} was acknowledged and is gone; no client has been "
-                    + "told."),
+        new("no-silent-loss", state => !LosesWrites(policy) || !state.HasMet, DescribeLoss),
     ];
 
     public override IEnumerable<StateChange> Shown(TwoLeaderState state, int lane) => lane switch
@@ -39,55 +35,85 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
         _ => [],
     };
 
-    public override IEnumerable<GuardedCommand<TwoLeaderState>> Commands(TwoLeaderState state) =>
-    [
-        .. state.Eggs == CopyStep.None ? (GuardedCommand<TwoLeaderState>[])[Write(state, isEggs: true)] : [],
-        .. state.Milk == CopyStep.None ? (GuardedCommand<TwoLeaderState>[])[Write(state, isEggs: false)] : [],
-        .. state.Eggs == CopyStep.UnderWay ? (GuardedCommand<TwoLeaderState>[])[Copy(state, isEggs: true)] : [],
-        .. state.Milk == CopyStep.UnderWay ? (GuardedCommand<TwoLeaderState>[])[Copy(state, isEggs: false)] : [],
-        Cut(state),
-    ];
+    public override IEnumerable<GuardedCommand<TwoLeaderState>> Commands(TwoLeaderState state)
+    {
+        if (state.Eggs == CopyStep.None)
+        {
+            yield return Write(state, isEggs: true);
+        }
+
+        if (state.Milk == CopyStep.None)
+        {
+            yield return Write(state, isEggs: false);
+        }
+
+        if (state.Eggs == CopyStep.UnderWay)
+        {
+            yield return Copy(state, isEggs: true);
+        }
+
+        if (state.Milk == CopyStep.UnderWay)
+        {
+            yield return Copy(state, isEggs: false);
+        }
+
+        yield return Cut(state);
+    }
 
     private static string Item(bool isEggs) => isEggs ? "eggs" : "milk";
 
+    private string DescribeLoss(TwoLeaderState state)
+    {
+        if (policy == LastArrival)
+        {
+            return "A region has overwritten its own acknowledged write; no client has been told.";
+        }
+
+        var earlier = Item(isEggs: state.IsMilkLater);
+        return $"The write of {earlier} was acknowledged and is gone; no client has been told.";
+    }
+
     private string ValueAt(TwoLeaderState state, bool isWest)
     {
-        var eggs = isWest ? state.Eggs != CopyStep.None : state.Eggs == CopyStep.Everywhere;
-        var milk = isWest ? state.Milk == CopyStep.Everywhere : state.Milk != CopyStep.None;
-        return (eggs, milk) switch
+        var hasEggs = isWest ? state.Eggs != CopyStep.None : state.Eggs == CopyStep.Everywhere;
+        var hasMilk = isWest ? state.Milk == CopyStep.Everywhere : state.Milk != CopyStep.None;
+        var latest = Item(isEggs: !state.IsMilkLater);
+        return (hasEggs, hasMilk) switch
         {
-            (true, true) when !state.KnewOther => Resolve(policy, Item(isEggs: !isWest), Item(!state.IsMilkLater)),
-            (true, true) => Item(!state.IsMilkLater),
-            (true, _) => Item(isEggs: true),
-            (_, true) => Item(isEggs: false),
-            _ => "none",
+            (true, true) when state.KnewOther => latest,
+            (true, true) => Resolve(policy, incoming: Item(isEggs: !isWest), latest),
+            (true, false) => Item(isEggs: true),
+            (false, true) => Item(isEggs: false),
+            (false, false) => "none",
         };
     }
 
     private GuardedCommand<TwoLeaderState> Write(TwoLeaderState state, bool isEggs)
     {
-        var (client, at) = isEggs ? (0, West) : (3, East);
-        var who = Lanes[client].Id;
-        var where = Lanes[at].Id;
+        var client = isEggs ? ClientWest : ClientEast;
+        var region = isEggs ? West : East;
+        var clientName = Lanes[client].Id;
+        var regionName = Lanes[region].Id;
         var item = Item(isEggs);
-        var name = $"{who} writes {item} in the {where}";
-        var other = isEggs ? state.Milk : state.Eggs;
+        var name = $"{clientName} writes {item} in the {regionName}";
         if (policy == HomeRegion && !isEggs)
         {
             return WriteAtHome(state, name);
         }
 
-        var knew = other == CopyStep.Everywhere || (policy == HomeRegion && other != CopyStep.None);
-        var next = state with { IsMilkLater = !isEggs, KnewOther = knew };
-        return Can(
-            name,
-            isEggs ? next with { Eggs = CopyStep.UnderWay } : next with { Milk = CopyStep.UnderWay },
-            writer =>
-            {
-                writer.Exchange(client, at, $"{who} asks the {where} to write {item}.", $"The {where} stores {item}.");
-                writer.Exchange(at, client, $"The {where} acknowledges {item}.", $"{who} counts on its write.");
-                writer.Send(at, item, $"The {where} sends {item} to the {Lanes[West + East - at].Id}.");
-            });
+        var otherWrite = isEggs ? state.Milk : state.Eggs;
+        var knewOther = otherWrite == CopyStep.Everywhere || (policy == HomeRegion && otherWrite != CopyStep.None);
+        var written = isEggs ? state with { Eggs = CopyStep.UnderWay } : state with { Milk = CopyStep.UnderWay };
+        return Can(name, written with { IsMilkLater = !isEggs, KnewOther = knewOther }, writer =>
+        {
+            var otherRegion = isEggs ? East : West;
+            writer.Exchange(
+                client, region, $"{clientName} asks the {regionName} to write {item}.",
+                $"The {regionName} stores {item}.");
+            writer.Exchange(
+                region, client, $"The {regionName} acknowledges {item}.", $"{clientName} counts on its write.");
+            writer.Send(region, item, $"The {regionName} sends {item} to the {Lanes[otherRegion].Id}.");
+        });
     }
 
     /// <summary>Forwards the east's write to the key's home region before acknowledging it.</summary>
@@ -98,11 +124,17 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
             return Cannot(name, state, "The key's home region, the west, is unreachable.");
         }
 
-        var knew = state.Eggs != CopyStep.None;
-        var next = state with { Milk = CopyStep.Everywhere, IsMilkLater = true, KnewOther = knew };
-        return Can(name, knew ? next with { Eggs = CopyStep.Everywhere } : next, writer =>
+        var knewEggs = state.Eggs != CopyStep.None;
+        var next = state with { Milk = CopyStep.Everywhere, IsMilkLater = true, KnewOther = knewEggs };
+        if (knewEggs)
         {
-            writer.Exchange(3, East, "C2 asks the east to write milk.", "The east is not the home of the key.");
+            next = next with { Eggs = CopyStep.Everywhere };
+        }
+
+        return Can(name, next, writer =>
+        {
+            writer.Exchange(
+                ClientEast, East, "C2 asks the east to write milk.", "The east is not the home of the key.");
             writer.Exchange(East, West, "The east passes milk on to the west.", "The west orders milk last.");
             if (state.Eggs == CopyStep.UnderWay)
             {
@@ -110,7 +142,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
             }
 
             writer.Exchange(West, East, "The west sends the order of both writes.", "The east stores it.");
-            writer.Exchange(East, 3, "The east acknowledges milk.", "C2 counts on its write.");
+            writer.Exchange(East, ClientEast, "The east acknowledges milk.", "C2 counts on its write.");
         });
     }
 

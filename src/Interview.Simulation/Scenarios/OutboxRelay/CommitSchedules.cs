@@ -16,12 +16,12 @@ internal static class CommitSchedules
 
     private static CommittedOrders CountOutcomes(Moment now, string relay)
     {
-        var ends = new CommittedOrders(0, 0, 0);
+        var outcomes = new CommittedOrders(0, 0, 0);
         for (var index = 0; index < now.Numbers.Count; index++)
         {
             if (now.Numbers[index] != Moment.Done)
             {
-                ends = ends.Plus(CountOutcomes(Step(now, index), relay));
+                outcomes = outcomes.Plus(CountOutcomes(Step(now, index), relay));
             }
         }
 
@@ -29,12 +29,12 @@ internal static class CommitSchedules
         {
             var seen = Poll(now, relay);
             var isHeldBack = seen.Published.Count < now.Committed.Count;
-            ends = ends.Plus(CountOutcomes(seen with { HasLooked = true, IsHeldBack = isHeldBack }, relay));
+            outcomes = outcomes.Plus(CountOutcomes(seen with { HasLooked = true, IsHeldBack = isHeldBack }, relay));
         }
 
-        if (ends.Orders > 0)
+        if (outcomes.Orders > 0)
         {
-            return ends;
+            return outcomes;
         }
 
         var isSkipped = Poll(now, relay).Published.Count < now.Numbers.Count;

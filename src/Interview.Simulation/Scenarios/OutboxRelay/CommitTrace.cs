@@ -10,7 +10,7 @@ internal sealed class CommitTrace
     private readonly int _transactions;
     private readonly TraceBuilder _trace;
     private readonly List<string> _arrived = [];
-    private bool _crashes;
+    private bool _isCrashPending;
 
     /// <summary>Initializes the trace, before any transaction has inserted an event.</summary>
     /// <param name="relay">How the relay finds events.</param>
@@ -20,10 +20,10 @@ internal sealed class CommitTrace
     {
         _relay = relay;
         _transactions = transactions;
-        _crashes = hasCrash;
+        _isCrashPending = hasCrash;
         _trace = new TraceBuilder(
         [
-            .. Enumerable.Range(1, transactions).Select(value => new Lane($"T{value}", "transaction")),
+            .. Enumerable.Range(1, transactions).Select(number => new Lane($"T{number}", "transaction")),
             new Lane("outbox", "table"), new Lane("A", "relay"), new Lane("broker", "broker"),
         ]);
     }
@@ -37,24 +37,30 @@ internal sealed class CommitTrace
     public Trace Run()
     {
         var all = Enumerable.Range(1, _transactions).ToImmutableArray();
-        foreach (var value in all)
+        foreach (var number in all)
         {
             Ask(
-                value - 1, $"T{value} inserts an event.", $"It gets the number {value}, and isn't committed yet.",
-                $"The database confirms event {value}.");
+                number - 1, $"T{number} inserts an event.", $"It gets the number {number}, and isn't committed yet.",
+                $"The database confirms event {number}.");
             _trace.Name("has inserted");
         }
 
         Commit(_transactions);
         Poll(isFirst: true, _relay == OutboxRelayScenario.Horizon ? [] : [_transactions]);
-        foreach (var value in all[..^1])
+        var committedLate = all[..^1];
+        foreach (var number in committedLate)
         {
-            Commit(value);
+            Commit(number);
         }
 
-        var isSkipped = _relay == OutboxRelayScenario.ByNumber;
-        Poll(isFirst: false, isSkipped ? [] : _relay == OutboxRelayScenario.Horizon ? all : all[..^1]);
-        if (isSkipped)
+        var foundInSecondPoll = _relay switch
+        {
+            OutboxRelayScenario.ByNumber => [],
+            OutboxRelayScenario.Horizon => all,
+            _ => committedLate,
+        };
+        Poll(isFirst: false, foundInSecondPoll);
+        if (_relay == OutboxRelayScenario.ByNumber)
         {
             _trace.Add(
                 Broker, TraceEventKind.Violation,
@@ -80,18 +86,19 @@ internal sealed class CommitTrace
 
     private void Poll(bool isFirst, ImmutableArray<int> found)
     {
+        var highestPublished = isFirst ? 0 : _transactions;
         var asked = _relay switch
         {
-            OutboxRelayScenario.ByNumber => $"events with a number above {(isFirst ? 0 : _transactions)}",
+            OutboxRelayScenario.ByNumber => $"events with a number above {highestPublished}",
             OutboxRelayScenario.Horizon => "events from before the oldest open transaction",
             _ => "everything that's been committed since its last look",
         };
         var numbers = found.IsEmpty ? "no event" : $"event {string.Join(", ", found)}";
         Ask(Relay, $"The relay asks for {asked}.", $"It finds {numbers}.", $"The database returns {numbers}.");
         Publish(found);
-        if (_crashes && !found.IsEmpty)
+        if (_isCrashPending && !found.IsEmpty)
         {
-            _crashes = false;
+            _isCrashPending = false;
             _trace.Add(Relay, TraceEventKind.Crash, "The relay crashes before it notes what it has published.");
             _trace.Add(Relay, TraceEventKind.Restart, "The relay restarts, and finds the same events again.");
             Publish(found);
@@ -100,12 +107,12 @@ internal sealed class CommitTrace
 
     private void Publish(ImmutableArray<int> events)
     {
-        foreach (var other in events)
+        foreach (var number in events)
         {
-            _arrived.Add($"{other}");
+            _arrived.Add($"{number}");
             var arrived = string.Join(", ", _arrived);
             _trace.Deliver(
-                Relay, Broker, $"The relay publishes event {other}.", $"The broker has event {arrived}.",
+                Relay, Broker, $"The relay publishes event {number}.", $"The broker has event {arrived}.",
                 new StateChange("events", arrived));
         }
     }

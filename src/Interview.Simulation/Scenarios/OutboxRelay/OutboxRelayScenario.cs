@@ -111,9 +111,16 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     ];
 
     /// <inheritdoc/>
-    public IModel Model(Settings settings) => settings.Text(Relay) is Shared or ByKey
-        ? new PublishingSystem(settings.Text(Relay) == Shared, settings.Whole(Relays), settings.IsOn(Crash)).ToModel()
-        : new PollingSystem(settings.Text(Relay), settings.Whole(Transactions)).ToModel();
+    public IModel Model(Settings settings)
+    {
+        var relay = settings.Text(Relay);
+        if (relay is Shared or ByKey)
+        {
+            return new PublishingSystem(relay == Shared, settings.Whole(Relays), settings.IsOn(Crash)).ToModel();
+        }
+
+        return new PollingSystem(relay, settings.Whole(Transactions)).ToModel();
+    }
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
@@ -122,7 +129,8 @@ public sealed class OutboxRelayScenario : IPlayableScenario
         var relays = settings.Whole(Relays);
         var publishing = RelaySchedules.Count(relay, relays);
         var commits = CommitSchedules.Count(relay, settings.Whole(Transactions));
-        var taken = relay == Shared ? 1 : relays;
+        var claimedByA = relay == Shared ? 1 : relays;
+        var duplicates = settings.IsOn(Crash) ? claimedByA : 0;
         return new RunBuilder(this, settings, seed)
             .Fact(Orders, new WholeValue(publishing.Orders), new FormulaStep(
                 "Each relay takes rows, then publishes them.", $"(2 x {relays})! / 2^{relays} = {publishing.Orders}"))
@@ -130,9 +138,9 @@ public sealed class OutboxRelayScenario : IPlayableScenario
             .Fact(CommitOrders, new WholeValue(commits.Orders))
             .Fact(Skipped, new WholeValue(commits.Skipped))
             .Fact(HeldBack, new WholeValue(commits.HeldBack))
-            .Fact(Messages, new WholeValue(relays + (settings.IsOn(Crash) ? taken : 0)), new FormulaStep(
+            .Fact(Messages, new WholeValue(relays + duplicates), new FormulaStep(
                 "One per event, plus duplicates of those that relay A had claimed when it crashed.",
-                $"{relays} + {(settings.IsOn(Crash) ? taken : 0)}"))
+                $"{relays} + {duplicates}"))
             .Verdict(InOrder, publishing.Wrong == 0, Explain(publishing))
             .Verdict(NothingSkipped, commits.Skipped == 0, Explain(commits))
             .Build(OutboxRelayTrace.Build(settings));
@@ -145,8 +153,8 @@ public sealed class OutboxRelayScenario : IPlayableScenario
             return "One relay publishes all events of a payment, oldest first.";
         }
 
-        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay overtakes "
-            + "another one with a later event.";
+        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay "
+            + "overtakes another one with a later event.";
     }
 
     private static string Explain(CommittedOrders commits)
@@ -156,7 +164,7 @@ public sealed class OutboxRelayScenario : IPlayableScenario
             return $"In all {ProseNumber.Of(commits.Orders)} orders, the relay publishes each event that's committed.";
         }
 
-        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is committed "
-            + "behind one that's been published.";
+        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is "
+            + "committed behind one that's been published.";
     }
 }

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.OutboxRelay;
 /// <remarks>An event gets its number when it's inserted, and can be seen once it's committed.</remarks>
 internal sealed class PollingSystem(string relay, int transactions) : GuardedSystem<PollingState>(
 [
-    .. Enumerable.Range(1, transactions).Select(value => new Lane($"T{value}", "transaction")),
+    .. Enumerable.Range(1, transactions).Select(number => new Lane($"T{number}", "transaction")),
     new("outbox", "table"), new("A", "relay"), new("broker", "broker"),
 ])
 {
@@ -26,42 +26,62 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
 
     private int Outbox => transactions;
 
-    public override IEnumerable<StateChange> Shown(PollingState state, int lane) => (lane - Outbox) switch
+    private int Relay => transactions + 1;
+
+    private int Broker => transactions + 2;
+
+    public override IEnumerable<StateChange> Shown(PollingState state, int lane)
     {
-        < 0 => [new("event", state.Numbers[lane] == 0 ? "none" : $"{state.Numbers[lane]}")],
-        0 => [new("committed", FormatList(state.Committed))],
-        1 => [],
-        _ => [new("events", FormatList(state.Published))],
-    };
+        if (lane == Outbox)
+        {
+            return [new("committed", FormatList(state.Committed))];
+        }
+
+        if (lane == Relay)
+        {
+            return [];
+        }
+
+        if (lane == Broker)
+        {
+            return [new("events", FormatList(state.Published))];
+        }
+
+        return [new("event", state.Numbers[lane] == 0 ? "none" : $"{state.Numbers[lane]}")];
+    }
 
     public override IEnumerable<GuardedCommand<PollingState>> Commands(PollingState state) =>
     [
         .. Enumerable.Range(0, transactions)
-            .Where(value => !state.Committed.Contains(state.Numbers[value]))
-            .Select(value => Step(state, value)),
+            .Where(lane => !state.Committed.Contains(state.Numbers[lane]))
+            .Select(lane => Step(state, lane)),
         Poll(state),
     ];
 
-    private static string FormatList(IEnumerable<int> events) =>
-        string.Join(", ", events) is [_, ..] all ? all : "none";
+    private static string FormatList(IEnumerable<int> events)
+    {
+        var list = string.Join(", ", events);
+        return list.Length == 0 ? "none" : list;
+    }
 
     private IEnumerable<int> Skipped(PollingState state) => state.Committed.Except(state.Published)
         .Where(number => relay == OutboxRelayScenario.ByNumber && state.Published.Any(other => other > number));
 
     private GuardedCommand<PollingState> Step(PollingState state, int lane)
     {
-        var who = Lanes[lane].Id;
+        var transaction = Lanes[lane].Id;
         var number = state.Numbers[lane];
         var next = state.Numbers.Max() + 1;
         if (number == 0)
         {
-            return Can($"{who} inserts an event", state with { Numbers = state.Numbers.With(lane, next) }, writer =>
-                writer.Exchange(
-                    lane, Outbox, $"{who} inserts an event.", $"It gets number {next}, and no one else sees it yet."));
+            var inserted = state with { Numbers = state.Numbers.With(lane, next) };
+            return Can($"{transaction} inserts an event", inserted, writer => writer.Exchange(
+                lane, Outbox, $"{transaction} inserts an event.",
+                $"It gets number {next}, and no one else sees it yet."));
         }
 
-        return Can($"{who} commits", state with { Committed = state.Committed.Add(number) }, writer =>
-            writer.Exchange(lane, Outbox, $"{who} commits.", $"Event {number} can be seen now."));
+        return Can($"{transaction} commits", state with { Committed = state.Committed.Add(number) }, writer =>
+            writer.Exchange(lane, Outbox, $"{transaction} commits.", $"Event {number} can be seen now."));
     }
 
     private GuardedCommand<PollingState> Poll(PollingState state)
@@ -70,21 +90,26 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
         var waiting = state.Committed.Except(state.Published).Except(Skipped(state)).ToArray();
         var oldestOpen =
             state.Numbers.Where(number => number > 0).Except(state.Committed).DefaultIfEmpty(int.MaxValue).Min();
-        var found = relay == OutboxRelayScenario.Log
-            ? waiting
-            : [.. waiting.Where(value => relay == OutboxRelayScenario.ByNumber || value < oldestOpen).Order()];
+        var found = relay switch
+        {
+            OutboxRelayScenario.Log => waiting,
+            OutboxRelayScenario.ByNumber => [.. waiting.Order()],
+            _ => [.. waiting.Where(number => number < oldestOpen).Order()],
+        };
         if (found.Length == 0)
         {
-            return Cannot(Name, state, waiting.Length == 0
+            var reason = waiting.Length == 0
                 ? "It would find no new event."
-                : $"It waits for the open transaction that has event {oldestOpen}.");
+                : $"It waits for the open transaction that has event {oldestOpen}.";
+            return Cannot(Name, state, reason);
         }
 
-        var events = $"{(found.Length == 1 ? "event" : "events")} {FormatList(found)}";
+        var noun = found.Length == 1 ? "event" : "events";
+        var events = $"{noun} {FormatList(found)}";
         return Can(Name, state with { Published = [.. state.Published, .. found] }, writer =>
         {
-            writer.Exchange(Outbox, Outbox + 1, $"The outbox shows {events}.", $"Relay A reads {events}.");
-            writer.Exchange(Outbox + 1, Outbox + 2, $"Relay A publishes {events}.", $"The broker gets {events}.");
+            writer.Exchange(Outbox, Relay, $"The outbox shows {events}.", $"Relay A reads {events}.");
+            writer.Exchange(Relay, Broker, $"Relay A publishes {events}.", $"The broker gets {events}.");
         });
     }
 }

@@ -48,34 +48,56 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
     }
 
     public override IEnumerable<GuardedCommand<PublishingState>> Commands(PublishingState state) =>
-        Enumerable.Range(1, relays).SelectMany(relay => state.Held[relay] == 0 ? Take(state, relay)
-            : (state.Arrived & (1 << relay)) == 0 ? Publish(state, relay)
-            : Mark(state, relay));
+        Enumerable.Range(1, relays).SelectMany(relay => GetRelayCommands(state, relay));
 
-    private static string FormatList(IEnumerable<int> events) =>
-        string.Join(", ", events) is [_, ..] all ? all : "none";
+    private static string FormatList(IEnumerable<int> events)
+    {
+        var list = string.Join(", ", events);
+        return list.Length == 0 ? "none" : list;
+    }
+
+    private static bool HasBit(int bits, int index) => (bits & (1 << index)) != 0;
+
+    private static int SetBit(int bits, int index) => bits | (1 << index);
+
+    private static int ClearBit(int bits, int index) => bits & ~(1 << index);
+
+    private IEnumerable<GuardedCommand<PublishingState>> GetRelayCommands(PublishingState state, int relay)
+    {
+        if (state.Held[relay] == 0)
+        {
+            return Take(state, relay);
+        }
+
+        return HasBit(state.Arrived, relay) ? Mark(state, relay) : Publish(state, relay);
+    }
 
     private IEnumerable<int> Free(PublishingState state) =>
-        Enumerable.Range(1, relays).Where(value => (state.Marked & (1 << value)) == 0 && !state.Held.Contains(value));
+        Enumerable.Range(1, relays).Where(number => !HasBit(state.Marked, number) && !state.Held.Contains(number));
 
     private IEnumerable<GuardedCommand<PublishingState>> Take(PublishingState state, int relay)
     {
-        if (Free(state).FirstOrDefault() is not (var number and > 0))
+        var number = Free(state).FirstOrDefault();
+        if (number == 0)
         {
             yield break;
         }
 
-        var who = $"Relay {Lanes[relay].Id}";
+        var relayName = $"Relay {Lanes[relay].Id}";
         var name = $"relay {Lanes[relay].Id} takes event {number}";
-        yield return !isShared && relay > 1
-            ? Cannot(name, state, "All events of this payment belong to relay A.")
-            : Can(name, state with { Held = state.Held.With(relay, number) }, writer =>
-            {
-                writer.Call(relay, Outbox, (
-                    $"{who} asks for the oldest free row.", $"The outbox locks event {number}.",
-                    $"The outbox answers with event {number}.", Sentence(name)));
-                writer.Send(relay, $"{relay}", $"{who} publishes event {number}.");
-            });
+        if (!isShared && relay > 1)
+        {
+            yield return Cannot(name, state, "All events of this payment belong to relay A.");
+            yield break;
+        }
+
+        yield return Can(name, state with { Held = state.Held.With(relay, number) }, writer =>
+        {
+            writer.Call(relay, Outbox, (
+                $"{relayName} asks for the oldest free row.", $"The outbox locks event {number}.",
+                $"The outbox answers with event {number}.", Sentence(name)));
+            writer.Send(relay, $"{relay}", $"{relayName} publishes event {number}.");
+        });
     }
 
     private IEnumerable<GuardedCommand<PublishingState>> Publish(PublishingState state, int relay)
@@ -84,31 +106,40 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         var again = state.Log.Contains(number) ? " again" : "";
         yield return Can(
             $"event {number} reaches the broker",
-            state with { Arrived = state.Arrived | (1 << relay), Log = state.Log.Add(number) },
+            state with { Arrived = SetBit(state.Arrived, relay), Log = state.Log.Add(number) },
             writer => writer.Receive(Broker, $"{relay}", $"The broker gets event {number}{again}."));
-        var lossy = state.HasLost ? null : state with { HasLost = true };
-        yield return Resent($"event {number}", state, lossy, (relay, Broker, $"{relay}"));
+        var afterLoss = state.HasLost ? null : state with { HasLost = true };
+        yield return Resent($"event {number}", state, afterLoss, (relay, Broker, $"{relay}"));
         yield return Cannot(
             $"relay {Lanes[relay].Id} crashes", state, "Here, a relay crashes only after the broker has its event.");
     }
 
     private IEnumerable<GuardedCommand<PublishingState>> Mark(PublishingState state, int relay)
     {
-        var who = $"relay {Lanes[relay].Id}";
+        var relayName = $"relay {Lanes[relay].Id}";
         var number = state.Held[relay];
-        var free = state with { Held = state.Held.With(relay, 0), Arrived = state.Arrived & ~(1 << relay) };
-        var marks = $"{who} marks event {number} as published";
-        var crashes = $"{who} crashes";
-        yield return Can(marks, free with { Marked = state.Marked | (1 << number) }, writer =>
+        var free = state with { Held = state.Held.With(relay, 0), Arrived = ClearBit(state.Arrived, relay) };
+        var marks = $"{relayName} marks event {number} as published";
+        var crashes = $"{relayName} crashes";
+        yield return Can(marks, free with { Marked = SetBit(state.Marked, number) }, writer =>
             writer.Exchange(relay, Outbox, Sentence(marks), $"The outbox is done with event {number}."));
-        yield return !mayCrash ? Cannot(crashes, state, "With these settings, no relay crashes.")
-            : state.HasCrashed ? Cannot(crashes, state, "This run has had one crash, and that's its limit.")
-            : Can(crashes, free with { HasCrashed = true }, writer =>
+        if (!mayCrash)
+        {
+            yield return Cannot(crashes, state, "With these settings, no relay crashes.");
+        }
+        else if (state.HasCrashed)
+        {
+            yield return Cannot(crashes, state, "This run has had one crash, and that's its limit.");
+        }
+        else
+        {
+            yield return Can(crashes, free with { HasCrashed = true }, writer =>
             {
                 writer.AddEvent(relay, TraceEventKind.Crash, Sentence($"{crashes} before it marks event {number}"));
                 writer.AddEvent(Outbox, $"The outbox frees event {number}.");
-                writer.AddEvent(relay, TraceEventKind.Restart, Sentence($"{who} restarts"));
+                writer.AddEvent(relay, TraceEventKind.Restart, Sentence($"{relayName} restarts"));
             });
+        }
     }
 }
 

@@ -15,7 +15,7 @@ internal sealed class PublishingTrace
     private readonly bool _hasCrash;
     private readonly int _relays;
     private readonly TraceBuilder _trace;
-    private readonly List<string> _left;
+    private readonly List<string> _unpublished;
     private readonly List<string> _arrived = [];
 
     /// <summary>Initializes the trace, before any relay has claimed a row.</summary>
@@ -27,11 +27,11 @@ internal sealed class PublishingTrace
         _isShared = relay == OutboxRelayScenario.Shared;
         _relays = relays;
         _hasCrash = hasCrash;
-        _left = [.. Events.Take(relays)];
+        _unpublished = [.. Events.Take(relays)];
         _trace = new TraceBuilder(
         [
             new Lane("outbox", "table"),
-            .. Enumerable.Range(0, relays).Select(value => new Lane(Name(value), "relay")),
+            .. Enumerable.Range(0, relays).Select(index => new Lane(Name(index), "relay")),
             new Lane("broker", "broker"),
         ]);
     }
@@ -58,7 +58,7 @@ internal sealed class PublishingTrace
         events.Count == 0 ? "empty" : string.Join(", ", events);
 
     private static string Quote(IReadOnlyCollection<string> events) =>
-        string.Join(", ", events.Select(other => $"\"{other}\""));
+        string.Join(", ", events.Select(eventName => $"\"{eventName}\""));
 
     /// <summary>Adds a run in which each relay claims one event, and the last relay publishes first.</summary>
     private void Overtake()
@@ -112,20 +112,20 @@ internal sealed class PublishingTrace
             Send(relay, events);
         }
 
-        _left.RemoveAll(value => events.Contains(value, StringComparer.Ordinal));
+        _unpublished.RemoveAll(row => events.Contains(row, StringComparer.Ordinal));
         _trace.Deliver(
             FirstRelay + relay, Outbox, $"Relay {Name(relay)} deletes what it has published.",
-            _left.Count == 0 ? "The outbox is empty." : $"The outbox still has {Quote(_left)}.",
-            new StateChange("rows", FormatList(_left)));
+            _unpublished.Count == 0 ? "The outbox is empty." : $"The outbox still has {Quote(_unpublished)}.",
+            new StateChange("rows", FormatList(_unpublished)));
     }
 
     private void Send(int relay, ImmutableArray<string> events)
     {
-        foreach (var other in events)
+        foreach (var eventName in events)
         {
-            _arrived.Add(other);
+            _arrived.Add(eventName);
             _trace.Deliver(
-                FirstRelay + relay, Broker, $"Relay {Name(relay)} publishes \"{other}\".",
+                FirstRelay + relay, Broker, $"Relay {Name(relay)} publishes \"{eventName}\".",
                 $"The broker has {Quote(_arrived)}.", new StateChange("events", FormatList(_arrived)));
         }
     }

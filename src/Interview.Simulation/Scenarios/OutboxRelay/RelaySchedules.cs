@@ -12,25 +12,25 @@ internal static class RelaySchedules
     /// <param name="relays">How many relays and events there are.</param>
     public static PublishedOrders Count(string relay, int relays)
     {
-        var begun = new Moment(Sequence.Repeat(relays, 0), 0, 0, IsWrong: false);
-        return CountOutcomes(begun, relay == OutboxRelayScenario.Shared);
+        var initial = new Moment(Sequence.Repeat(relays, 0), 0, 0, IsWrong: false);
+        return CountOutcomes(initial, relay == OutboxRelayScenario.Shared);
     }
 
     private static PublishedOrders CountOutcomes(Moment now, bool isShared)
     {
-        var ends = new PublishedOrders(0, 0);
+        var outcomes = new PublishedOrders(0, 0);
         for (var relay = 0; relay < now.Taken.Count; relay++)
         {
             if (now.Taken[relay] != Moment.Done)
             {
                 var later = CountOutcomes(Step(now, relay, isShared), isShared);
-                ends = new(ends.Orders + later.Orders, ends.Wrong + later.Wrong);
+                outcomes = new(outcomes.Orders + later.Orders, outcomes.Wrong + later.Wrong);
             }
         }
 
-        if (ends.Orders > 0)
+        if (outcomes.Orders > 0)
         {
-            return ends;
+            return outcomes;
         }
 
         return new(1, now.IsWrong ? 1 : 0);
@@ -46,9 +46,12 @@ internal static class RelaySchedules
         }
 
         var published = now with { Taken = now.Taken.With(relay, Moment.Done) };
-        return isShared
-            ? published with { Latest = Math.Max(taken, now.Latest), IsWrong = now.IsWrong || taken < now.Latest }
-            : published;
+        if (!isShared)
+        {
+            return published;
+        }
+
+        return published with { Latest = Math.Max(taken, now.Latest), IsWrong = now.IsWrong || taken < now.Latest };
     }
 
     /// <summary>The progress of the relays.</summary>

@@ -50,7 +50,7 @@ internal static class PartitionFacts
                 Majority.Name,
                 new WholeValue(model.Majority),
                 new FormulaStep("More than half of all votes.", $"floor({model.Votes} / 2) + 1 = {model.Majority}"))
-            .Fact(Writers.Name, new WordValue(Word(model)), counted)
+            .Fact(Writers.Name, new WordValue(DescribeWriters(model)), counted)
             .Fact(
                 Served.Name,
                 new FractionValue(share),
@@ -78,11 +78,19 @@ internal static class PartitionFacts
                     $"{model.StaleReaders.Length} of {model.Nodes} clients"));
     }
 
-    private static string Word(PartitionModel model) => model switch
+    private static string DescribeWriters(PartitionModel model)
     {
-        { Progresses: false } => Nobody,
-        _ when model.Writers.Length == model.Sides.Length => EverySide,
-        { Writers.Length: 2 } => TwoSides,
-        _ => $"side {PartitionModel.Name(model.Writers[0])}",
-    };
+        var writers = model.Writers;
+        if (writers.IsEmpty)
+        {
+            return Nobody;
+        }
+
+        if (writers.Length == model.Sides.Length)
+        {
+            return EverySide;
+        }
+
+        return writers.Length == 2 ? TwoSides : $"side {PartitionModel.Name(writers[0])}";
+    }
 }

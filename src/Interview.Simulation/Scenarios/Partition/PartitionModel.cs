@@ -82,8 +82,9 @@ internal sealed record PartitionModel(
         {
             if (OnlyMajority)
             {
-                return $"The sides have {string.Join(" + ", Sides.Select((_, side) => VotesOf(side)))} of {Votes} votes, and "
-                    + $"{Majority} are needed: {(Progresses ? $"side {Name(Writers[0])} goes on" : "no side goes on")}.";
+                var votesBySide = string.Join(" + ", Sides.Select((_, side) => VotesOf(side)));
+                var outcome = Progresses ? $"side {Name(Writers[0])} goes on" : "no side goes on";
+                return $"The sides have {votesBySide} of {Votes} votes, and {Majority} are needed: {outcome}.";
             }
 
             return Policy == PartitionScenario.OldLeader ? "The old leader's side goes on." : "Every side answers.";
@@ -107,7 +108,11 @@ internal sealed record PartitionModel(
 
     public int KeyOf(int client) => client % Keys;
 
-    public int VotesOf(int side) => Sides[side] + (HasWitness && side == 0 ? 1 : 0);
+    public int VotesOf(int side)
+    {
+        var reachesWitness = HasWitness && side == 0;
+        return reachesWitness ? Sides[side] + 1 : Sides[side];
+    }
 
     public bool HasMajority(int side) => VotesOf(side) >= Majority;
 
@@ -124,16 +129,21 @@ internal sealed record PartitionModel(
     public int SideOf(int client)
     {
         var side = 0;
-        for (var end = Sides[0]; client >= end; end += Sides[side])
+        var endOfSide = Sides[0];
+        while (client >= endOfSide)
         {
             side++;
+            endOfSide += Sides[side];
         }
 
         return side;
     }
 
-    private bool MissesLatestWrite(int client) =>
-        WritersOf(KeyOf(client)) is [.., var latest] && SideOf(latest) != SideOf(client);
+    private bool MissesLatestWrite(int client)
+    {
+        var writers = WritersOf(KeyOf(client));
+        return !writers.IsEmpty && SideOf(writers[^1]) != SideOf(client);
+    }
 
     /// <summary>Returns the clients whose writes to a key are acknowledged, in write order.</summary>
     private ImmutableArray<int> WritersOf(int key) => [.. Served.Where(client => KeyOf(client) == key)];

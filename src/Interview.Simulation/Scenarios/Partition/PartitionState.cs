@@ -27,9 +27,9 @@ internal sealed record PartitionState(
     public void AddTo(Fingerprint digest)
     {
         digest.Add((int)Link).Add(Written).Add(Read).Add(Refused).Add(IsStale ? 1 : 0);
-        foreach (var number in (ReadOnlySpan<Sequence<int>>)[Values, Newest, WroteOn])
+        foreach (var sequence in (ReadOnlySpan<Sequence<int>>)[Values, Newest, WroteOn])
         {
-            foreach (var value in number)
+            foreach (var value in sequence)
             {
                 digest.Add(value);
             }

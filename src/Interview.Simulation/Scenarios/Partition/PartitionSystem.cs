@@ -11,6 +11,8 @@ namespace Interview.Simulation.Scenarios.Partition;
 /// </remarks>
 internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 {
+    private const int NoClient = -1;
+
     private readonly PartitionModel _model;
 
     /// <summary>The client that represents each side.</summary>
@@ -25,10 +27,15 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     {
         _model = model;
         _representatives = model.Representatives;
-        var keys = Sequence.Repeat(model.Keys, -1);
         Initial = new(
-            LinkState.Whole, Sequence.Repeat(model.Keys * model.Sides.Length, -1), keys,
-            Sequence.Repeat(model.Keys, 0), 0, 0, 0, IsStale: false);
+            LinkState.Whole,
+            Values: Sequence.Repeat(model.Keys * model.Sides.Length, NoClient),
+            Newest: Sequence.Repeat(model.Keys, NoClient),
+            WroteOn: Sequence.Repeat(model.Keys, 0),
+            Written: 0,
+            Read: 0,
+            Refused: 0,
+            IsStale: false);
     }
 
     public override PartitionState Initial { get; }
@@ -37,13 +44,13 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     [
         new(
             "one-truth",
-            state => !state.IsStale && state.WroteOn.All(sides => (sides & (sides - 1)) == 0),
+            state => !state.IsStale && state.WroteOn.All(sides => int.PopCount(sides) <= 1),
             state => state.IsStale
                 ? "A fresh read misses a write that was acknowledged before it."
                 : "A key has different acknowledged values on two sides."),
         new(
             "progress",
-            state => state.Refused != (1 << _model.Sides.Length) - 1,
+            state => int.PopCount(state.Refused) < _model.Sides.Length,
             _ => "Every side has refused its client: none gets an answer."),
     ];
 
@@ -53,14 +60,17 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     public override IEnumerable<GuardedCommand<PartitionState>> Commands(PartitionState state) =>
     [
-        .. _representatives.Where(client => (state.Written & (1 << client)) == 0)
-            .Select(client => Write(state, client)),
-        .. _representatives.Where(client => (state.Read & (1 << client)) == 0).Select(client => Read(state, client)),
+        .. _representatives.Where(client => !HasBit(state.Written, client)).Select(client => Write(state, client)),
+        .. _representatives.Where(client => !HasBit(state.Read, client)).Select(client => Read(state, client)),
         Cut(state),
         Heal(state),
     ];
 
-    private static string Text(int client) => client < 0 ? "none" : $"{client + 1}";
+    private static string Text(int client) => client == NoClient ? "none" : $"{client + 1}";
+
+    private static bool HasBit(int bits, int index) => (bits & (1 << index)) != 0;
+
+    private static int SetBit(int bits, int index) => bits | (1 << index);
 
     private int ValueAt(PartitionState state, int client) => state.Values[GetIndex(_model.SideOf(client), client)];
 
@@ -74,7 +84,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var key = _model.KeyOf(client);
         var name = $"client {client + 1} writes k{key + 1} = {client + 1}";
         var side = _model.SideOf(client);
-        var asked = state with { Written = state.Written | (1 << client) };
+        var asked = state with { Written = SetBit(state.Written, client) };
         if (!Answers(state, client))
         {
             return Refuse(asked, client, name);
@@ -90,30 +100,37 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             }
         }
 
-        var wroteOn = isSplit ? state.WroteOn.With(key, state.WroteOn[key] | (1 << side)) : state.WroteOn;
+        var wroteOn = state.WroteOn;
+        if (isSplit)
+        {
+            wroteOn = wroteOn.With(key, SetBit(wroteOn[key], side));
+        }
+
         return Can(
             name,
             asked with { Values = values, Newest = state.Newest.With(key, client), WroteOn = wroteOn },
-            writer => Copy(writer, client, name, isSplit));
+            writer => TraceWrite(writer, client, name, isSplit));
     }
 
-    private void Copy(TraceWriter writer, int client, string name, bool isSplit)
+    private void TraceWrite(TraceWriter writer, int client, string name, bool isSplit)
     {
         writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
         for (var node = 0; node < _model.Nodes; node++)
         {
-            if (node != client)
+            if (node == client)
             {
-                var at = Lanes[node].Id;
-                writer.Send(client, at, $"{Lanes[client].Id} sends the write to {at}.");
-                if (isSplit && _model.SideOf(node) != _model.SideOf(client))
-                {
-                    writer.Drop(node, at, $"The write does not reach {at} across the split.");
-                }
-                else
-                {
-                    writer.Receive(node, at, $"{at} stores it and agrees.");
-                }
+                continue;
+            }
+
+            var peer = Lanes[node].Id;
+            writer.Send(client, peer, $"{Lanes[client].Id} sends the write to {peer}.");
+            if (isSplit && _model.SideOf(node) != _model.SideOf(client))
+            {
+                writer.Drop(node, peer, $"The write does not reach {peer} across the split.");
+            }
+            else
+            {
+                writer.Receive(node, peer, $"{peer} stores it and agrees.");
             }
         }
 
@@ -123,7 +140,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
     {
         var name = $"client {client + 1} reads k{_model.KeyOf(client) + 1}";
-        var asked = state with { Read = state.Read | (1 << client) };
+        var asked = state with { Read = SetBit(state.Read, client) };
         if (state.Link == LinkState.Split && !_model.AnswersReads(_model.SideOf(client)))
         {
             return Refuse(asked, client, name);
@@ -144,7 +161,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Refuse(PartitionState asked, int client, string name)
     {
         var side = _model.SideOf(client);
-        return Can(name, asked with { Refused = asked.Refused | (1 << side) }, writer =>
+        return Can(name, asked with { Refused = SetBit(asked.Refused, side) }, writer =>
         {
             writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
             writer.AddEvent(
@@ -158,9 +175,13 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Cut(PartitionState state)
     {
         var name = $"the network splits into {_model.Sizes}";
+        if (_model.Sides.Length == 1)
+        {
+            return Cannot(name, state, "The settings put all nodes on one side.");
+        }
+
         return state.Link switch
         {
-            _ when _model.Sides.Length == 1 => Cannot(name, state, "The settings put all nodes on one side."),
             LinkState.Whole => Can(name, state with { Link = LinkState.Split }, 0, TraceEventKind.Partition),
             LinkState.Split => Cannot(name, state, "The network is already partitioned."),
             _ => Cannot(name, state, "The network can only be partitioned once per run."),

@@ -16,12 +16,17 @@ internal sealed class PartitionTrace
         _model = model;
         _key = model.ShownKey;
         _representatives = model.Representatives;
-        _trace = new TraceBuilder(
+        List<Lane> lanes =
         [
             .. Enumerable.Range(0, model.Nodes)
                 .Select(node => new Lane($"S{node + 1}", $"node on side {PartitionModel.Name(model.SideOf(node))}")),
-            .. model.HasWitness ? [new Lane("W", "witness")] : ImmutableArray<Lane>.Empty,
-        ]);
+        ];
+        if (model.HasWitness)
+        {
+            lanes.Add(new Lane("W", "witness"));
+        }
+
+        _trace = new TraceBuilder([.. lanes]);
     }
 
     public static Trace Build(PartitionModel model)
@@ -67,12 +72,20 @@ internal sealed class PartitionTrace
             Ask(node, _model.Nodes, "W", reaches: side == 0);
         }
 
-        var votes = $"its side has {_model.VotesOf(side)} of {_model.Votes} votes";
-        var result = _model.Answers(side)
-            ? $"{name} acknowledges the write: {(_model.OnlyMajority ? votes : "it doesn't wait for the others")}."
-            : $"{name} refuses the write: {votes}, and {_model.Majority} are needed.";
-        _trace.Add(node, TraceEventKind.Return, result);
+        _trace.Add(node, TraceEventKind.Return, DescribeWriteResult(name, side));
         _trace.Name("answers the write");
+    }
+
+    private string DescribeWriteResult(string name, int side)
+    {
+        var votes = $"its side has {_model.VotesOf(side)} of {_model.Votes} votes";
+        if (!_model.Answers(side))
+        {
+            return $"{name} refuses the write: {votes}, and {_model.Majority} are needed.";
+        }
+
+        var reason = _model.OnlyMajority ? votes : "it doesn't wait for the others";
+        return $"{name} acknowledges the write: {reason}.";
     }
 
     private void Ask(int node, int other, string name, bool reaches)
@@ -111,8 +124,7 @@ internal sealed class PartitionTrace
         }
 
         var value = _model.Answers(side) ? $"{node + 1}" : "its old value";
-        var newest = _representatives.LastOrDefault(
-            speaker => _model.KeyOf(speaker) == _model.KeyOf(node) && _model.Answers(_model.SideOf(speaker)), node);
+        var newest = GetAcknowledgedWriters(_model.KeyOf(node)).LastOrDefault(node);
         if (newest == node)
         {
             _trace.Add(node, TraceEventKind.Return, $"{name} answers a fresh read: {KeyOf(node)} = {value}.");
@@ -128,12 +140,14 @@ internal sealed class PartitionTrace
         }
     }
 
+    private IEnumerable<int> GetAcknowledgedWriters(int key) =>
+        _representatives.Where(client => _model.KeyOf(client) == key && _model.Answers(_model.SideOf(client)));
+
     private void End()
     {
         if (!_model.ConflictingKeys.IsEmpty)
         {
-            var values = _representatives.Count(
-                speaker => _model.KeyOf(speaker) == _key && _model.Answers(_model.SideOf(speaker)));
+            var values = GetAcknowledgedWriters(_key).Count();
             _trace.Add(
                 0,
                 TraceEventKind.Violation,

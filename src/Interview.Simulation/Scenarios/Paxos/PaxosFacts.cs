@@ -49,35 +49,37 @@ internal static class PaxosFacts
         var m = model.Majority;
         var majorities = model.Majorities;
         var free = model.FreeMajorities;
-        var avoid = $"C({n} - {k}, {m}) = {free}";
-        run.Fact(MayPropose.Name, new WordValue(Word(model)), Promises(model))
+        var freeFormula = $"C({n} - {k}, {m}) = {free}";
+        run.Fact(MayPropose.Name, new WordValue(DescribeAllowedProposal(model)), ExplainPromises(model))
             .Fact(Majorities.Name, new WholeValue(majorities), new FormulaStep(
                 "A majority is more than half of the acceptors.", $"C({n}, {m}) = {majorities}"))
             .Fact(MustAdopt.Name, new WholeValue(majorities - free), new FormulaStep(
                 "Majorities that include an acceptor that accepted X.",
                 $"C({n}, {m}) - C({n} - {k}, {m}) = {majorities} - {free} = {majorities - free}"))
             .Fact(Free.Name, new WholeValue(free), new FormulaStep(
-                "Majorities without an acceptor that accepted X.", avoid))
+                "Majorities without an acceptor that accepted X.", freeFormula))
             .Fact(ChosenBefore.Name, new YesNoValue(model.IsChosen), new FormulaStep(
                 "X is chosen once a majority has accepted it in one round.",
                 $"{k} {(model.IsChosen ? ">=" : "<")} {m}"))
-            .Fact(TwoValues.Name, new YesNoValue(model.TwoCanBeChosen), StillWithX(model), Second(model))
-            .Fact(DuelEnd.Name, new WordValue(model switch
-            {
-                { Duel: false } => NoDuel,
-                { DuelIsEndless: true } => Endless,
-                _ => Ends,
-            }), ExplainDuel(model));
+            .Fact(TwoValues.Name, new YesNoValue(model.TwoCanBeChosen), ExplainRoundOne(model), ExplainRoundTwo(model))
+            .Fact(DuelEnd.Name, new WordValue(DescribeDuelEnd(model)), ExplainDuel(model));
     }
 
-    private static string Word(PaxosModel model) => model switch
+    private static string DescribeDuelEnd(PaxosModel model) => model switch
+    {
+        { Duel: false } => NoDuel,
+        { DuelIsEndless: true } => Endless,
+        _ => Ends,
+    };
+
+    private static string DescribeAllowedProposal(PaxosModel model) => model switch
     {
         { IsMajority: false } => Nothing,
         { AnswersWithX: > 0 } => OnlyX,
         _ => Any,
     };
 
-    private static FormulaStep Promises(PaxosModel model)
+    private static FormulaStep ExplainPromises(PaxosModel model)
     {
         if (model.IsMajority)
         {
@@ -90,7 +92,7 @@ internal static class PaxosFacts
         return new("Proposer 2 has to wait for a majority of promises.", $"{model.Answers} < {model.Majority}");
     }
 
-    private static FormulaStep Second(PaxosModel model) => model switch
+    private static FormulaStep ExplainRoundTwo(PaxosModel model) => model switch
     {
         { IsMajority: false } => new(
             "Proposer 2 has no majority of promises and proposes nothing.", $"{model.Answers} < {model.Majority}"),
@@ -119,7 +121,7 @@ internal static class PaxosFacts
             "If one proposer backs off long enough, the other finishes both phases.", "with probability 1"),
     };
 
-    private static FormulaStep StillWithX(PaxosModel model) => new(
+    private static FormulaStep ExplainRoundOne(PaxosModel model) => new(
         "Acceptors that promised round 2 now reject round 1. X can only count on the rest, plus those that already "
         + "accepted it.",
         $"{model.Acceptors} - {model.Answers} + {model.AnswersWithX} = {model.MaxWithX} "

@@ -27,9 +27,10 @@ internal sealed class PaxosModel
 
         foreach (var letter in letters)
         {
-            if (letter - 'a' < Acceptors)
+            var acceptor = letter - 'a';
+            if (acceptor < Acceptors)
             {
-                Answering |= 1UL << (letter - 'a');
+                Answering |= 1UL << acceptor;
             }
         }
     }
@@ -56,7 +57,7 @@ internal sealed class PaxosModel
     public bool IsChosen => AcceptedBy >= Majority;
 
     /// <summary>The number of responding acceptors that have accepted X.</summary>
-    public int AnswersWithX => BitOperations.PopCount(Answering & ((1UL << AcceptedBy) - 1));
+    public int AnswersWithX => BitOperations.PopCount(Answering & AcceptorsWithX);
 
     /// <summary>A description of the promises that report X, such as <c>1 of 2 promises tells of X</c>.</summary>
     public string PromisesWithX =>
@@ -83,6 +84,9 @@ internal sealed class PaxosModel
     /// promising a higher one.
     /// </summary>
     public bool DuelIsEndless => Duel && !BackOff && IsMajority && !IsChosen;
+
+    /// <summary>A bitmask of the first <see cref="AcceptedBy"/> acceptors.</summary>
+    private ulong AcceptorsWithX => (1UL << AcceptedBy) - 1;
 
     public SynodNode Node() => new(new SynodOptions(Acceptors, AcceptedBy, Answering, Adopts, Duel, BackOff));
 

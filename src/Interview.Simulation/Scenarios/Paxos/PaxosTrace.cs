@@ -106,12 +106,10 @@ internal sealed class PaxosTrace
         }
 
         var chosen = first == SynodProcess.NoValue ? second : first;
-        return _run.Trace.With(
-            _node.SecondProposer,
-            TraceEventKind.Local,
-            chosen == SynodProcess.NoValue
-                ? "No value is chosen so far: proposer 2 has no majority of promises."
-                : $"One value is chosen, {chosen}, and no majority can choose another one.");
+        var ending = chosen == SynodProcess.NoValue
+            ? "No value is chosen so far: proposer 2 has no majority of promises."
+            : $"One value is chosen, {chosen}, and no majority can choose another one.";
+        return _run.Trace.With(_node.SecondProposer, TraceEventKind.Local, ending);
     }
 
     private bool IsDone(int proposer) => _run.State.Nodes[proposer].Chosen != SynodProcess.NoValue;

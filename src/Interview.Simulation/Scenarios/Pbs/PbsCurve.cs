@@ -15,6 +15,7 @@ public sealed record PbsCurve(
 {
     private const int Intervals = 40;
     private const int MeansShown = 5;
+    private const int MinEndMs = 100;
 
     /// <summary>
     /// Computes fresh-read probabilities for delays up to five mean propagation delays, or the configured read delay if
@@ -24,14 +25,12 @@ public sealed record PbsCurve(
     public static PbsCurve Of(Settings settings)
     {
         var model = PbsModel.Of(settings);
-        var spreads = model.Spreading is not null;
-        var end = Math.Max(100, Math.Max(MeansShown * settings.Whole(PbsScenario.Delay), spreads ? model.ReadMs : 0));
-        ImmutableArray<double> ms =
-        [
-            .. Enumerable.Range(0, Intervals + 1).Select(i => (double)end * i / Intervals)
-                .Append(spreads ? model.ReadMs : 0).Distinct().Order(),
-        ];
+        int? readMs = model.Spreading is null ? null : model.ReadMs;
+        var propagationMs = MeansShown * settings.Whole(PbsScenario.Delay);
+        var endMs = Math.Max(MinEndMs, Math.Max(propagationMs, readMs ?? 0));
+        var evenSteps = Enumerable.Range(0, Intervals + 1).Select(i => (double)endMs * i / Intervals);
+        ImmutableArray<double> ms = [.. evenSteps.Append(readMs ?? 0).Distinct().Order()];
         ImmutableArray<double> Chances(int versions) => [.. ms.Select(at => model.ChanceAt(at, versions))];
-        return new(ms, Chances(1), Chances(model.Versions), model.Versions, spreads ? model.ReadMs : null);
+        return new(ms, Chances(1), Chances(model.Versions), model.Versions, readMs);
     }
 }

@@ -35,12 +35,16 @@ internal sealed record PbsModel(
         var system = new QuorumSystem(
             settings.Whole(PbsScenario.Replicas), settings.Whole(PbsScenario.WriteQuorum),
             settings.Whole(PbsScenario.ReadQuorum));
+        QuorumPropagation? spreading = null;
+        if (settings.IsOn(PbsScenario.Spreads))
+        {
+            spreading = new QuorumPropagation(system, settings.Whole(PbsScenario.Delay));
+        }
+
         return new(
             system,
             settings.Whole(PbsScenario.Versions),
-            settings.IsOn(PbsScenario.Spreads)
-                ? new QuorumPropagation(system, settings.Whole(PbsScenario.Delay))
-                : null,
+            spreading,
             settings.Whole(PbsScenario.ReadDelay),
             (double)(settings.Number(PbsScenario.Target) / 100));
     }
@@ -56,16 +60,11 @@ internal sealed record PbsModel(
 
         var (miss, steps) = Spreading.Miss(ReadMs);
         var within = ChanceAt(ReadMs, versions);
-        return new(
-            new DecimalValue(within, 6),
-            [
-                .. steps,
-                new(
-                    versions == 1
-                        ? "All other reads see the version."
-                        : $"All but the reads that miss {versions} versions.",
-                    $"1 - {Figure.Format(miss, 6)}^{versions} = {FormatChance(within)}"),
-            ]);
+        var explanation = versions == 1
+            ? "All other reads see the version."
+            : $"All but the reads that miss {versions} versions.";
+        var formula = $"1 - {Figure.Format(miss, 6)}^{versions} = {FormatChance(within)}";
+        return new(new DecimalValue(within, 6), [.. steps, new(explanation, formula)]);
     }
 
     /// <summary>Returns the probability of reading one of the newest versions after a given delay.</summary>
@@ -76,7 +75,12 @@ internal sealed record PbsModel(
     /// <summary>Formats a probability as a percentage, showing 100% only if no read can be stale.</summary>
     public string FormatChance(double chance)
     {
-        for (var digits = 2; CanMiss && digits <= MaxDigits; digits++)
+        if (!CanMiss)
+        {
+            return ProseNumber.Percent(chance, 2);
+        }
+
+        for (var digits = 2; digits <= MaxDigits; digits++)
         {
             var text = ProseNumber.Percent(chance, digits);
             if (text != "100%")
@@ -85,7 +89,7 @@ internal sealed record PbsModel(
             }
         }
 
-        return CanMiss ? "over 99.9999999%" : ProseNumber.Percent(chance, 2);
+        return "over 99.9999999%";
     }
 
     public Estimate Sample(int versions, int trials, Xoshiro256 random) => new(() =>

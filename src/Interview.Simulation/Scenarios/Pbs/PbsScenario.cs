@@ -139,15 +139,23 @@ public sealed class PbsScenario : IScenario
         return new RunBuilder(this, settings, seed)
             .Fact("fresh", fresh.Value, fresh.Steps, model.Sample(1, trials, random.Split()))
             .Fact("within-k", within.Value, within.Steps, model.Sample(model.Versions, trials, random.Split()))
-            .Fact("reached", new DecimalValue(model.Reached, 6), new FormulaStep(
-                model.Spreading is null ? "Writes don't propagate." : "The delay is exponential.",
-                model.Spreading is null
-                    ? "0"
-                    : settings.Whole(Delay) == 0 ? "1, immediately"
-                    : $"1 - exp(-{model.ReadMs} / {settings.Text(Delay)}) = {Figure.Format(model.Reached, 6)}"))
+            .Fact("reached", new DecimalValue(model.Reached, 6), ReachedStep(model, settings))
             .Fact("overlap", new WholeValue(model.System.Overlap.Value), model.System.Overlap.Steps)
             .Verdict("reads-newest", model.MeetsTarget, Explain(model))
             .Build(PbsTrace.Build(model, random.Split()));
+    }
+
+    private static FormulaStep ReachedStep(PbsModel model, Settings settings)
+    {
+        if (model.Spreading is null)
+        {
+            return new("Writes don't propagate.", "0");
+        }
+
+        var formula = settings.Whole(Delay) == 0
+            ? "1, immediately"
+            : $"1 - exp(-{model.ReadMs} / {settings.Text(Delay)}) = {Figure.Format(model.Reached, 6)}";
+        return new("The delay is exponential.", formula);
     }
 
     private static string Explain(PbsModel model)
@@ -155,13 +163,20 @@ public sealed class PbsScenario : IScenario
         var n = model.System.Replicas;
         var w = model.System.WriteQuorum;
         var r = model.System.ReadQuorum;
-        var wanted = model.Versions == 1 ? "the newest version" : $"one of the {model.Versions} newest versions";
-        return model switch
+        if (model.System.Overlap.Value > 0)
         {
-            { System.Overlap.Value: > 0 } => $"W + R = {w + r}, more than N = {n}: every read meets the newest write.",
-            { CanMiss: false } => "By the time of the read every replica has the newest write.",
-            _ => $"{model.FormatChance(model.ChanceAt(model.ReadMs, model.Versions))} of the reads return {wanted}, "
-                + $"{(model.MeetsTarget ? "and" : "but")} the target is {ProseNumber.Percent(model.Target, 6)}.",
-        };
+            return $"W + R = {w + r}, more than N = {n}: every read meets the newest write.";
+        }
+
+        if (!model.CanMiss)
+        {
+            return "By the time of the read every replica has the newest write.";
+        }
+
+        var share = model.FormatChance(model.ChanceAt(model.ReadMs, model.Versions));
+        var wanted = model.Versions == 1 ? "the newest version" : $"one of the {model.Versions} newest versions";
+        var conjunction = model.MeetsTarget ? "and" : "but";
+        var target = ProseNumber.Percent(model.Target, 6);
+        return $"{share} of the reads return {wanted}, {conjunction} the target is {target}.";
     }
 }

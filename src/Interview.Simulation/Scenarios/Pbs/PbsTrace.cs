@@ -18,8 +18,9 @@ internal static class PbsTrace
 
         // A stale read queries replicas that lack the write. Otherwise, the read overlaps the write.
         var misses = !model.MeetsTarget;
-        var reached = misses ? [] : others.Where(_ => random.NextDouble() < model.Reached).ToArray();
-        var asked = (misses ? replicas.Reverse() : replicas).Take(model.System.ReadQuorum).Order().ToArray();
+        var reached = misses ? [] : DrawReached(model, others, random);
+        var readOrder = misses ? replicas.Reverse() : replicas;
+        var asked = readOrder.Take(model.System.ReadQuorum).Order().ToArray();
         var trace = new TraceBuilder(
         [
             new Lane("writer", "client"), .. replicas.Order().Select(replica => new Lane($"S{replica}", "replica")),
@@ -33,6 +34,21 @@ internal static class PbsTrace
 
         Read(trace, model, asked, [.. written, .. reached]);
         return trace.Build();
+    }
+
+    /// <summary>Draws the replicas that the write propagates to before the read.</summary>
+    private static int[] DrawReached(PbsModel model, int[] replicas, Xoshiro256 random)
+    {
+        List<int> reached = [];
+        foreach (var replica in replicas)
+        {
+            if (random.NextDouble() < model.Reached)
+            {
+                reached.Add(replica);
+            }
+        }
+
+        return [.. reached];
     }
 
     private static void Write(TraceBuilder trace, PbsModel model, int[] written, int[] reached)

@@ -115,19 +115,21 @@ internal static class QuorumFacts
 
     private static FormulaStep NeedOfWrite(QuorumPlacement placement)
     {
-        var helped = placement.StandIns == 0 ? string.Empty : $" (with {placement.StandIns} outside the N)";
-        return Need("write", "W", placement.System.WriteQuorum, placement.Live + placement.StandIns, helped);
+        var note = placement.StandIns == 0 ? string.Empty : $" (with {placement.StandIns} outside the N)";
+        return Need("write", "W", placement.System.WriteQuorum, placement.Live + placement.StandIns, note);
     }
 
     private static FormulaStep NeedOfRead(QuorumPlacement placement) =>
         Need("read", "R", placement.System.ReadQuorum, placement.LiveAtRead, string.Empty);
 
-    private static FormulaStep Need(string operation, string letter, int quorum, int nodes, string helped)
+    private static FormulaStep Need(string operation, string letter, int quorum, int nodes, string note)
     {
-        var (verdict, sign) = nodes >= quorum ? ("works", ">=") : ("is refused", "<");
+        var hasQuorum = nodes >= quorum;
+        var verdict = hasQuorum ? "works" : "is refused";
+        var sign = hasQuorum ? ">=" : "<";
         return new FormulaStep(
             $"A {operation} {verdict}: it needs {letter} answers and finds "
-            + $"{ProseNumber.Count(nodes, "live node")}{helped}.",
+            + $"{ProseNumber.Count(nodes, "live node")}{note}.",
             $"{nodes} {sign} {quorum} = {letter}");
     }
 }

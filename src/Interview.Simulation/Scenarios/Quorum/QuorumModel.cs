@@ -33,25 +33,30 @@ public static class QuorumModel
         var holdersDown = Math.Min(settings.Whole(QuorumScenario.HoldersDown), holders);
         if (holdersDown > 0)
         {
-            var reachable = afterReturn.RemoveAll(set => Includes(set, holdersDown));
+            var reachable = afterReturn.RemoveAll(set => ContainsAnyOfFirst(set, holdersDown));
             var (outcome, asked) = ChooseRead(reachable, holders, random);
             var placement = Placement(system, live, holders, outcome, hasReturned: live < system.Replicas, asked);
             return placement with { HoldersDown = holdersDown };
         }
 
-        if (Missing(whileDown, holders) is { Length: > 0 } stale)
+        var stale = Missing(whileDown, holders);
+        if (!stale.IsEmpty)
         {
             return Placement(system, live, holders, QuorumOutcome.Misses, hasReturned: false, Draw(stale, random));
         }
 
-        if (Missing(afterReturn, holders) is { Length: > 0 } staleLater)
+        var staleLater = Missing(afterReturn, holders);
+        if (!staleLater.IsEmpty)
         {
             return Placement(system, live, holders, QuorumOutcome.Misses, hasReturned: true, Draw(staleLater, random));
         }
 
-        return whileDown.IsEmpty
-            ? Placement(system, live, holders, QuorumOutcome.ReadRefused, hasReturned: false, asked: 0)
-            : Placement(system, live, holders, QuorumOutcome.Sees, hasReturned: false, Draw(whileDown, random));
+        if (whileDown.IsEmpty)
+        {
+            return Placement(system, live, holders, QuorumOutcome.ReadRefused, hasReturned: false, asked: 0);
+        }
+
+        return Placement(system, live, holders, QuorumOutcome.Sees, hasReturned: false, Draw(whileDown, random));
     }
 
     internal static QuorumSystem BuildSystem(Settings settings) => new(
@@ -68,24 +73,31 @@ public static class QuorumModel
         }
 
         var stale = Missing(sets, holders);
-        return stale.IsEmpty ? (QuorumOutcome.Sees, Draw(sets, random)) : (QuorumOutcome.Misses, Draw(stale, random));
+        if (stale.IsEmpty)
+        {
+            return (QuorumOutcome.Sees, Draw(sets, random));
+        }
+
+        return (QuorumOutcome.Misses, Draw(stale, random));
     }
 
     private static QuorumPlacement Placement(
         QuorumSystem system, int live, int holders, QuorumOutcome outcome, bool hasReturned, uint asked)
     {
-        var writes = outcome != QuorumOutcome.WriteRefused;
-        return new QuorumPlacement(
-            system,
-            [
-                .. Enumerable.Range(0, system.Replicas).Select(i => new ReplicaPlacement(
-                    $"S{i + 1}", IsDown: i >= live, HoldsWrite: i < holders, IsAsked: (asked >> i & 1) != 0)),
-            ],
-            writes ? system.WriteQuorum - holders : 0,
-            outcome,
-            hasReturned,
-            writes && live >= system.ReadQuorum ? Count(ReadSets(live, system.ReadQuorum), holders) : null,
-            writes ? Count(ReadSets(system.Replicas, system.ReadQuorum), holders) : null);
+        ImmutableArray<ReplicaPlacement> replicas =
+        [
+            .. Enumerable.Range(0, system.Replicas).Select(i => new ReplicaPlacement(
+                $"S{i + 1}", IsDown: i >= live, HoldsWrite: i < holders, IsAsked: Contains(asked, i))),
+        ];
+        if (outcome == QuorumOutcome.WriteRefused)
+        {
+            return new(system, replicas, StandIns: 0, outcome, hasReturned, WhileDown: null, AfterReturn: null);
+        }
+
+        var standIns = system.WriteQuorum - holders;
+        var whileDown = live >= system.ReadQuorum ? Count(ReadSets(live, system.ReadQuorum), holders) : null;
+        var afterReturn = Count(ReadSets(system.Replicas, system.ReadQuorum), holders);
+        return new(system, replicas, standIns, outcome, hasReturned, whileDown, afterReturn);
     }
 
     /// <summary>
@@ -99,10 +111,12 @@ public static class QuorumModel
     ];
 
     private static ImmutableArray<uint> Missing(ImmutableArray<uint> sets, int holders) =>
-        sets.RemoveAll(set => Includes(set, holders));
+        sets.RemoveAll(set => ContainsAnyOfFirst(set, holders));
+
+    private static bool Contains(uint set, int replica) => (set & (1u << replica)) != 0;
 
     /// <summary>Whether a set has any of the first replicas.</summary>
-    private static bool Includes(uint set, int first) => (set & ((1u << first) - 1)) != 0;
+    private static bool ContainsAnyOfFirst(uint set, int count) => (set & ((1u << count) - 1)) != 0;
 
     private static ReadSetCount Count(ImmutableArray<uint> sets, int holders)
     {

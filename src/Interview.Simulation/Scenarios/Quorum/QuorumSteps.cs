@@ -42,11 +42,16 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     {
         for (var lane = 1; lane < Reader; lane++)
         {
-            var isDown = Has(Initial.Down, lane);
-            writer.AddEvent(
-                lane,
-                isDown ? TraceEventKind.Crash : TraceEventKind.Local,
-                $"{Lanes[lane].Id} {(isDown ? "is down" : lane > _replicas ? "stands by" : "has the old value")}.");
+            var node = Lanes[lane].Id;
+            if (Has(Initial.Down, lane))
+            {
+                writer.AddEvent(lane, TraceEventKind.Crash, $"{node} is down.");
+            }
+            else
+            {
+                var status = IsStandIn(lane) ? "stands by" : "has the old value";
+                writer.AddEvent(lane, TraceEventKind.Local, $"{node} {status}.");
+            }
         }
 
         for (var lane = 1; lane <= _replicas + InitialStandIns; lane++)
@@ -64,24 +69,41 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
         if (lane < Reader)
         {
-            return [new("value", Has(state.Stored, lane) ? "new" : lane > _replicas ? "none" : "old")];
+            return [new("value", DescribeValue(state, lane))];
         }
 
-        return [new("read", !HasRead(state) ? $"{state.Answers} of {_readQuorum}" : state.HasSeen ? "new" : "old")];
+        if (!HasRead(state))
+        {
+            return [new("read", $"{state.Answers} of {_readQuorum}")];
+        }
+
+        return [new("read", state.HasSeen ? "new" : "old")];
     }
 
-    public override IEnumerable<GuardedCommand<QuorumState>> Commands(QuorumState state) => HasRead(state)
-        ? []
-        : [
-            .. Enumerable.Range(1, Reader - 1).Where(lane => Has(state.Writes, lane)).SelectMany(l => Write(state, l)),
-            .. state.HasAsked ? [] : (GuardedCommand<QuorumState>[])[Ask(state)],
-            .. Enumerable.Range(1, _replicas).Where(lane => Has(state.Reads, lane)).SelectMany(l => Read(state, l)),
+    public override IEnumerable<GuardedCommand<QuorumState>> Commands(QuorumState state)
+    {
+        if (HasRead(state))
+        {
+            return [];
+        }
 
-            // Links refer to commands by their index, so those that only a sloppy quorum has come last.
-            .. Enumerable.Range(1, _replicas).OrderBy(lane => state.Crashes == 0 && !Has(state.Down, lane))
-                .Select(lane => Fault(state, lane)),
-            .. UseStandIn(state),
-        ];
+        var pendingWrites = Enumerable.Range(1, Reader - 1).Where(lane => Has(state.Writes, lane));
+        List<GuardedCommand<QuorumState>> commands = [.. pendingWrites.SelectMany(lane => Write(state, lane))];
+        if (!state.HasAsked)
+        {
+            commands.Add(Ask(state));
+        }
+
+        var replicas = Enumerable.Range(1, _replicas);
+        var pendingReads = replicas.Where(lane => Has(state.Reads, lane));
+        commands.AddRange(pendingReads.SelectMany(lane => Read(state, lane)));
+
+        // Links refer to commands by their index, so those that only a sloppy quorum has come last.
+        var faultOrder = replicas.OrderBy(lane => WouldExceedCrashLimit(state, lane));
+        commands.AddRange(faultOrder.Select(lane => Fault(state, lane)));
+        commands.AddRange(UseStandIn(state));
+        return commands;
+    }
 
     private static int LiveOf(Settings settings) =>
         settings.Whole(QuorumScenario.Replicas) - settings.Whole(QuorumScenario.Down);
@@ -98,30 +120,59 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         ];
     }
 
+    /// <summary>Returns the set of all lanes from the first to the last, inclusive, as a bitmask.</summary>
     private static int Span(int first, int last) => (1 << (last + 1)) - (1 << first);
+
+    private static int With(int lanes, int lane) => lanes | (1 << lane);
+
+    private static int Without(int lanes, int lane) => lanes & ~(1 << lane);
 
     private static bool Has(int lanes, int lane) => (lanes & (1 << lane)) != 0;
 
     private static int Count(int lanes) => BitOperations.PopCount((uint)lanes);
 
+    private static bool WouldExceedCrashLimit(QuorumState state, int lane) =>
+        state.Crashes == 0 && !Has(state.Down, lane);
+
+    private bool IsStandIn(int lane) => lane > _replicas;
+
     private bool IsSaved(QuorumState state) => Count(state.Stored) >= _writeQuorum;
 
     private bool HasRead(QuorumState state) => state.Answers == _readQuorum;
 
+    private string DescribeValue(QuorumState state, int lane)
+    {
+        if (Has(state.Stored, lane))
+        {
+            return "new";
+        }
+
+        return IsStandIn(lane) ? "none" : "old";
+    }
+
     private IEnumerable<GuardedCommand<QuorumState>> Write(QuorumState state, int lane)
     {
         var node = Lanes[lane].Id;
-        var gone = state with { Writes = state.Writes & ~(1 << lane) };
+        var withoutMessage = state with { Writes = Without(state.Writes, lane) };
         var name = $"{node} stores the new value";
-        var next = gone with { Stored = state.Stored | (1 << lane) };
-        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
+        var next = withoutMessage with { Stored = With(state.Stored, lane) };
+        if (Has(state.Down, lane))
         {
-            writer.Receive(lane, $"write {lane}", Sentence(name));
-            writer.Exchange(lane, Writer, $"{node} confirms the write.", IsSaved(next)
-                ? $"The write is saved: it needs {_writeQuorum} and has {Count(next.Stored)}."
-                : $"The writer has {Count(next.Stored)} of the {_writeQuorum} confirmations that it needs.");
-        });
-        yield return Lost($"the write to {node} is lost", gone, lane, $"write {lane}");
+            yield return Cannot(name, state, $"{node} is down.");
+        }
+        else
+        {
+            yield return Can(name, next, writer =>
+            {
+                var progress = IsSaved(next)
+                    ? $"The write is saved: it needs {_writeQuorum} and has {Count(next.Stored)}."
+                    : $"The writer has {Count(next.Stored)} of the {_writeQuorum} confirmations that it needs.";
+                writer.Receive(lane, $"write {lane}", Sentence(name));
+                writer.Exchange(lane, Writer, $"{node} confirms the write.", progress);
+            });
+        }
+
+        yield return Lost($"the write to {node} is lost", withoutMessage, lane, $"write {lane}");
     }
 
     private IEnumerable<GuardedCommand<QuorumState>> UseStandIn(QuorumState state)
@@ -160,18 +211,28 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     private IEnumerable<GuardedCommand<QuorumState>> Read(QuorumState state, int lane)
     {
         var node = Lanes[lane].Id;
-        var gone = state with { Reads = state.Reads & ~(1 << lane) };
+        var withoutMessage = state with { Reads = Without(state.Reads, lane) };
         var name = $"{node} answers the read";
-        var value = Has(state.Stored, lane) ? "new" : "old";
-        var next = gone with { Answers = state.Answers + 1, HasSeen = state.HasSeen || Has(state.Stored, lane) };
-        yield return Has(state.Down, lane) ? Cannot(name, state, $"{node} is down.") : Can(name, next, writer =>
+        var hasNewValue = Has(state.Stored, lane);
+        var value = hasNewValue ? "new" : "old";
+        var next = withoutMessage with { Answers = state.Answers + 1, HasSeen = state.HasSeen || hasNewValue };
+        if (Has(state.Down, lane))
         {
-            writer.Receive(lane, $"read {lane}", $"{node} gets the read.");
-            writer.Exchange(lane, Reader, $"{node} answers with the {value} value.", HasRead(next)
-                ? $"That's enough answers (R = {_readQuorum}), and the newest one counts."
-                : $"The reader has {next.Answers} of the {_readQuorum} answers that it needs.");
-        });
-        yield return Lost($"the read of {node} is lost", gone, lane, $"read {lane}");
+            yield return Cannot(name, state, $"{node} is down.");
+        }
+        else
+        {
+            yield return Can(name, next, writer =>
+            {
+                var progress = HasRead(next)
+                    ? $"That's enough answers (R = {_readQuorum}), and the newest one counts."
+                    : $"The reader has {next.Answers} of the {_readQuorum} answers that it needs.";
+                writer.Receive(lane, $"read {lane}", $"{node} gets the read.");
+                writer.Exchange(lane, Reader, $"{node} answers with the {value} value.", progress);
+            });
+        }
+
+        yield return Lost($"the read of {node} is lost", withoutMessage, lane, $"read {lane}");
     }
 
     private static GuardedCommand<QuorumState> Lost(string name, QuorumState next, int lane, string message) =>
@@ -180,12 +241,15 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     private GuardedCommand<QuorumState> Fault(QuorumState state, int lane)
     {
         var node = Lanes[lane].Id;
-        var next = state with { Down = state.Down ^ (1 << lane) };
         if (Has(state.Down, lane))
         {
-            return lane > _live && !IsSaved(state)
-                ? Cannot($"{node} restarts", state, "With these settings, it's down until the write is saved.")
-                : Can($"{node} restarts", next, lane, TraceEventKind.Restart);
+            if (lane > _live && !IsSaved(state))
+            {
+                return Cannot($"{node} restarts", state, "With these settings, it's down until the write is saved.");
+            }
+
+            var restarted = state with { Down = Without(state.Down, lane) };
+            return Can($"{node} restarts", restarted, lane, TraceEventKind.Restart);
         }
 
         var mayNeedStandIn = _isSloppy && !IsSaved(state);
@@ -194,10 +258,12 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
             return Cannot($"{node} crashes", state, "This run has reached its limit on crashes.");
         }
 
+        var crashed = state with { Down = With(state.Down, lane), Crashes = Math.Max(0, state.Crashes - 1) };
+        var crash = Can($"{node} crashes", crashed, lane, TraceEventKind.Crash);
+
         // A crash matters only if it leads to a stand-in. Replicas are interchangeable, so a search tries just one.
-        var isLastWithoutWrite = (Span(lane, _replicas) & ~state.Down & ~state.Stored) == 1 << lane;
-        var crash = Can(
-            $"{node} crashes", next with { Crashes = Math.Max(0, state.Crashes - 1) }, lane, TraceEventKind.Crash);
+        var liveWithoutWrite = Span(lane, _replicas) & ~state.Down & ~state.Stored;
+        var isLastWithoutWrite = liveWithoutWrite == 1 << lane;
         return mayNeedStandIn && isLastWithoutWrite ? crash : Needless(crash);
     }
 }

@@ -137,6 +137,6 @@ internal sealed class QuorumTrace
         $"The {operation} is refused: it needs {needed} of the replicas, and {live} can be reached.");
 
     /// <summary>Returns the lanes of the matching replicas. S1 is lane 1.</summary>
-    private IEnumerable<int> Replicas(Func<ReplicaPlacement, bool> which) =>
-        Enumerable.Range(1, System.Replicas).Where(lane => which(_placement.Replicas[lane - 1]));
+    private IEnumerable<int> Replicas(Func<ReplicaPlacement, bool> predicate) =>
+        Enumerable.Range(1, System.Replicas).Where(lane => predicate(_placement.Replicas[lane - 1]));
 }

@@ -81,19 +81,20 @@ internal static class InversionFacts
         var pairs = model.Pairs.Length;
         var inverted = model.Inverted.Length;
         var first = model.PairsThatReadNewFirst;
+        var product = first == 0
+            ? "0"
+            : $"{Fraction.Of(first, pairs)} * {Fraction.Of(inverted, first)} = {Fraction.Of(inverted, pairs)}";
         return
         [
-            First(model),
-            Second(model, inverted, first),
+            ExplainFirstRead(model),
+            ExplainSecondRead(model, inverted, first),
             new(
                 "An inversion happens when the first read returns the new value and the second returns the old one.",
-                first == 0
-                    ? "0"
-                    : $"{Fraction.Of(first, pairs)} * {Fraction.Of(inverted, first)} = {Fraction.Of(inverted, pairs)}"),
+                product),
         ];
     }
 
-    private static FormulaStep First(InversionModel model)
+    private static FormulaStep ExplainFirstRead(InversionModel model)
     {
         var n = model.Replicas;
         var p = model.Progress;
@@ -112,7 +113,7 @@ internal static class InversionFacts
             + $"1 - {Quotient(n - p, n, r)} = {chance}");
     }
 
-    private static FormulaStep Second(InversionModel model, int inverted, int first)
+    private static FormulaStep ExplainSecondRead(InversionModel model, int inverted, int first)
     {
         var n = model.Replicas;
         var p = model.Progress;
@@ -165,9 +166,12 @@ internal static class InversionFacts
         for (var i = 0; i < Trials; i++)
         {
             var first = model.Sets[random.Below(model.Sets.Length)];
-            var second = model.Readers == QuorumInversionScenario.SameSet
-                ? first
-                : model.Sets[random.Below(model.Sets.Length)];
+            var second = first;
+            if (model.Readers != QuorumInversionScenario.SameSet)
+            {
+                second = model.Sets[random.Below(model.Sets.Length)];
+            }
+
             if (model.ReadsNew(first) && !model.MeetsAfter(first, second))
             {
                 hits++;

@@ -13,6 +13,8 @@ namespace Interview.Simulation.Scenarios.QuorumInversion;
 /// </remarks>
 public sealed class InversionModel
 {
+    private const ulong LeaderOnly = 1UL << InversionNode.Leader;
+
     /// <summary>Initializes the model from settings of the <c>quorum-inversion</c> scenario.</summary>
     public InversionModel(Settings settings)
     {
@@ -22,7 +24,7 @@ public sealed class InversionModel
         Progress = settings.Whole(QuorumInversionScenario.Progress);
         Readers = settings.Text(QuorumInversionScenario.Readers);
         WriteBack = settings.IsOn(QuorumInversionScenario.WriteBack);
-        Sets = HasLeader ? [1UL] : SetsOf(Replicas, ReadQuorum);
+        Sets = HasLeader ? [LeaderOnly] : SetsOf(Replicas, ReadQuorum);
         Pairs = Readers == QuorumInversionScenario.SameSet
             ? [.. Sets.Select(set => (set, set))]
             : [.. Sets.SelectMany(first => Sets.Select(second => (first, second)))];
@@ -67,6 +69,8 @@ public sealed class InversionModel
 
     internal bool HasLeader => Readers == QuorumInversionScenario.Leader;
 
+    private ulong AllReplicas => (1UL << Replicas) - 1;
+
     private ulong Holders => (1UL << Progress) - 1;
 
     /// <summary>
@@ -79,7 +83,11 @@ public sealed class InversionModel
     /// <summary>Determines whether the second read sees the new value, given that the first read did.</summary>
     /// <param name="first">The first read's quorum, as a bitmask of replicas.</param>
     /// <param name="second">The second read's quorum, as a bitmask of replicas.</param>
-    public bool MeetsAfter(ulong first, ulong second) => (second & (Holders | (WriteBack ? first : 0))) != 0;
+    public bool MeetsAfter(ulong first, ulong second)
+    {
+        var holdersAfterFirstRead = WriteBack ? Holders | first : Holders;
+        return (second & holdersAfterFirstRead) != 0;
+    }
 
     /// <summary>
     /// Simulates the two reads on a cluster, using the given quorums of <see cref="Answers"/> replicas each.
@@ -97,7 +105,7 @@ public sealed class InversionModel
     /// </summary>
     internal InversionRules OpenRules()
     {
-        var asked = HasLeader ? 1UL : (1UL << Replicas) - 1;
+        var asked = HasLeader ? LeaderOnly : AllReplicas;
         return Rules(asked, asked) with
         {
             Holders = Holders,

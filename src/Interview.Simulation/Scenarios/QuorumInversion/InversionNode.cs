@@ -24,6 +24,8 @@ internal sealed class InversionNode(InversionRules rules)
     public const long Write = 1;
     public const int Leader = 0;
 
+    private const ulong LeaderOnly = 1UL << Leader;
+
     public int Writer => rules.Replicas;
 
     public int FirstReader => rules.Replicas + 1;
@@ -39,7 +41,8 @@ internal sealed class InversionNode(InversionRules rules)
         if (self == Writer)
         {
             effects.Invoke(Write);
-            Send((rules.HasLeader ? 1UL : All) & ~rules.Holders, new(InversionMessageKind.Store, IsNew: true), effects);
+            var recipients = rules.HasLeader ? LeaderOnly : All;
+            Send(recipients & ~rules.Holders, new(InversionMessageKind.Store, IsNew: true), effects);
             return OnWriteAck(new InversionProcess { Stored = rules.Holders }, effects);
         }
 
@@ -48,8 +51,13 @@ internal sealed class InversionNode(InversionRules rules)
             return Begin(rules.FirstAsked, effects);
         }
 
-        var hasNew = self < rules.Replicas && (rules.Holders >> self & 1) != 0;
-        return hasNew && IsLeader(self) ? Copy(rules.Holders, effects) : new InversionProcess { HasNew = hasNew };
+        var hasNew = self < rules.Replicas && Contains(rules.Holders, self);
+        if (hasNew && IsLeader(self))
+        {
+            return Copy(rules.Holders, effects);
+        }
+
+        return new InversionProcess { HasNew = hasNew };
     }
 
     public InversionProcess On(
@@ -60,17 +68,17 @@ internal sealed class InversionNode(InversionRules rules)
         switch (message.Kind)
         {
             case InversionMessageKind.Store when IsLeader(self):
-                return AckIfCommitted(Copy(1, effects), before: 0, effects);
+                return AckIfCommitted(Copy(LeaderOnly, effects), before: 0, effects);
             case InversionMessageKind.Store:
                 effects.Send(input.From, new(InversionMessageKind.Stored, IsNew: true));
                 return state with { HasNew = true };
             case InversionMessageKind.Ask:
-                effects.Send(input.From, new(InversionMessageKind.Answer, Shows(self, state)));
+                effects.Send(input.From, new(InversionMessageKind.Answer, ReturnsNewValue(self, state)));
                 return state;
             case InversionMessageKind.Word when state.Stage == ReaderStage.Idle:
                 return Begin(rules.IsSameSet ? message.Set : rules.SecondAsked, effects);
             case InversionMessageKind.Answer when state.Stage == ReaderStage.Asks:
-                var heard = state with { Heard = state.Heard | from, HasNew = state.HasNew | message.IsNew };
+                var heard = state with { Heard = state.Heard | from, HasNew = state.HasNew || message.IsNew };
                 return OnReadResponse(self, heard, effects);
             case InversionMessageKind.Stored when state.Stage == ReaderStage.WritesBack:
                 return OnWriteBackAck(self, state with { Stored = state.Stored | from }, effects);
@@ -121,12 +129,12 @@ internal sealed class InversionNode(InversionRules rules)
     {
         if (self < rules.Replicas)
         {
-            into.Add(new StateChange("value", Value(Shows(self, state))));
+            into.Add(new StateChange("value", Value(ReturnsNewValue(self, state))));
         }
 
         if (IsLeader(self))
         {
-            into.Add(new StateChange("uncommitted", state.HasNew && !Shows(self, state) ? "new" : "none"));
+            into.Add(new StateChange("uncommitted", state.HasNew && !ReturnsNewValue(self, state) ? "new" : "none"));
         }
     }
 
@@ -140,12 +148,14 @@ internal sealed class InversionNode(InversionRules rules)
 
     private static string Value(bool isNew) => isNew ? "new" : "old";
 
+    private static bool Contains(ulong replicas, int replica) => (replicas & (1UL << replica)) != 0;
+
     private bool IsLeader(int self) => rules.HasLeader && self == Leader;
 
     private bool IsWriteQuorum(ulong stored) => BitOperations.PopCount(stored) >= rules.Acknowledgements;
 
     /// <summary>Determines whether a replica returns the new value. A leader does only after the commit.</summary>
-    private bool Shows(int self, in InversionProcess state) =>
+    private bool ReturnsNewValue(int self, in InversionProcess state) =>
         state.HasNew && (!IsLeader(self) || IsWriteQuorum(state.Stored));
 
     /// <summary>Stores the write on the leader and sends it to the replicas that lack it.</summary>
@@ -177,7 +187,7 @@ internal sealed class InversionNode(InversionRules rules)
     {
         for (var i = 0; replicas >> i != 0; i++)
         {
-            if ((replicas >> i & 1) != 0)
+            if (Contains(replicas, i))
             {
                 effects.Send(i, message);
             }
@@ -200,8 +210,15 @@ internal sealed class InversionNode(InversionRules rules)
         return state with { Stage = ReaderStage.WritesBack };
     }
 
-    private InversionProcess OnWriteBackAck(int self, InversionProcess state, Effects<InversionMessage> effects) =>
-        state.Stored == state.Heard ? CompleteRead(self, state, effects) : state;
+    private InversionProcess OnWriteBackAck(int self, InversionProcess state, Effects<InversionMessage> effects)
+    {
+        if (state.Stored != state.Heard)
+        {
+            return state;
+        }
+
+        return CompleteRead(self, state, effects);
+    }
 
     private InversionProcess CompleteRead(int self, InversionProcess state, Effects<InversionMessage> effects)
     {

@@ -74,15 +74,13 @@ internal sealed class InversionTrace
                 "Reader 2 has the old value, although reader 1 had the new one before reader 2 began.");
         }
 
-        return trace.With(
-        node.SecondReader,
-        TraceEventKind.Local,
-        (firstIsNew, secondIsNew) switch
+        var ending = (firstIsNew, secondIsNew) switch
         {
             (true, _) => "Reader 2 also gets the new value: reads don't go back.",
             (_, true) => "Reader 1 had the old value, and reader 2 gets the new one: reads don't go back.",
             _ => "Both reads return the old value: the write hasn't reached them yet.",
-        });
+        };
+        return trace.With(node.SecondReader, TraceEventKind.Local, ending);
     }
 
     private void Write()
@@ -114,7 +112,8 @@ internal sealed class InversionTrace
     {
         for (var i = 0; i < _model.Replicas; i++)
         {
-            if ((set >> i & 1) != 0)
+            var isInSet = (set & (1UL << i)) != 0;
+            if (isInSet)
             {
                 Exchange(client, i);
             }
@@ -125,7 +124,8 @@ internal sealed class InversionTrace
     private void Exchange(int client, int replica)
     {
         _run.Deliver(client, replica);
-        if (client != _node.Writer || !_run.State.Nodes[client].HasNew)
+        var isWriterDone = client == _node.Writer && _run.State.Nodes[client].HasNew;
+        if (!isWriterDone)
         {
             _run.Deliver(replica, client);
         }

@@ -8,7 +8,8 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 /// <param name="Votes">The candidate that each server voted for, or -1 for none.</param>
 /// <param name="UnderWay">The in-flight requests, with one bit per candidate and voter.</param>
 /// <param name="Losses">How many requests may still be lost.</param>
-internal sealed record ElectionState(Sequence<int> Candidates, Sequence<int> Votes, long UnderWay, int Losses) : IDigested
+internal sealed record ElectionState(
+    Sequence<int> Candidates, Sequence<int> Votes, long UnderWay, int Losses) : IDigested
 {
     public void AddTo(Fingerprint digest)
     {

@@ -23,19 +23,22 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override ImmutableArray<Promise<ElectionState>> Promises =>
     [
-        new("one-leader", state => state.Candidates.Count(value => Leads(state, value)) <= 1, _ => "Two servers lead."),
+        new(
+            "one-leader",
+            state => state.Candidates.Count(candidate => Leads(state, candidate)) <= 1,
+            _ => "Two servers lead."),
         new(
             "leader-complete",
-            state => state.Candidates.All(value => !Leads(state, value) || _isComplete[value]),
+            state => state.Candidates.All(candidate => !Leads(state, candidate) || _isComplete[candidate]),
             _ => "The leader lacks a committed entry."),
         new(
             "quick-election",
-            state => !IsOver(state) || state.Candidates.Any(value => Leads(state, value)),
+            state => !IsOver(state) || HasLeader(state),
             _ => "The round ends without a leader."),
     ];
 
     /// <summary>Two candidates can split an even number of voters; an odd number takes three.</summary>
-    private int MaxCandidates => model.IsQuick || model.DelayMs == 0 ? 1 : 2 + (model.Up.Length % 2);
+    private int CandidatesToSplitVote => model.Up.Length % 2 == 0 ? 2 : 3;
 
     public override IEnumerable<StateChange> Shown(ElectionState state, int lane) =>
     [
@@ -46,7 +49,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     public override IEnumerable<GuardedCommand<ElectionState>> Commands(ElectionState state)
     {
-        if (state.Candidates.Any(value => Leads(state, value)))
+        if (HasLeader(state))
         {
             return [];
         }
@@ -56,7 +59,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             .. model.Up.Where(server => state.Candidates.IndexOf(server) < 0)
                 .Select(server => StartElection(state, server)),
             .. state.Candidates.SelectMany(candidate => model.Up
-                .Where(voter => (state.UnderWay & Bit(candidate, voter)) != 0)
+                .Where(voter => IsUnderWay(state, candidate, voter))
                 .SelectMany(voter => Request(state, candidate, voter))),
         ];
     }
@@ -65,13 +68,21 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private long Bit(int candidate, int voter) => 1L << ((candidate * model.Servers) + voter);
 
+    private bool IsUnderWay(ElectionState state, int candidate, int voter) =>
+        (state.UnderWay & Bit(candidate, voter)) != 0;
+
     private bool Leads(ElectionState state, int server) => state.Count(server) >= model.Majority;
+
+    private bool HasLeader(ElectionState state) => state.Candidates.Any(candidate => Leads(state, candidate));
 
     /// <summary>
     /// Determines whether the round has ended. A lone candidate's round with a lost request doesn't count.
     /// </summary>
-    private static bool IsOver(ElectionState state) =>
-        state.Candidates.Count > 0 && state.UnderWay == 0 && (state.Losses > 0 || state.Candidates.Count > 1);
+    private static bool IsOver(ElectionState state)
+    {
+        var hasLoneCandidateLostRequest = state.Candidates.Count == 1 && state.Losses == 0;
+        return state.Candidates.Count > 0 && state.UnderWay == 0 && !hasLoneCandidateLostRequest;
+    }
 
     private string RoleOf(ElectionState state, int server)
     {
@@ -96,17 +107,23 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
     private GuardedCommand<ElectionState> StartElection(ElectionState state, int server)
     {
         var name = $"{RaftElectionModel.Name(server)} times out and stands in term {_term}";
-        if (WhyNot(state, server) is { } reason)
+        if (WhyNotStartElection(state, server) is { } reason)
         {
             return Cannot(name, state, reason);
         }
 
-        var others = model.Up.Where(value => value != server).ToArray();
+        var others = model.Up.Where(voter => voter != server).ToArray();
+        var underWay = state.UnderWay;
+        foreach (var voter in others)
+        {
+            underWay |= Bit(server, voter);
+        }
+
         var next = state with
         {
             Candidates = state.Candidates.Add(server),
             Votes = state.Votes.With(server, server),
-            UnderWay = others.Aggregate(state.UnderWay, (bits, voter) => bits | Bit(server, voter)),
+            UnderWay = underWay,
         };
         return Can(name, next, writer =>
         {
@@ -121,26 +138,57 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         });
     }
 
-    private string? WhyNot(ElectionState state, int server) => state.Candidates.Count switch
+    private string? WhyNotStartElection(ElectionState state, int server)
     {
-        _ when state.Votes[server] >= 0 => "It has voted in this term and is waiting for the result.",
-        0 => null,
-        _ when model.DelayMs == 0 => "The candidate's request arrives immediately.",
-        _ when model.IsQuick => "Over 99% of first rounds have a winner, and this run is one of them.",
-        var count when count == MaxCandidates => "There are already enough candidates to split the vote.",
-        _ when state.Candidates.Any(value => (state.UnderWay & Bit(value, server)) == 0) =>
-            "It has heard from a candidate and reset its election timer.",
-        _ => null,
-    };
+        if (state.Votes[server] >= 0)
+        {
+            return "It has voted in this term and is waiting for the result.";
+        }
+
+        if (state.Candidates.Count == 0)
+        {
+            return null;
+        }
+
+        if (model.DelayMs == 0)
+        {
+            return "The candidate's request arrives immediately.";
+        }
+
+        if (model.IsQuick)
+        {
+            return "Over 99% of first rounds have a winner, and this run is one of them.";
+        }
+
+        if (state.Candidates.Count == CandidatesToSplitVote)
+        {
+            return "There are already enough candidates to split the vote.";
+        }
+
+        if (state.Candidates.Any(candidate => !IsUnderWay(state, candidate, server)))
+        {
+            return "It has heard from a candidate and reset its election timer.";
+        }
+
+        return null;
+    }
+
+    private string? WhyNotVote(ElectionState state, int candidate, int voter)
+    {
+        if (state.Votes[voter] >= 0)
+        {
+            return $"it has voted for {RaftElectionModel.Name(state.Votes[voter])}";
+        }
+
+        return model.VotesFor(voter, candidate) ? null : "its own log is newer";
+    }
 
     private IEnumerable<GuardedCommand<ElectionState>> Request(ElectionState state, int candidate, int voter)
     {
         var from = RaftElectionModel.Name(candidate);
         var to = RaftElectionModel.Name(voter);
         var rest = state with { UnderWay = state.UnderWay & ~Bit(candidate, voter) };
-        var refusal = state.Votes[voter] >= 0
-            ? $"it has voted for {RaftElectionModel.Name(state.Votes[voter])}"
-            : model.VotesFor(voter, candidate) ? null : "its own log is newer";
+        var refusal = WhyNotVote(state, candidate, voter);
         if (refusal is not null)
         {
             yield return Can($"{to} refuses its vote to {from}: {refusal}", rest, writer =>
@@ -151,17 +199,22 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             var next = rest with { Votes = state.Votes.With(voter, candidate) };
             yield return Can($"{to} votes for {from}", next, writer =>
             {
-                writer.Receive(voter, Key(candidate, voter), $"{to} votes for {from}.");
-                writer.Exchange(voter, candidate, $"{to} sends its vote.", Leads(next, candidate)
+                var tally = Leads(next, candidate)
                     ? $"{from} leads term {_term} with {next.Count(candidate)} of {model.Servers} votes."
-                    : $"{from} has {next.Count(candidate)} of {model.Majority} votes.");
+                    : $"{from} has {next.Count(candidate)} of {model.Majority} votes.";
+                writer.Receive(voter, Key(candidate, voter), $"{to} votes for {from}.");
+                writer.Exchange(voter, candidate, $"{to} sends its vote.", tally);
             });
         }
 
         var lost = $"the request of {from} to {to} is lost";
-        yield return state.Losses == 0
-            ? Cannot(lost, state, "This run can lose only one request.")
-            : Can(lost, rest with { Losses = 0 }, writer =>
-                writer.Drop(voter, Key(candidate, voter), Sentence(lost)));
+        if (state.Losses == 0)
+        {
+            yield return Cannot(lost, state, "This run can lose only one request.");
+            yield break;
+        }
+
+        yield return Can(lost, rest with { Losses = 0 }, writer =>
+            writer.Drop(voter, Key(candidate, voter), Sentence(lost)));
     }
 }

@@ -31,19 +31,19 @@ internal sealed class FirstRounds(RaftElectionModel model)
         var share = Math.Min(1, (double)model.DelayMs / model.Timeouts.WindowMs);
         var chance = 0.0;
         var terms = new List<string>();
-        for (var standing = 1; standing <= _up.Length; standing++)
+        for (var candidates = 1; candidates <= _up.Length; candidates++)
         {
-            var stand = Binomial.Exactly(_up.Length, standing - 1, share)
-                + (standing == _up.Length ? Binomial.Exactly(_up.Length, standing, share) : 0);
+            var weight = GetChanceOfCandidates(candidates, share);
             var (orders, lost) = Counts.GetOrAdd(
-                (string.Join(';', model.Logs), model.FirstUp, standing), key => Count(key.Size));
-            if (stand > 0 && lost > 0)
+                (string.Join(';', model.Logs), model.FirstUp, candidates), key => Count(key.Size));
+            if (weight > 0 && lost > 0)
             {
-                chance += stand * lost / orders;
-                terms.Add($"{Figure.Format(stand, 6)} x {lost}/{orders}");
+                chance += weight * lost / orders;
+                terms.Add($"{Figure.Format(weight, 6)} x {lost}/{orders}");
             }
         }
 
+        var sum = terms.Count == 0 ? "0" : string.Join(" + ", terms);
         return new(chance,
         [
             new(
@@ -52,8 +52,20 @@ internal sealed class FirstRounds(RaftElectionModel model)
                 $"n = {_up.Length}, d/w = {Figure.Format(share, 4)}"),
             new(
                 "For each number of candidates, the share of orderings in which none gets a majority.",
-                $"{(terms.Count == 0 ? "0" : string.Join(" + ", terms))} = {Figure.Format(chance, 6)}"),
+                $"{sum} = {Figure.Format(chance, 6)}"),
         ]);
+    }
+
+    /// <summary>Returns the probability that exactly the given number of servers become candidates.</summary>
+    private double GetChanceOfCandidates(int candidates, double share)
+    {
+        var chance = Binomial.Exactly(_up.Length, candidates - 1, share);
+        if (candidates == _up.Length)
+        {
+            chance += Binomial.Exactly(_up.Length, candidates, share);
+        }
+
+        return chance;
     }
 
     /// <summary>Counts the orderings of a given number of candidates, and those without a winner.</summary>
@@ -74,9 +86,9 @@ internal sealed class FirstRounds(RaftElectionModel model)
             }
 
             _candidates.Add(server);
-            var (more, moreLost) = Count(size);
-            orders = orders + more;
-            lost = lost + moreLost;
+            var (moreOrders, moreLost) = Count(size);
+            orders += moreOrders;
+            lost += moreLost;
             _candidates.RemoveAt(_candidates.Count - 1);
         }
 
@@ -89,7 +101,13 @@ internal sealed class FirstRounds(RaftElectionModel model)
         Span<int> votes = stackalloc int[_candidates.Count];
         foreach (var voter in _up)
         {
-            if (ChoiceOf(voter) is { } place && ++votes[place] >= majority)
+            if (ChoiceOf(voter) is not { } place)
+            {
+                continue;
+            }
+
+            votes[place]++;
+            if (votes[place] >= majority)
             {
                 return true;
             }
@@ -111,7 +129,10 @@ internal sealed class FirstRounds(RaftElectionModel model)
                 return place;
             }
 
-            accepted ??= _accepts[voter][_candidates[place]] ? place : null;
+            if (accepted is null && _accepts[voter][_candidates[place]])
+            {
+                accepted = place;
+            }
         }
 
         return accepted;

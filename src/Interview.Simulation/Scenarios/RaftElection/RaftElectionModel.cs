@@ -33,7 +33,7 @@ internal sealed record RaftElectionModel(
     public ImmutableArray<int> Up { get; } = [.. Enumerable.Range(FirstUp, Logs.Length - FirstUp)];
 
     /// <summary>The servers that can win a majority if they ask every live server.</summary>
-    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(value => VotersOf(value).Length >= Majority)];
+    public ImmutableArray<int> PossibleLeaders => [.. Up.Where(server => VotersOf(server).Length >= Majority)];
 
     /// <summary>Whether a term has at most one leader: majorities overlap, and a server votes once per term.</summary>
     public bool OneLeader => 2 * Majority > Servers;
@@ -98,8 +98,15 @@ internal sealed record RaftElectionModel(
     /// <summary>
     /// Returns the live servers that would vote for a candidate, itself included, or none if it's down.
     /// </summary>
-    public ImmutableArray<int> VotersOf(int candidate) =>
-        candidate < FirstUp ? [] : [.. Up.Where(voter => VotesFor(voter, candidate))];
+    public ImmutableArray<int> VotersOf(int candidate)
+    {
+        if (candidate < FirstUp)
+        {
+            return [];
+        }
+
+        return [.. Up.Where(voter => VotesFor(voter, candidate))];
+    }
 
     public bool VotesFor(int voter, int candidate) =>
         RaftRules.IsUpToDate(Logs[voter], Logs[candidate].LastTerm, Logs[candidate].LastIndex);
@@ -117,9 +124,15 @@ internal sealed record RaftElectionModel(
         return Logs[server].LastIndex >= committed && Logs[server].UpTo(committed).Equals(holder.UpTo(committed));
     }
 
-    private int Holders(RaftLog log, int index) => index > log.LastIndex
-        ? 0
-        : Logs.Count(other => other.LastIndex >= index && other.UpTo(index).Equals(log.UpTo(index)));
+    private int Holders(RaftLog log, int index)
+    {
+        if (index > log.LastIndex)
+        {
+            return 0;
+        }
+
+        return Logs.Count(other => other.LastIndex >= index && other.UpTo(index).Equals(log.UpTo(index)));
+    }
 
     private bool HasNoNewerRival(RaftLog log, int index) => Logs
         .Where(other => other.LastIndex >= index && !other.UpTo(index).Equals(log.UpTo(index)))

@@ -15,7 +15,12 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
     {
         var random = new Xoshiro256(seed);
         var round = Draw(model, random);
-        for (var draw = 1; draw < MaxDraws && !model.IsQuick && round.Winner(model) >= 0; draw++)
+        if (model.IsQuick)
+        {
+            return round;
+        }
+
+        for (var draw = 1; draw < MaxDraws && round.Winner(model) >= 0; draw++)
         {
             round = Draw(model, random);
         }
@@ -51,27 +56,30 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
         timeouts.Sort((left, right) => left.At == right.At ? left.Server - right.Server : left.At.CompareTo(right.At));
 
         // Every server that times out before the first request arrives also becomes a candidate.
-        var closed = timeouts[0].At + (model.DelayMs * 1000L);
+        var firstRequestAt = timeouts[0].At + (model.DelayMs * 1000L);
         Span<int> votes = stackalloc int[model.Servers];
         votes.Fill(-1);
         var candidates = 0;
         foreach (var (server, at) in timeouts)
         {
-            var isCandidate = candidates == 0 || at < closed;
-            votes[server] = isCandidate ? server : Vote(model, timeouts[..candidates], server);
-            if (isCandidate)
+            if (candidates == 0 || at < firstRequestAt)
             {
+                votes[server] = server;
                 candidates++;
+            }
+            else
+            {
+                votes[server] = Vote(model, timeouts[..candidates], server);
             }
         }
 
         return new(timeouts[..candidates].ToImmutableArray(), votes.ToImmutableArray());
     }
 
-    private static int Vote(RaftElectionModel model, ReadOnlySpan<(int Server, long At)> standing, int voter)
+    private static int Vote(RaftElectionModel model, ReadOnlySpan<(int Server, long At)> candidates, int voter)
     {
         // Requests take equally long, so they arrive in the order in which they were sent.
-        foreach (var (candidate, _) in standing)
+        foreach (var (candidate, _) in candidates)
         {
             if (model.VotesFor(voter, candidate))
             {

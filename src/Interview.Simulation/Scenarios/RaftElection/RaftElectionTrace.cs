@@ -9,6 +9,10 @@ internal sealed class RaftElectionTrace
     /// <summary>Above this many requests, the trace omits those between candidates and says so.</summary>
     private const int MaxRequests = 30;
 
+    // At the same instant, timeouts come before answers.
+    private const int TimeoutOrder = 0;
+    private const int AnswerOrder = 1;
+
     private readonly RaftElectionModel _model;
     private readonly RaftElectionRound _round;
     private readonly TraceBuilder _trace;
@@ -26,13 +30,13 @@ internal sealed class RaftElectionTrace
     public static Trace Build(RaftElectionModel model, ulong seed)
     {
         var run = new RaftElectionTrace(model, RaftElectionRound.Find(model, seed));
-        run.Lose();
+        run.LoseLeader();
         run.RunElection();
-        run.Count();
+        run.CountVotes();
         return run._trace.Build();
     }
 
-    private void Lose()
+    private void LoseLeader()
     {
         _trace.AtMicroseconds = 0;
         if (_model.FirstUp == 1)
@@ -49,31 +53,38 @@ internal sealed class RaftElectionTrace
     private void RunElection()
     {
         var requests = new Dictionary<(int From, int To), int>();
-        var arrivals = new List<(long At, int Order, Action Tell)>();
+        var events = new List<(long At, int Order, Action AddToTrace)>();
         var delay = _model.DelayMs * 1000L;
         foreach (var (candidate, at) in _round.Candidates)
         {
-            arrivals.Add((at, 0, () => Send(candidate, at, requests)));
+            events.Add((at, TimeoutOrder, () => Send(candidate, at, requests)));
+            var arrivesAt = at + delay;
             foreach (var voter in GetShownVoters(candidate))
             {
-                arrivals.Add((at + delay, 1, () => Answer(candidate, voter, at + delay, requests[(candidate, voter)])));
+                events.Add((
+                    arrivesAt, AnswerOrder, () => Answer(candidate, voter, arrivesAt, requests[(candidate, voter)])));
             }
         }
 
-        foreach (var (_, _, tell) in arrivals.OrderBy(arrival => arrival.At).ThenBy(arrival => arrival.Order))
+        foreach (var (_, _, addToTrace) in events.OrderBy(item => item.At).ThenBy(item => item.Order))
         {
-            tell();
+            addToTrace();
         }
     }
 
     private bool ShowsAll => _round.Candidates.Length * (_model.Up.Length - 1) <= MaxRequests;
 
     /// <summary>Returns the voters shown for a candidate: all live peers, unless the trace is abridged.</summary>
-    private IEnumerable<int> GetShownVoters(int candidate) => _model.Up.Where(voter =>
-        voter != candidate
-        && (ShowsAll
-            || candidate == _round.Candidates[0].Server
-            || _round.Candidates.All(item => item.Server != voter)));
+    private IEnumerable<int> GetShownVoters(int candidate)
+    {
+        var peers = _model.Up.Where(voter => voter != candidate);
+        if (ShowsAll || candidate == _round.Candidates[0].Server)
+        {
+            return peers;
+        }
+
+        return peers.Except(_round.Candidates.Select(item => item.Server));
+    }
 
     private void Send(int candidate, long at, Dictionary<(int From, int To), int> requests)
     {
@@ -116,7 +127,7 @@ internal sealed class RaftElectionTrace
         }
     }
 
-    private void Count()
+    private void CountVotes()
     {
         var winner = _round.Winner(_model);
         _trace.AtMicroseconds = _round.Candidates[^1].At + (2 * _model.DelayMs * 1000L);
@@ -142,7 +153,7 @@ internal sealed class RaftElectionTrace
         var kind = _model.IsQuick ? TraceEventKind.Local : TraceEventKind.Violation;
         var counts = _round.Candidates
             .Select(item => item.Server)
-            .Select(value => $"{RaftElectionModel.Name(value)} has {_round.Votes.Count(vote => vote == value)}");
+            .Select(server => $"{RaftElectionModel.Name(server)} has {_round.Votes.Count(vote => vote == server)}");
         _trace.Add(
             _round.Candidates[0].Server,
             kind,

@@ -13,22 +13,26 @@ namespace Interview.Simulation.Scenarios.RaftFigure8;
 /// </remarks>
 internal sealed class Figure8System : RaftGroupSystem
 {
+    private const int S1 = 0;
+    private const int S2 = 1;
+    private const int S3 = 2;
+    private const int S5 = 4;
     private const int LastTerm = 5;
     private const int OldEntry = 2;
     private const int NewEntry = 3;
 
-    private readonly bool _copies;
-    private readonly bool _reaches;
+    private readonly bool _copiesOldEntry;
+    private readonly bool _copiesNewEntry;
     private readonly bool _hasCommand;
 
     public Figure8System(Settings settings)
         : base(RaftFigure8Story.ReadOptions(settings), LastTerm)
     {
-        _copies = settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy;
-        _reaches = settings.IsOn(RaftFigure8Scenario.NewEntryReaches);
+        _copiesOldEntry = settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy;
+        _copiesNewEntry = settings.IsOn(RaftFigure8Scenario.NewEntryReaches);
         _hasCommand = RaftFigure8Story.HasCommand(settings);
         Initial = new RaftGroup(Sequence.Over(Calls.Node.Options.Begin), 0, Asked: -1, IsAnswered: false)
-            .With(4, isUp: false);
+            .With(S5, isUp: false);
     }
 
     public override RaftGroup Initial { get; }
@@ -47,32 +51,32 @@ internal sealed class Figure8System : RaftGroupSystem
 
     protected override string? WhyNotCopy(RaftGroup group, int leader, int follower)
     {
-        if (leader > 0)
+        if (leader != S1)
         {
             return null;
         }
 
-        if (follower > 2)
+        if (follower > S3)
         {
             return "S1 reaches only S2 and S3 in this model.";
         }
 
-        if (!_reaches && Has(group, 0, NewEntry))
+        if (!_copiesNewEntry && Has(group, S1, NewEntry))
         {
             return "With these settings, the term 4 entry stays on S1.";
         }
 
-        if (follower < 2 || _copies)
+        if (follower != S3 || _copiesOldEntry)
         {
             return null;
         }
 
-        if (!_reaches)
+        if (!_copiesNewEntry)
         {
             return "With these settings, S1 crashes before it copies to S3.";
         }
 
-        if (!Has(group, 0, NewEntry))
+        if (!Has(group, S1, NewEntry))
         {
             return "With these settings, S3 gets the term 2 entry along with a new one.";
         }
@@ -81,7 +85,7 @@ internal sealed class Figure8System : RaftGroupSystem
     }
 
     protected override string? WhyNotStand(RaftGroup group, int server) =>
-        group.IsUp(0) ? "S1 leads term 4." : null;
+        group.IsUp(S1) ? "S1 leads term 4." : null;
 
     private static int Leader(RaftGroup group) => group.Servers.Index()
         .First(item => item.Item is { Role: RaftRole.Leader, Term: LastTerm }).Index;
@@ -92,48 +96,76 @@ internal sealed class Figure8System : RaftGroupSystem
     private GuardedCommand<RaftGroup> SendCommand(RaftGroup group)
     {
         const string Name = "S1 gets a command";
-        var refusal = !group.IsUp(0) ? "S1 is down."
-            : !_hasCommand ? "With these settings, S1 gets no command."
-            : Has(group, 0, NewEntry) ? "The client sends one command."
-            : _copies && !_reaches && !Has(group, 2, OldEntry)
-                ? "With these settings, S1 copies the term 2 entry first."
-            : null;
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
-        if (refusal is not null)
+        if (WhyNotSendCommand(group) is { } refusal)
         {
             return Cannot(Name, group, refusal);
         }
 
-        return Can(Name, group with { Servers = Calls.Submit(group.Servers, 0, command), Asked = 0 }, writer =>
-            writer.Exchange(Client, 0, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
+        return Can(Name, group with { Servers = Calls.Submit(group.Servers, S1, command), Asked = S1 }, writer =>
+            writer.Exchange(Client, S1, "C1 sends S1 a command.", "S1 stores it as entry 3, of term 4."));
+    }
+
+    private string? WhyNotSendCommand(RaftGroup group)
+    {
+        if (!group.IsUp(S1))
+        {
+            return "S1 is down.";
+        }
+
+        if (!_hasCommand)
+        {
+            return "With these settings, S1 gets no command.";
+        }
+
+        if (Has(group, S1, NewEntry))
+        {
+            return "The client sends one command.";
+        }
+
+        if (_copiesOldEntry && !_copiesNewEntry && !Has(group, S3, OldEntry))
+        {
+            return "With these settings, S1 copies the term 2 entry first.";
+        }
+
+        return null;
     }
 
     private GuardedCommand<RaftGroup> Crash(RaftGroup group)
     {
         const string Name = "S1 crashes";
-        var refusal = !group.IsUp(0) ? "It's already down."
-            : _copies && !Has(group, 2, OldEntry) ? "With these settings, S1 copies the term 2 entry to S3 first."
-            : _reaches && !(Has(group, 1, NewEntry) && Has(group, 2, NewEntry))
-                ? "With these settings, the term 4 entry reaches S2 and S3 first."
-            : null;
-        return refusal is not null
-            ? Cannot(Name, group, refusal)
-            : Can(Name, group.With(0, isUp: false), 0, TraceEventKind.Crash);
+        if (!group.IsUp(S1))
+        {
+            return Cannot(Name, group, "It's already down.");
+        }
+
+        if (_copiesOldEntry && !Has(group, S3, OldEntry))
+        {
+            return Cannot(Name, group, "With these settings, S1 copies the term 2 entry to S3 first.");
+        }
+
+        var isNewEntryCopied = Has(group, S2, NewEntry) && Has(group, S3, NewEntry);
+        if (_copiesNewEntry && !isNewEntryCopied)
+        {
+            return Cannot(Name, group, "With these settings, the term 4 entry reaches S2 and S3 first.");
+        }
+
+        return Can(Name, group.With(S1, isUp: false), S1, TraceEventKind.Crash);
     }
 
     private static GuardedCommand<RaftGroup> Return(RaftGroup group)
     {
         const string Name = "S5 is back";
-        if (group.IsUp(4))
+        if (group.IsUp(S5))
         {
             return Cannot(Name, group, "It is up.");
         }
 
-        if (group.IsUp(0))
+        if (group.IsUp(S1))
         {
             return Cannot(Name, group, "It comes back after S1 crashes.");
         }
 
-        return Can(Name, group.With(4, isUp: true), 4, TraceEventKind.Restart);
+        return Can(Name, group.With(S5, isUp: true), S5, TraceEventKind.Restart);
     }
 }

@@ -36,20 +36,18 @@ internal static class RaftFigure8Facts
     public static readonly ImmutableArray<FactDefinition> Definitions =
         [Logs, Copies, Committed, Votes, Voters, CanWin, Replaced, CopiesLeft];
 
+    private const int S1 = 0;
+    private const int S5 = 4;
+
     public static void AddFacts(RaftFigure8Story story, RunBuilder run)
     {
         var majority = RaftRules.Majority(story.Before.Length);
-        var s5 = story.Before[4].Log;
-        var votes = story.Before
-            .Select((server, i) => i is 0 or 4
-                ? new FormulaStep(i == 0 ? "S1 is down." : "S5 votes for itself.", $"log {server.Log}")
-                : new FormulaStep(
-                    $"S{i + 1} {(story.Voters.Contains(i) ? "votes" : "does not vote")} for S5: its log ends at "
-                    + $"{server.Log.LastIndex} in term {server.Log.LastTerm}.",
-                    $"{server.Log} against {s5}"))
+        var votes = Enumerable.Range(0, story.Before.Length)
+            .Select(server => ExplainVote(story, server))
             .ToImmutableArray();
+        var logs = string.Join("; ", story.Before.Select((server, i) => $"S{i + 1} {server.Log}"));
         run
-            .Fact(Logs.Name, new WordValue(string.Join("; ", story.Before.Select((one, i) => $"S{i + 1} {one.Log}"))))
+            .Fact(Logs.Name, new WordValue(logs))
             .Fact(Copies.Name, new WholeValue(story.Copies))
             .Fact(
                 Committed.Name,
@@ -66,5 +64,24 @@ internal static class RaftFigure8Facts
                     "A majority of five.", $"{story.Voters.Length} {(story.CanWin ? ">=" : "<")} {majority}"))
             .Fact(Replaced.Name, new YesNoValue(story.IsReplaced))
             .Fact(CopiesLeft.Name, new WholeValue(story.CopiesLeft));
+    }
+
+    private static FormulaStep ExplainVote(RaftFigure8Story story, int server)
+    {
+        var log = story.Before[server].Log;
+        if (server == S1)
+        {
+            return new("S1 is down.", $"log {log}");
+        }
+
+        if (server == S5)
+        {
+            return new("S5 votes for itself.", $"log {log}");
+        }
+
+        var decision = story.Voters.Contains(server) ? "votes" : "does not vote";
+        return new(
+            $"S{server + 1} {decision} for S5: its log ends at {log.LastIndex} in term {log.LastTerm}.",
+            $"{log} against {story.Before[S5].Log}");
     }
 }

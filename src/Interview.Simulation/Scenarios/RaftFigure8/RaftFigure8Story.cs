@@ -16,9 +16,15 @@ internal sealed record RaftFigure8Story(
 {
     private const int Servers = 5;
     private const int Client = Servers;
+    private const int Server1 = 0;
+    private const int Server2 = 1;
+    private const int Server3 = 2;
+    private const int Server4 = 3;
+    private const int Server5 = 4;
     private const int OldEntry = 2;
+    private const int OldEntryTerm = 2;
 
-    public RaftServer S1 => Before[0];
+    public RaftServer S1 => Before[Server1];
 
     /// <summary>Whether S1 marked the term 2 entry as committed.</summary>
     public bool IsCommitted => S1.Commit >= OldEntry;
@@ -49,42 +55,31 @@ internal sealed record RaftFigure8Story(
 
     public static RaftFigure8Story Run(Settings settings)
     {
-        var story = new RaftStory(RaftStory.Cluster(ReadOptions(settings))).Crash(4);
-        story.Fire(0, RaftNode.HeartbeatTimer).Exchange(0, 1);
-        if (settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy)
-        {
-            story.Exchange(0, 2).Exchange(0, 2);
-        }
-
-        if (HasCommand(settings))
-        {
-            story.Deliver(Client, 0);
-        }
-
-        if (settings.IsOn(RaftFigure8Scenario.NewEntryReaches))
-        {
-            story.Exchange(0, 1);
-            ReplicateToS3(story);
-        }
-
+        var story = new RaftStory(RaftStory.Cluster(ReadOptions(settings))).Crash(Server5);
+        RunUntilCrash(story, settings);
         var before = ServersOf(story);
-        story.Crash(0).Restart(4).Fire(4, RaftNode.ElectionTimer);
+        story.Crash(Server1).Restart(Server5).Fire(Server5, RaftNode.ElectionTimer);
         var voters = Vote(story);
         if (voters.Length >= RaftRules.Majority(Servers))
         {
             // S2 holds the old entry and learns that its new leader does not.
-            story.Exchange(4, 1).Deliver(4, 1);
+            story.Exchange(Server5, Server2).Deliver(Server5, Server2);
         }
 
         if (settings.IsOn(RaftFigure8Scenario.Returns))
         {
-            story.Restart(0);
+            story.Restart(Server1);
             RepairLogs(story);
         }
 
         var after = ServersOf(story);
         var result = new RaftFigure8Story(before, voters, after, story.Trace);
-        return result.CommittedStays ? result : result with { Trace = result.WithViolation() };
+        if (result.CommittedStays)
+        {
+            return result;
+        }
+
+        return result with { Trace = result.WithViolation() };
     }
 
     public static bool HasCommand(Settings settings) =>
@@ -92,16 +87,37 @@ internal sealed record RaftFigure8Story(
 
     public static string Names(IEnumerable<int> servers) => string.Join(' ', servers.Select(i => $"S{i + 1}"));
 
+    /// <summary>Replicates as much of S1's log as the settings allow before S1 crashes.</summary>
+    private static void RunUntilCrash(RaftStory story, Settings settings)
+    {
+        story.Fire(Server1, RaftNode.HeartbeatTimer).Exchange(Server1, Server2);
+        if (settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy)
+        {
+            story.Exchange(Server1, Server3).Exchange(Server1, Server3);
+        }
+
+        if (HasCommand(settings))
+        {
+            story.Deliver(Client, Server1);
+        }
+
+        if (settings.IsOn(RaftFigure8Scenario.NewEntryReaches))
+        {
+            story.Exchange(Server1, Server2);
+            ReplicateToS3(story);
+        }
+    }
+
     /// <summary>If S5 leads, exchanges messages with each server until its old entry is gone.</summary>
     private static void RepairLogs(RaftStory story)
     {
-        for (var follower = 0; follower < 4 && story[4].Role == RaftRole.Leader; follower++)
+        for (var follower = Server1; follower <= Server4 && story[Server5].Role == RaftRole.Leader; follower++)
         {
             while (HasOldEntry(story[follower]))
             {
-                if (!story.TryDeliver(4, follower, skipsVotes: true))
+                if (!story.TryDeliver(Server5, follower, skipsVotes: true))
                 {
-                    story.Deliver(follower, 4);
+                    story.Deliver(follower, Server5);
                 }
             }
         }
@@ -110,51 +126,51 @@ internal sealed record RaftFigure8Story(
     /// <summary>Replicates S1's log to S3, which rejects the first append if it also lacks the old entry.</summary>
     private static void ReplicateToS3(RaftStory story)
     {
-        while (story[2].Log.LastIndex < story[0].Log.LastIndex)
+        while (story[Server3].Log.LastIndex < story[Server1].Log.LastIndex)
         {
-            story.Exchange(0, 2);
+            story.Exchange(Server1, Server3);
         }
     }
 
     /// <summary>Delivers S5's vote requests to S2, S3, and S4, and returns the servers that vote for S5.</summary>
     private static ImmutableArray<int> Vote(RaftStory story)
     {
-        var votes = ImmutableArray.Create(4);
-        for (var voter = 1; voter < 4; voter++)
+        List<int> voters = [Server5];
+        for (var voter = Server2; voter <= Server4; voter++)
         {
-            story.Deliver(4, voter);
-            if (story[voter].VotedFor == 4)
+            story.Deliver(Server5, voter);
+            if (story[voter].VotedFor == Server5)
             {
-                votes = votes.Add(voter);
+                voters.Add(voter);
             }
         }
 
-        for (var voter = 1; voter < 4; voter++)
+        for (var voter = Server2; voter <= Server4; voter++)
         {
             // Once S5 leads, further votes change nothing.
-            if (story[voter].VotedFor == 4 && story[4].Role == RaftRole.Candidate)
+            if (story[voter].VotedFor == Server5 && story[Server5].Role == RaftRole.Candidate)
             {
-                story.Deliver(voter, 4);
+                story.Deliver(voter, Server5);
             }
         }
 
-        return [.. votes.Order()];
+        return [.. voters.Order()];
     }
 
-    private Trace WithViolation() => Trace with
+    private Trace WithViolation()
     {
-        Events = Trace.Events.Add(new TraceEvent(
-            1,
+        var stamp = Trace.Events.Last(traceEvent => traceEvent.Lane == Server2).Stamp;
+        var violation = new TraceEvent(
+            Server2,
             TraceEventKind.Violation,
             "S2 has lost the entry of term 2, which S1 had called committed.",
             Cause: null,
-            Next(Trace.Events.Last(other => other.Lane == 1).Stamp))),
-    };
-
-    private static ImmutableArray<int> Next(ImmutableArray<int> stamp) => stamp.SetItem(1, stamp[1] + 1);
+            stamp.SetItem(Server2, stamp[Server2] + 1));
+        return Trace with { Events = Trace.Events.Add(violation) };
+    }
 
     private static bool HasOldEntry(RaftServer server) =>
-        server.Log.LastIndex >= OldEntry && server.Log.TermAt(OldEntry) == 2;
+        server.Log.LastIndex >= OldEntry && server.Log.TermAt(OldEntry) == OldEntryTerm;
 
     private static ImmutableArray<RaftServer> ServersOf(RaftStory story) =>
         [.. Enumerable.Range(0, Servers).Select(i => story[i])];
@@ -170,11 +186,11 @@ internal sealed record RaftFigure8Story(
             : CommitRule.CurrentTerm,
         Begin =
         [
-            new RaftServer(4, 0, RaftLog.OfTerms(1, 2)).Elected(0, Servers),
-            new(4, 0, RaftLog.OfTerms(1, 2)),
-            new(4, 0, RaftLog.OfTerms(1)),
-            new(3, 4, RaftLog.OfTerms(1)),
-            new(4, -1, RaftLog.OfTerms(1, 3)),
+            new RaftServer(Term: 4, VotedFor: Server1, RaftLog.OfTerms(1, 2)).Elected(Server1, Servers),
+            new(Term: 4, VotedFor: Server1, RaftLog.OfTerms(1, 2)),
+            new(Term: 4, VotedFor: Server1, RaftLog.OfTerms(1)),
+            new(Term: 3, VotedFor: Server5, RaftLog.OfTerms(1)),
+            new(Term: 4, VotedFor: -1, RaftLog.OfTerms(1, 3)),
         ],
         Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 4, 0, 0)], MostTries: 1)],
     };

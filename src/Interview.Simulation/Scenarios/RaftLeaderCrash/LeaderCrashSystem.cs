@@ -14,6 +14,7 @@ namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 /// </remarks>
 internal sealed class LeaderCrashSystem : RaftGroupSystem
 {
+    private const int S1 = 0;
     private const int LastTerm = 3;
     private const int CommandIndex = 2;
 
@@ -48,25 +49,26 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
 
     protected override string? WhyNotCopy(RaftGroup group, int leader, int follower)
     {
-        if (leader > 0)
+        if (leader != S1)
         {
             return null;
         }
 
-        if (!HasCommand(group, 0))
+        if (!HasCommand(group, S1))
         {
             return "It has nothing to copy before the command.";
         }
 
         if (follower >= _copies)
         {
-            return $"With these settings, {ProseNumber.Count(_copies, "server")} can store the command before S1 crashes.";
+            var servers = ProseNumber.Count(_copies, "server");
+            return $"With these settings, {servers} can store the command before S1 crashes.";
         }
 
         return null;
     }
 
-    protected override string? WhyNotStand(RaftGroup group, int server) => group.IsUp(0) ? "S1 leads term 2." : null;
+    protected override string? WhyNotStand(RaftGroup group, int server) => group.IsUp(S1) ? "S1 leads term 2." : null;
 
     private static bool HasCommand(RaftGroup group, int server) =>
         group.Servers[server].Log.Entries.Any(entry => entry.Command.Kind == RaftCommandKind.Add);
@@ -80,17 +82,24 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     /// <summary>Sends the client's command to S1, or retries it at the next leader if S1 never responded.</summary>
     private GuardedCommand<RaftGroup> SendCommand(RaftGroup group)
     {
-        var target = group.Asked < 0 ? 0 : NextLeader(group);
-        var name = $"C1 sends \"add 1\" to {(target is { } known ? Name(known) : "the next leader")}";
-        var refusal = group.IsAnswered ? "It has its answer."
-            : target is null ? group.IsUp(0) ? "It's waiting for S1." : "There's no leader."
-            : group.Asked == target ? "It has already sent the command to this leader." : null;
-        if (refusal is not null)
+        var target = group.Asked < 0 ? S1 : NextLeader(group);
+        var targetName = target is null ? "the next leader" : Name(target.Value);
+        var name = $"C1 sends \"add 1\" to {targetName}";
+        if (group.IsAnswered)
         {
-            return Cannot(name, group, refusal);
+            return Cannot(name, group, "It has its answer.");
         }
 
-        var server = target!.Value;
+        if (target is not { } server)
+        {
+            return Cannot(name, group, group.IsUp(S1) ? "It's waiting for S1." : "There's no leader.");
+        }
+
+        if (group.Asked == server)
+        {
+            return Cannot(name, group, "It has already sent the command to this leader.");
+        }
+
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         var servers = Calls.Submit(group.Servers, server, command);
         var entry = servers[server].Log.LastIndex;
@@ -100,16 +109,26 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
 
     private GuardedCommand<RaftGroup> Answer(RaftGroup group)
     {
-        var leader = Math.Max(group.Asked, 0);
+        var leader = group.Asked < 0 ? S1 : group.Asked;
         var name = $"C1 gets the answer of {Name(leader)}";
-        var refusal = group.IsAnswered ? "It has its answer."
-            : !group.IsUp(leader) ? $"{Name(leader)} is down."
-            : group.Servers[leader].Register.Find(Client) is null ? $"{Name(leader)} has not committed the command."
-            : leader == 0 && !_isAcknowledged ? "With these settings, S1 crashes before it answers."
-            : null;
-        if (refusal is not null)
+        if (group.IsAnswered)
         {
-            return Cannot(name, group, refusal);
+            return Cannot(name, group, "It has its answer.");
+        }
+
+        if (!group.IsUp(leader))
+        {
+            return Cannot(name, group, $"{Name(leader)} is down.");
+        }
+
+        if (group.Servers[leader].Register.Find(Client) is null)
+        {
+            return Cannot(name, group, $"{Name(leader)} has not committed the command.");
+        }
+
+        if (leader == S1 && !_isAcknowledged)
+        {
+            return Cannot(name, group, "With these settings, S1 crashes before it answers.");
         }
 
         return Can(name, group with { IsAnswered = true }, writer => writer.Exchange(
@@ -119,14 +138,23 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     private GuardedCommand<RaftGroup> Crash(RaftGroup group)
     {
         const string Name = "S1 crashes";
+        if (!group.IsUp(S1))
+        {
+            return Cannot(Name, group, "It's down for the rest of this run.");
+        }
+
         var stored = Enumerable.Range(0, _copies).Count(server => group.Servers[server].Log.LastIndex >= CommandIndex);
-        var refusal = !group.IsUp(0) ? "It's down for the rest of this run."
-            : stored < _copies
-                ? $"With these settings, {ProseNumber.Count(_copies, "server")} must store the command first."
-            : _isAcknowledged && !group.IsAnswered ? "With these settings, the client gets its response first."
-            : null;
-        return refusal is not null
-            ? Cannot(Name, group, refusal)
-            : Can(Name, group.With(0, isUp: false), 0, TraceEventKind.Crash);
+        if (stored < _copies)
+        {
+            var servers = ProseNumber.Count(_copies, "server");
+            return Cannot(Name, group, $"With these settings, {servers} must store the command first.");
+        }
+
+        if (_isAcknowledged && !group.IsAnswered)
+        {
+            return Cannot(Name, group, "With these settings, the client gets its response first.");
+        }
+
+        return Can(Name, group.With(S1, isUp: false), S1, TraceEventKind.Crash);
     }
 }

@@ -30,22 +30,21 @@ internal static class RaftLeaderCrashFacts
     public static readonly ImmutableArray<FactDefinition> Definitions =
         [Leaders, LeaderCount, Keepers, Fate, Acknowledged, Runs];
 
-    public static readonly ImmutableArray<string> Fates = ["kept", "gone", "depends on the leader"];
+    public static readonly ImmutableArray<string> Fates = [Kept, Gone, DependsOnLeader];
+
+    private const string Kept = "kept";
+    private const string Gone = "gone";
+    private const string DependsOnLeader = "depends on the leader";
 
     public static void AddFacts(RaftLeaderCrashModel model, RunBuilder run)
     {
         var majority = RaftRules.Majority(RaftLeaderCrashStory.Servers);
-        var votes = model.Stories
-            .Select(story => new FormulaStep(
-                $"S{story.Candidate + 1} {(story.HasCommand ? "has" : "lacks")} the command and gets the votes of "
-                + $"{string.Join(' ', story.Voters.Select(voter => $"S{voter + 1}"))}.",
-                $"{story.Voters.Length} {(story.Wins ? ">=" : "<")} {majority}"))
-            .ToImmutableArray();
+        var votes = model.Stories.Select(story => ExplainVotes(story, majority)).ToImmutableArray();
         run
             .Fact(Leaders.Name, new WordValue(RaftLeaderCrashModel.Names(model.Leaders)), votes)
             .Fact(LeaderCount.Name, new WholeValue(model.Leaders.Length), votes)
             .Fact(Keepers.Name, new WordValue(RaftLeaderCrashModel.Names(model.Keepers)), votes)
-            .Fact(Fate.Name, new WordValue(Word(model)), votes)
+            .Fact(Fate.Name, new WordValue(DescribeFate(model)), votes)
             .Fact(
                 Acknowledged.Name,
                 new YesNoValue(model.IsAcknowledged),
@@ -58,10 +57,22 @@ internal static class RaftLeaderCrashFacts
                 new FormulaStep(model.WhyOnce, $"at most {model.MaxRuns}"));
     }
 
-    private static string Word(RaftLeaderCrashModel model) => model.Keepers.Length switch
+    private static FormulaStep ExplainVotes(RaftLeaderCrashStory story, int majority)
     {
-        0 => Fates[1],
-        _ when model.Keepers.Length == model.Leaders.Length => Fates[0],
-        _ => Fates[2],
-    };
+        var verb = story.HasCommand ? "has" : "lacks";
+        var voters = string.Join(' ', story.Voters.Select(voter => $"S{voter + 1}"));
+        return new(
+            $"S{story.Candidate + 1} {verb} the command and gets the votes of {voters}.",
+            $"{story.Voters.Length} {(story.Wins ? ">=" : "<")} {majority}");
+    }
+
+    private static string DescribeFate(RaftLeaderCrashModel model)
+    {
+        if (model.Keepers.IsEmpty)
+        {
+            return Gone;
+        }
+
+        return model.Keepers.Length == model.Leaders.Length ? Kept : DependsOnLeader;
+    }
 }

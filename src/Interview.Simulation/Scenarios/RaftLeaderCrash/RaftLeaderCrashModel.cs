@@ -36,14 +36,26 @@ internal sealed record RaftLeaderCrashModel(
         }
     }
 
-    public string WhyOnce => (IsAcknowledged, MaxRuns) switch
+    public string WhyOnce
     {
-        (true, _) => "The client got its answer and does not ask again.",
-        (_, > 1) => $"The client asks again, and where the next leader has the command already ({Names(Keepers)}) it "
-            + $"runs {MaxRuns} times.",
-        _ when HasSerial => "The client asks again with the same serial number, and the command runs once.",
-        _ => "The client asks again, and no possible leader has the command yet: it runs once.",
-    };
+        get
+        {
+            if (IsAcknowledged)
+            {
+                return "The client got its answer and does not ask again.";
+            }
+
+            if (MaxRuns > 1)
+            {
+                return "The client asks again, and where the next leader has the command already "
+                    + $"({Names(Keepers)}) it runs {MaxRuns} times.";
+            }
+
+            return HasSerial
+                ? "The client asks again with the same serial number, and the command runs once."
+                : "The client asks again, and no possible leader has the command yet: it runs once.";
+        }
+    }
 
     public static RaftLeaderCrashModel Of(Settings settings)
     {

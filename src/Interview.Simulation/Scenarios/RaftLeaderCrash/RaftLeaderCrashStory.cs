@@ -17,6 +17,7 @@ internal sealed record RaftLeaderCrashStory(
     Trace Trace)
 {
     public const int Servers = 5;
+    private const int S1 = 0;
     private const int Client = Servers;
     private const int CommandIndex = 2;
 
@@ -24,18 +25,18 @@ internal sealed record RaftLeaderCrashStory(
 
     public static RaftLeaderCrashStory Run(int copies, bool acknowledged, bool serial, int candidate)
     {
-        var story = new RaftStory(RaftStory.Cluster(ReadOptions(serial))).Deliver(Client, 0);
+        var story = new RaftStory(RaftStory.Cluster(ReadOptions(serial))).Deliver(Client, S1);
         for (var copy = 1; copy < copies; copy++)
         {
-            story.Exchange(0, copy);
+            story.Exchange(S1, copy);
         }
 
         if (acknowledged)
         {
-            story.Deliver(0, Client);
+            story.Deliver(S1, Client);
         }
 
-        story.Crash(0).Fire(candidate, RaftNode.ElectionTimer);
+        story.Crash(S1).Fire(candidate, RaftNode.ElectionTimer);
         var hasCommand = story[candidate].Log.LastIndex >= CommandIndex;
         var voters = Vote(story, candidate);
         var wins = story[candidate].Role == RaftRole.Leader;
@@ -85,16 +86,16 @@ internal sealed record RaftLeaderCrashStory(
         }
 
         story.Deliver(Client, leader);
-        var missing = RaftRules.Majority(Servers) - 1;
-        foreach (var follower in voters.Where(voter => voter != leader)
-            .OrderByDescending(voter => story[voter].Log.LastIndex))
+        var missingCopies = RaftRules.Majority(Servers) - 1;
+        var followers = voters.Where(voter => voter != leader).OrderByDescending(voter => story[voter].Log.LastIndex);
+        foreach (var follower in followers)
         {
-            while (missing > 0 && !story[follower].Log.Equals(story[leader].Log))
+            while (missingCopies > 0 && !story[follower].Log.Equals(story[leader].Log))
             {
                 story.Exchange(leader, follower);
             }
 
-            missing--;
+            missingCopies--;
         }
 
         story.Deliver(leader, Client);
@@ -113,7 +114,7 @@ internal sealed record RaftLeaderCrashStory(
 
     private static Trace WithViolation(Trace trace, int leader, int runs)
     {
-        var stamp = trace.Events.Last(other => other.Lane == leader).Stamp;
+        var stamp = trace.Events.Last(traceEvent => traceEvent.Lane == leader).Stamp;
         return trace with
         {
             Events = trace.Events.Add(new TraceEvent(
@@ -131,8 +132,11 @@ internal sealed record RaftLeaderCrashStory(
         Deduplicate = serial,
         Begin =
         [
-            new RaftServer(2, 0, RaftLog.OfTerms(1)).Elected(0, Servers),
-            .. Enumerable.Range(1, Servers - 1).Select(i => new RaftServer(2, i < 3 ? 0 : -1, RaftLog.OfTerms(1))),
+            new RaftServer(Term: 2, VotedFor: S1, RaftLog.OfTerms(1)).Elected(S1, Servers),
+            new(Term: 2, VotedFor: S1, RaftLog.OfTerms(1)),
+            new(Term: 2, VotedFor: S1, RaftLog.OfTerms(1)),
+            new(Term: 2, VotedFor: -1, RaftLog.OfTerms(1)),
+            new(Term: 2, VotedFor: -1, RaftLog.OfTerms(1)),
         ],
         Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Add, 1, 0, 0)])],
     };

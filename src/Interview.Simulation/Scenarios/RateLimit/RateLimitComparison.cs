@@ -13,18 +13,21 @@ public sealed record RateLimitComparison(int Limit, ImmutableArray<AdmittedReque
     /// </param>
     public static RateLimitComparison Of(Settings settings)
     {
-        var chosen = settings.Text(RateLimitScenario.Algorithm);
         string[] algorithms = [RateLimitScenario.FixedWindow, RateLimitScenario.Sliding, RateLimitScenario.TokenBucket];
-        return new(settings.Whole(RateLimitScenario.Limit),
-        [
-            .. algorithms.Select(algorithm =>
-            {
-                var model = new RateLimitModel(settings, algorithm);
-                return new AdmittedRequests(
-                    algorithm, model.Counters * model.Before, model.Counters * model.After, algorithm == chosen,
-                    [.. AdmittedRequests.SpanSeconds.Select(seconds => model.Bound(seconds))]);
-            }),
-        ]);
+        return new(
+            settings.Whole(RateLimitScenario.Limit),
+            [.. algorithms.Select(algorithm => Simulate(settings, algorithm))]);
+    }
+
+    private static AdmittedRequests Simulate(Settings settings, string algorithm)
+    {
+        var model = new RateLimitModel(settings, algorithm);
+        return new AdmittedRequests(
+            algorithm,
+            model.Counters * model.Before,
+            model.Counters * model.After,
+            IsChosen: algorithm == settings.Text(RateLimitScenario.Algorithm),
+            [.. AdmittedRequests.SpanSeconds.Select(seconds => model.Bound(seconds))]);
     }
 }
 

@@ -36,8 +36,8 @@ internal static class ReadYourWritesFacts
     public static void AddFacts(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
         var range = Range(model);
-        FactValue first = model.StaleReads is [var firstRead, ..] ? new WholeValue(firstRead) : None;
-        FactValue last = model.StaleReads is [.., var other] ? new WholeValue(other) : None;
+        FactValue first = model.StaleReads.IsEmpty ? None : new WholeValue(model.StaleReads[0]);
+        FactValue last = model.StaleReads.IsEmpty ? None : new WholeValue(model.StaleReads[^1]);
         run.Fact(StaleReads.Name, new WholeValue(model.StaleReads.Length), range)
             .Fact(FirstStale.Name, first, range)
             .Fact(LastStale.Name, last, range)
@@ -78,7 +78,16 @@ internal static class ReadYourWritesFacts
         var window = model.Window;
         var chance = mean == 0 ? 0 : Math.Exp(-(double)window / mean);
         var random = new Xoshiro256(seed);
-        var lateCount = Enumerable.Range(0, Trials).Count(_ => -mean * Math.Log(1 - random.NextDouble()) > window);
+        var lateCount = 0;
+        for (var trial = 0; trial < Trials; trial++)
+        {
+            var lag = -mean * Math.Log(1 - random.NextDouble());
+            if (lag > window)
+            {
+                lateCount++;
+            }
+        }
+
         var value = chance.ToString("0.####", CultureInfo.InvariantCulture);
         var formula = mean == 0 ? "no lag, so 0" : $"exp(-{window} / {mean}) = {value}";
         run.Fact(

@@ -26,6 +26,8 @@ internal sealed class ReadYourWritesModel
             .Select(second => SessionOperation.Read(Client, Key, IsFresh(second) ? 1 : 0));
         Verdict = SessionGuarantees.Check(
             SessionGuarantee.ReadYourWrites, [SessionOperation.Write(Client, Key, 1), .. reads]);
+
+        // The write is operation 0, so the read at second s is operation s + 1.
         StaleReads = [.. Verdict.Breaches.Select(breach => breach.Later - 1)];
     }
 

@@ -103,7 +103,7 @@ public sealed class ReadYourWritesScenario : IPlayableScenario
     private static string Explain(ReadYourWritesModel model) => model.StaleReads switch
     {
         [] => $"All {ReadYourWritesModel.Reads} reads show the write, although the replicas lag {model.Lag} s.",
-        [var one] => $"1 of {ReadYourWritesModel.Reads} reads misses the write: the one at second {one}.",
+        [var only] => $"1 of {ReadYourWritesModel.Reads} reads misses the write: the one at second {only}.",
         [var first, .., var last] => $"{model.StaleReads.Length} of {ReadYourWritesModel.Reads} reads miss the write: "
             + $"those at seconds {first} to {last}, before the replicas have it at second {model.Lag}.",
     };

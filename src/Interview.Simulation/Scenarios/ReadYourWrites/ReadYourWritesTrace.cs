@@ -16,6 +16,7 @@ internal sealed class ReadYourWritesTrace
     private readonly Xoshiro256 _random;
     private readonly int[] _copies;
     private readonly TraceBuilder _trace;
+    private bool _isReplicated;
 
     private ReadYourWritesTrace(ReadYourWritesModel model, ulong seed)
     {
@@ -83,7 +84,7 @@ internal sealed class ReadYourWritesTrace
 
     private void Replicate(int second)
     {
-        if (second < _model.Lag || _copies[0] < 0)
+        if (second < _model.Lag || _isReplicated)
         {
             return;
         }
@@ -92,22 +93,23 @@ internal sealed class ReadYourWritesTrace
         for (var i = 0; i < _model.Replicas; i++)
         {
             _trace.Receive(FirstReplica + i, _copies[i], $"R{i + 1} has write 1.", new StateChange("position", "1"));
-            _copies[i] = -1;
         }
+
+        _isReplicated = true;
     }
 
     private void Read(int second)
     {
         _trace.AtMicroseconds = second * Second;
-        var replica = FirstReplica + (_model.IsSticky ? 0 : _random.Below(_model.Replicas));
+        var replica = PickReplica();
         var isPassedOn = _model.HasToken && _model.IsByLeader(second);
         var server = _model.IsByLeader(second) ? Leader : replica;
         var serverName = server == Leader ? "the leader" : NameOf(server);
-        var asked = _trace.Add(
-            Client,
-            TraceEventKind.Send,
-            $"Second {second}: the client asks {(isPassedOn ? NameOf(replica) : serverName)}"
-            + $"{(_model.HasToken ? " for position 1 or later" : string.Empty)}.");
+        var askedName = isPassedOn ? NameOf(replica) : serverName;
+        var request = _model.HasToken
+            ? $"Second {second}: the client asks {askedName} for position 1 or later."
+            : $"Second {second}: the client asks {askedName}.";
+        var asked = _trace.Add(Client, TraceEventKind.Send, request);
         if (isPassedOn)
         {
             _trace.Receive(replica, asked, $"{NameOf(replica)} is at position 0, behind the token.");
@@ -121,13 +123,22 @@ internal sealed class ReadYourWritesTrace
         _trace.Receive(Client, answered, $"The client sees {profile}.");
         if (isStale)
         {
+            var delay = second == 0 ? "right" : $"{second} s";
             _trace.Add(
                 Client,
                 TraceEventKind.Violation,
-                second == 0
-                    ? "The client's own write is missing right after it was acknowledged."
-                    : $"The client's own write is missing {second} s after it was acknowledged.");
+                $"The client's own write is missing {delay} after it was acknowledged.");
         }
+    }
+
+    private int PickReplica()
+    {
+        if (_model.IsSticky)
+        {
+            return FirstReplica;
+        }
+
+        return FirstReplica + _random.Below(_model.Replicas);
     }
 
     private static string Capitalize(string name) => char.ToUpperInvariant(name[0]) + name[1..];

@@ -15,6 +15,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 {
     private const int Client = 0;
     private const int Leader = 1;
+    private const int FirstReplica = 2;
 
     public override ReplicaReadState Initial { get; } = new(0, 0, -1, IsStale: false);
 
@@ -30,8 +31,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         writer.Exchange(Client, Leader, "The client sends its new profile.", "The leader stores it as write 1.");
         if (model.IsSemiSync)
         {
-            writer.Exchange(Leader, Leader + 1, "The leader sends its log to R1, and waits.", "R1 stores the log.");
-            writer.Exchange(Leader + 1, Leader, "R1 confirms that it has the log.", "The leader stops waiting.");
+            writer.Exchange(Leader, FirstReplica, "The leader sends its log to R1, and waits.", "R1 stores the log.");
+            writer.Exchange(FirstReplica, Leader, "R1 confirms that it has the log.", "The leader stops waiting.");
         }
 
         writer.Exchange(Leader, Client, "The leader acknowledges write 1.", "The client is told so.");
@@ -47,8 +48,8 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         Leader => [new("position", "1")],
         _ =>
         [
-            new("position", state.Has(lane - 2) ? "1" : "0"),
-            new("state", state.Down == lane - 2 ? "down" : "up"),
+            new("position", state.Has(lane - FirstReplica) ? "1" : "0"),
+            new("state", state.Down == lane - FirstReplica ? "down" : "up"),
         ],
     };
 
@@ -72,6 +73,10 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 
     private static string Name(int replica) => $"R{replica + 1}";
 
+    private static int LaneOf(int replica) => FirstReplica + replica;
+
+    private bool MustAskLeader(ReplicaReadState state) => !model.HasToken && model.IsByLeader(state.Second);
+
     private string DescribeCopy(int replica) =>
         $"{Name(replica)} {(model.IsSemiSync && replica == 0 ? "applies" : "receives")}";
 
@@ -88,48 +93,69 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         return Can(
             name,
             state with { Copies = state.Copies | (1 << replica) },
-            writer => writer.Receive(replica + 2, Name(replica), $"{Name(replica)} has write 1."));
+            writer => writer.Receive(LaneOf(replica), Name(replica), $"{Name(replica)} has write 1."));
     }
 
     private GuardedCommand<ReplicaReadState> Read(ReplicaReadState state, int replica)
     {
         var name = $"the client reads from {Name(replica)}";
-        var at = Name(replica);
-        var reason = state switch
-        {
-            _ when state.Down == replica => $"{at} is down.",
-            _ when FindOverdueReplica(state) is { } overdue =>
-                DescribeOverdue(overdue),
-            _ when !model.HasToken && model.IsByLeader(state.Second) => "The leader answers this read.",
-            _ when model.IsSticky && replica != 0 && state.Down != 0 => "This client is pinned to R1.",
-            _ => null,
-        };
-        if (reason is not null)
+        if (WhyNotRead(state, replica) is { } reason)
         {
             return Cannot(name, state, reason);
         }
 
-        var isFresh = state.Has(replica);
         var passesOn = model.HasToken && !state.Has(replica);
-        var next = state with { Second = state.Second + 1, IsStale = state.IsStale || !(isFresh || passesOn) };
+        var isFresh = state.Has(replica) || passesOn;
+        var next = state with { Second = state.Second + 1, IsStale = state.IsStale || !isFresh };
         return Can(name, next, writer =>
         {
-            writer.Exchange(Client, replica + 2, Sentence(name), passesOn
-                ? $"{at} is at position 0, behind the token, and asks the leader."
-                : $"{at} looks up the profile.");
+            var lane = LaneOf(replica);
+            var asked = Name(replica);
             if (passesOn)
             {
-                writer.Exchange(replica + 2, Leader, $"{at} passes the read on.", "The leader looks up the profile.");
+                writer.Exchange(
+                    Client, lane, Sentence(name), $"{asked} is at position 0, behind the token, and asks the leader.");
+                writer.Exchange(lane, Leader, $"{asked} passes the read on.", "The leader looks up the profile.");
+                Answer(writer, Leader, isFresh);
             }
-
-            Answer(writer, passesOn ? Leader : replica + 2, isFresh || passesOn);
+            else
+            {
+                writer.Exchange(Client, lane, Sentence(name), $"{asked} looks up the profile.");
+                Answer(writer, lane, isFresh);
+            }
         });
+    }
+
+    private string? WhyNotRead(ReplicaReadState state, int replica)
+    {
+        if (state.Down == replica)
+        {
+            return $"{Name(replica)} is down.";
+        }
+
+        if (FindOverdueReplica(state) is { } overdue)
+        {
+            return DescribeOverdue(overdue);
+        }
+
+        if (MustAskLeader(state))
+        {
+            return "The leader answers this read.";
+        }
+
+        var isPinnedToFirst = model.IsSticky && state.Down != 0;
+        if (isPinnedToFirst && replica != 0)
+        {
+            return "This client is pinned to R1.";
+        }
+
+        return null;
     }
 
     private GuardedCommand<ReplicaReadState> ReadLeader(ReplicaReadState state)
     {
         const string Read = "the client reads from the leader";
-        if (!model.HasToken && model.IsByLeader(state.Second))
+        if (MustAskLeader(state))
         {
             return Can(Read, state with { Second = state.Second + 1 }, writer =>
             {
@@ -167,9 +193,12 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
     private static GuardedCommand<ReplicaReadState> Crash(ReplicaReadState state, int replica)
     {
         var name = $"{Name(replica)} crashes";
-        return state.Down >= 0
-            ? Cannot(name, state, $"{Name(state.Down)} is down, and only one replica may crash.")
-            : Can(name, state with { Down = replica }, replica + 2, TraceEventKind.Crash);
+        if (state.Down >= 0)
+        {
+            return Cannot(name, state, $"{Name(state.Down)} is down, and only one replica may crash.");
+        }
+
+        return Can(name, state with { Down = replica }, LaneOf(replica), TraceEventKind.Crash);
     }
 
     /// <summary>Returns a live replica whose copy of the write is overdue, or null if there is none.</summary>
@@ -180,9 +209,14 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
             return null;
         }
 
-        return Enumerable.Range(0, model.Replicas)
-            .Where(value => !state.Has(value) && state.Down != value)
-            .Select(value => (int?)value)
-            .FirstOrDefault();
+        for (var replica = 0; replica < model.Replicas; replica++)
+        {
+            if (!state.Has(replica) && state.Down != replica)
+            {
+                return replica;
+            }
+        }
+
+        return null;
     }
 }

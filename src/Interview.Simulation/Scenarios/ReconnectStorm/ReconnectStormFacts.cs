@@ -19,15 +19,7 @@ internal static class ReconnectStormFacts
             ReconnectStormScenario.Offline,
             model.OfflineSeconds is { } seconds ? Number.ToFactValue(seconds) : new WordValue(NeverBack),
             AdmittedStep(model));
-        run.Fact(
-            ReconnectStormScenario.Delay,
-            Number.ToFactValue(model.DelaySeconds),
-            model.IsDrained
-                ? new FormulaStep(
-                    "All phones, at half of the login service's capacity.",
-                    $"{ProseNumber.Of(model.Clients)} / {ProseNumber.Of(model.Capacity / 2)}, rounded up = "
-                    + ProseNumber.Of(model.DelaySeconds))
-                : new FormulaStep("The server doesn't wait.", "0"));
+        run.Fact(ReconnectStormScenario.Delay, Number.ToFactValue(model.DelaySeconds), DelayStep(model));
         run.Verdict(ReconnectStormScenario.BackInAMinute, model.IsBackInAMinute, OfflineReason(model));
         run.Verdict(ReconnectStormScenario.LoginKeepsUp, model.KeepsUp, PeakReason(model));
     }
@@ -39,13 +31,26 @@ internal static class ReconnectStormFacts
             return $"The last phone is back after {ProseNumber.Count(seconds, "second")}.";
         }
 
-        return $"After a minute, {ProseNumber.Count(model.FirstMinute[^1].Left, "phone")} are still offline, and keep each "
-            + "other out.";
+        var phones = ProseNumber.Count(model.FirstMinute[^1].Left, "phone");
+        return $"After a minute, {phones} are still offline, and keep each other out.";
     }
 
     public static string PeakReason(ReconnectStormModel model) =>
         $"The busiest second has {ProseNumber.Count(model.Peak, "attempt")}, and the login service can handle "
         + $"{ProseNumber.Of(model.Capacity)}.";
+
+    private static FormulaStep DelayStep(ReconnectStormModel model)
+    {
+        if (!model.IsDrained)
+        {
+            return new FormulaStep("The server doesn't wait.", "0");
+        }
+
+        return new FormulaStep(
+            "All phones, at half of the login service's capacity.",
+            $"{ProseNumber.Of(model.Clients)} / {ProseNumber.Of(model.Capacity / 2)}, rounded up = "
+            + ProseNumber.Of(model.DelaySeconds));
+    }
 
     private static FormulaStep PeakStep(ReconnectStormModel model)
     {

@@ -10,13 +10,13 @@ internal sealed class ReconnectStormModel
     private const int MaxRoundSeconds = 60;
 
     private readonly string _reconnect;
-    private readonly int _rejection;
+    private readonly int _rejectionCostPercent;
     private readonly List<LoginRound> _rounds = [];
 
     public ReconnectStormModel(Settings settings)
     {
         _reconnect = settings.Text(ReconnectStormScenario.Reconnect);
-        _rejection = settings.Whole(ReconnectStormScenario.Rejection);
+        _rejectionCostPercent = settings.Whole(ReconnectStormScenario.Rejection);
         Clients = settings.Whole(ReconnectStormScenario.Clients);
         Capacity = settings.Whole(ReconnectStormScenario.Capacity);
         FirstRound = _reconnect == ReconnectStormScenario.EverySecond ? 1 : settings.Whole(ReconnectStormScenario.Wait);
@@ -67,17 +67,25 @@ internal sealed class ReconnectStormModel
     public bool IsBackInAMinute => OfflineSeconds <= Minute;
 
     /// <summary>Returns how many logins succeed, given the number of attempts in one second.</summary>
-    public int CountAdmitted(int attempts) => attempts <= Capacity
-        ? attempts
-        : (int)(Math.Max(0, (100L * Capacity) - ((long)_rejection * attempts)) / (100 - _rejection));
+    public int CountAdmitted(int attempts)
+    {
+        if (attempts <= Capacity)
+        {
+            return attempts;
+        }
+
+        // In hundredths of a login's work, each attempt costs as much as a rejection, and admitting it costs the rest.
+        var spareCapacity = Math.Max(0, (100L * Capacity) - ((long)_rejectionCostPercent * attempts));
+        return (int)(spareCapacity / (100 - _rejectionCostPercent));
+    }
 
     /// <summary>Disconnects the phones in small batches, so that each reconnects within a second.</summary>
     private void Drain()
     {
-        var each = Capacity / 2;
-        DelaySeconds = (Clients + each - 1) / each;
-        Peak = Math.Min(Clients, each);
-        Attempts = (int)Math.Min(Clients, (long)Minute * each);
+        var batchSize = Capacity / 2;
+        DelaySeconds = (Clients + batchSize - 1) / batchSize;
+        Peak = Math.Min(Clients, batchSize);
+        Attempts = (int)Math.Min(Clients, (long)Minute * batchSize);
         OfflineSeconds = 1;
         _rounds.Add(new LoginRound(0, DelaySeconds, Clients, Clients));
     }
@@ -98,7 +106,7 @@ internal sealed class ReconnectStormModel
 
             // Later rounds with the same phones and the same spread would fail the same way.
             isStuck = round.Admitted == 0 && (!IsSpread || length == MaxRoundSeconds);
-            start = start + length;
+            start += length;
             left = round.Left;
             length = _reconnect == ReconnectStormScenario.EverySecond ? 1 : Math.Min(MaxRoundSeconds, 2 * length);
         }
@@ -115,7 +123,9 @@ internal sealed class ReconnectStormModel
         var admitted = 0;
         for (var i = 0; i < seconds; i++)
         {
-            var attempts = (int)(((i + 1L) * phones / seconds) - ((long)i * phones / seconds));
+            var triedBefore = (long)i * phones / seconds;
+            var triedAfter = (i + 1L) * phones / seconds;
+            var attempts = (int)(triedAfter - triedBefore);
             var passed = CountAdmitted(attempts);
             admitted += passed;
             Peak = Math.Max(Peak, attempts);

@@ -91,11 +91,8 @@ internal sealed class ReconnectStormTrace
         var admitted = round.Admitted == 0 ? "none" : ProseNumber.Of(round.Admitted);
         _trace.Receive(Login, asked, $"The login service lets {admitted} of them in.");
         _trace.AtMicroseconds = round.End * Second;
-        var answered = _trace.Add(
-            Login, TraceEventKind.Send,
-            round.Left == 0
-                ? "The login service turns no one away."
-                : $"The login service turns {ProseNumber.Of(round.Left)} away.");
+        var rejected = round.Left == 0 ? "no one" : ProseNumber.Of(round.Left);
+        var answered = _trace.Add(Login, TraceEventKind.Send, $"The login service turns {rejected} away.");
         _trace.Receive(
             Phones, answered,
             $"{ProseNumber.Count(round.Left, "phone")} {(round.Left == 1 ? "is" : "are")} still offline.",

@@ -24,6 +24,8 @@ internal sealed record RedlockModel(
 {
     private const string First = "C1";
     private const string Second = "C2";
+    private const int S1 = 0;
+    private const int S2 = 1;
 
     public int Majority => Numbers.Majority(Servers).Value;
 
@@ -45,7 +47,7 @@ internal sealed record RedlockModel(
     public bool SecondHolds => SecondGrants.Length >= Majority;
 
     /// <summary>Whether the jump makes S2 drop the key.</summary>
-    public bool JumpForgets => FirstHolds && JumpMs > 0 && !GetServerAfterFaults(1).IsHeldAt(ElapsedMs);
+    public bool JumpForgets => FirstHolds && JumpMs > 0 && !GetServerAfterFaults(S2).IsHeldAt(ElapsedMs);
 
     /// <summary>The zero-based indexes of the servers that grant the lock to client 2.</summary>
     public ImmutableArray<int> SecondGrants =>
@@ -71,18 +73,27 @@ internal sealed record RedlockModel(
     }
 
     /// <summary>Determines whether a live server responds to client 2. S1 doesn't after a delayed restart.</summary>
-    public bool Answers(int server) => server != 0 || Restart != "delayed";
+    public bool Answers(int server) => server != S1 || Restart != "delayed";
 
     /// <summary>Returns a server's state after client 1's attempt and the faults, as client 2 finds it.</summary>
     private LockServer GetServerAfterFaults(int server)
     {
-        var asked = server < FirstGrants ? LockServer.Empty.Acquire(First, TtlMs, nowMs: 0) : LockServer.Empty;
-        var kept = FirstHolds ? asked : asked.Released(First);
+        var state = LockServer.Empty;
+        if (server < FirstGrants)
+        {
+            state = state.Acquire(First, TtlMs, nowMs: 0);
+        }
+
+        if (!FirstHolds)
+        {
+            state = state.Released(First);
+        }
+
         return server switch
         {
-            0 when Restart == "without-fsync" => kept.Restart(),
-            1 => kept.AdvanceClock(JumpMs),
-            _ => kept,
+            S1 when Restart == "without-fsync" => state.Restart(),
+            S2 => state.AdvanceClock(JumpMs),
+            _ => state,
         };
     }
 }

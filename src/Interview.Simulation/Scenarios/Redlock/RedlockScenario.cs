@@ -131,11 +131,7 @@ public sealed class RedlockScenario : IPlayableScenario
             .Fact("acquired", new YesNoValue(model.FirstHolds), new FormulaStep(
                 "A majority of grants, and validity above 0.",
                 $"{model.FirstGrants} of {model.Majority} needed; {model.TimeLeft}"))
-            .Fact("first-grants", new WholeValue(model.FirstGrants), new FormulaStep(
-                model.ReachesAll ? "Every server that is up." : "A majority, or all live servers if fewer are up.",
-                model.ReachesAll
-                    ? $"{model.Servers} - {model.Down} = {model.FirstGrants}"
-                    : $"min({model.Majority}, {model.Servers} - {model.Down}) = {model.FirstGrants}"))
+            .Fact("first-grants", new WholeValue(model.FirstGrants), FirstGrantsStep(model))
             .Fact("second-grants", new WholeValue(second), new FormulaStep(
                 "Servers that client 2 can reach and that don't hold client 1's key.",
                 $"{second} of {model.Servers}"))
@@ -146,6 +142,18 @@ public sealed class RedlockScenario : IPlayableScenario
             .Build(RedlockTrace.Build(model));
     }
 
+    private static FormulaStep FirstGrantsStep(RedlockModel model)
+    {
+        if (model.ReachesAll)
+        {
+            return new("Every server that is up.", $"{model.Servers} - {model.Down} = {model.FirstGrants}");
+        }
+
+        return new(
+            "A majority, or all live servers if fewer are up.",
+            $"min({model.Majority}, {model.Servers} - {model.Down}) = {model.FirstGrants}");
+    }
+
     private static FactValue Milliseconds(decimal number) => decimal.IsInteger(number)
         ? new WholeValue((int)number)
         : new DecimalValue((double)number, 2);
@@ -153,16 +161,23 @@ public sealed class RedlockScenario : IPlayableScenario
     private static string Explain(RedlockModel model)
     {
         var second = $"client 2 is granted {model.SecondGrants.Length} of the {model.Majority} that it needs";
-        return model switch
+        if (model.FirstHolds && model.SecondHolds)
         {
-            { FirstHolds: true, SecondHolds: true } =>
-                $"Client 1 has {model.FirstGrants} of {model.Servers} servers and "
+            return $"Client 1 has {model.FirstGrants} of {model.Servers} servers and "
                 + $"{ProseNumber.Rounded((double)model.Validity)} ms left, and {second}, because a server "
-                + "forgot the key.",
-            { FirstHolds: true } => $"Client 1 holds the lock, and {second}.",
-            { FirstGrants: var grants } when grants < model.Majority =>
-                $"Client 1 got {grants} of the {model.Majority} servers that it needs and gives up.",
-            _ => $"Client 1 was too slow: the lock {model.Expired}.",
-        };
+                + "forgot the key.";
+        }
+
+        if (model.FirstHolds)
+        {
+            return $"Client 1 holds the lock, and {second}.";
+        }
+
+        if (model.FirstGrants < model.Majority)
+        {
+            return $"Client 1 got {model.FirstGrants} of the {model.Majority} servers that it needs and gives up.";
+        }
+
+        return $"Client 1 was too slow: the lock {model.Expired}.";
     }
 }

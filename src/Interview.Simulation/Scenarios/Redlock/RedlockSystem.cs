@@ -30,6 +30,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             _ => "Both clients hold the lock, each with a majority and time left."),
     ];
 
+    /// <summary>The live servers as a bitmask. Servers are numbered from 1, so bit 0 is clear.</summary>
     private int AllLive => (1 << (model.Live + 1)) - 2;
 
     public override void Begin(TraceWriter writer)
@@ -50,8 +51,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         }
 
         var client = lane == 0 ? 1 : 2;
-        var count = $"{state.Grants[client - 1]} of {_majority}";
-        return [new("lock", Holds(state, client) ? "held" : client == 1 && HasFailed(state) ? "given up" : count)];
+        return [new("lock", DescribeLock(state, client))];
     }
 
     public override IEnumerable<GuardedCommand<RedlockState>> Commands(RedlockState state)
@@ -61,28 +61,61 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             return [];
         }
 
-        return
-        [
-            .. Requests(state, 1),
-            .. state.HasAsked ? Requests(state, 2) : [Second(state)],
-            .. Enumerable.Range(1, model.Live).Select(server => Fault(state, server)),
-            .. Enumerable.Range(1, model.JumpMs > 0 && !state.HasJumped ? model.Live : 0)
-                .Where(server => state.Keys[server] == 1 && !IsDown(state, server))
-                .Select(server => Jump(state, server)),
-        ];
+        List<GuardedCommand<RedlockState>> commands = [.. Requests(state, 1)];
+        if (state.HasAsked)
+        {
+            commands.AddRange(Requests(state, 2));
+        }
+        else
+        {
+            commands.Add(StartSecondAttempt(state));
+        }
+
+        var liveServers = Enumerable.Range(1, model.Live);
+        commands.AddRange(liveServers.Select(server => Fault(state, server)));
+        if (model.JumpMs > 0 && !state.HasJumped)
+        {
+            var serversWithFirstKey = liveServers.Where(server => state.Keys[server] == 1 && !IsDown(state, server));
+            commands.AddRange(serversWithFirstKey.Select(server => Jump(state, server)));
+        }
+
+        return commands;
     }
 
     private static bool IsDown(RedlockState state, int server) => state.Crashed == server && !state.IsBack;
 
     private int LaneOf(int client) => client == 1 ? 0 : model.Servers + 1;
 
-    private bool IsOver(RedlockState state) =>
+    private bool IsFirstAttemptOver(RedlockState state) =>
         state.Pending[0] == 0 || (!model.ReachesAll && state.Grants[0] >= _majority);
 
-    private bool Holds(RedlockState state, int client) =>
-        state.Grants[client - 1] >= _majority && (client == 2 || (_isInTime && IsOver(state)));
+    private bool Holds(RedlockState state, int client)
+    {
+        var hasMajority = state.Grants[client - 1] >= _majority;
+        if (client == 2)
+        {
+            return hasMajority;
+        }
 
-    private bool HasFailed(RedlockState state) => IsOver(state) && !Holds(state, 1);
+        return hasMajority && _isInTime && IsFirstAttemptOver(state);
+    }
+
+    private bool HasFirstFailed(RedlockState state) => IsFirstAttemptOver(state) && !Holds(state, 1);
+
+    private string DescribeLock(RedlockState state, int client)
+    {
+        if (Holds(state, client))
+        {
+            return "held";
+        }
+
+        if (client == 1 && HasFirstFailed(state))
+        {
+            return "given up";
+        }
+
+        return $"{state.Grants[client - 1]} of {_majority}";
+    }
 
     private void Ask(TraceWriter writer, int client)
     {
@@ -93,25 +126,27 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     }
 
     /// <summary>Starts client 2's attempt. If client 1 failed, it releases its keys first.</summary>
-    private GuardedCommand<RedlockState> Second(RedlockState state)
+    private GuardedCommand<RedlockState> StartSecondAttempt(RedlockState state)
     {
         const string Name = "client 2 asks for the lock";
-        var keys = HasFailed(state) ? Sequence.Repeat(model.Servers + 1, 0) : state.Keys;
+        var keys = HasFirstFailed(state) ? Sequence.Repeat(model.Servers + 1, 0) : state.Keys;
         var next = state with { HasAsked = true, Keys = keys, Pending = state.Pending.With(1, AllLive) };
-        if (!IsOver(state))
+        if (!IsFirstAttemptOver(state))
         {
             return Cannot(Name, state, "Client 1 is still collecting its answers.");
         }
 
-        return Can(Name, next, t =>
+        return Can(Name, next, writer =>
         {
-            foreach (var server in Enumerable.Range(1, model.Live).Where(value => keys[value] != state.Keys[value]))
+            var released = Enumerable.Range(1, model.Live).Where(server => keys[server] != state.Keys[server]);
+            foreach (var server in released)
             {
-                t.Exchange(0, server, $"Client 1 has no lock, and releases S{server}.", $"S{server} drops the key.");
+                writer.Exchange(
+                    LaneOf(1), server, $"Client 1 has no lock, and releases S{server}.", $"S{server} drops the key.");
             }
 
-            t.AddEvent(LaneOf(2), "Client 2 wants the lock.");
-            Ask(t, 2);
+            writer.AddEvent(LaneOf(2), "Client 2 wants the lock.");
+            Ask(writer, 2);
         });
     }
 
@@ -120,19 +155,31 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var pending = state.Pending[client - 1];
         foreach (var server in Enumerable.Range(1, model.Live).Where(server => (pending & (1 << server)) != 0))
         {
-            var gone = state with { Pending = state.Pending.With(client - 1, pending & ~(1 << server)) };
+            var withoutRequest = state with { Pending = state.Pending.With(client - 1, pending & ~(1 << server)) };
             var name = $"S{server} answers client {client}";
+            if (IsDown(state, server))
+            {
+                yield return Cannot(name, state, $"S{server} is down.");
+            }
+            else
+            {
+                var isLate = client == 1 && HasFirstFailed(state);
+                yield return Answer(name, withoutRequest, (client, server), isLate);
+            }
+
             var lost = $"the request of client {client} to S{server} is lost";
-            yield return IsDown(state, server)
-                ? Cannot(name, state, $"S{server} is down.")
-                : Answer(name, gone, (client, server), isLate: client == 1 && HasFailed(state));
-            yield return client == 1 && model.ReachesAll
-                ? Cannot(lost, state, "With these settings, client 1 reaches every server that's up.")
-                : Needless(Can(lost, gone, writer =>
+            if (client == 1 && model.ReachesAll)
+            {
+                yield return Cannot(lost, state, "With these settings, client 1 reaches every server that's up.");
+            }
+            else
+            {
+                yield return Needless(Can(lost, withoutRequest, writer =>
                 {
                     writer.Drop(server, $"{client} {server}", Sentence(lost));
                     writer.AddEvent(LaneOf(client), $"Client {client} gets no answer from S{server}.");
                 }));
+            }
         }
     }
 
@@ -140,26 +187,57 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         string name, RedlockState state, (int Client, int Server) request, bool isLate)
     {
         var (client, server) = request;
-        var refusal = isLate ? "client 1 has withdrawn its request"
-            : state.Crashed == server && model.Restart == "delayed" ? "it stays out after its restart"
-            : state.Keys[server] != 0 ? $"it has the key of client {state.Keys[server]}"
-            : null;
-        var next = refusal is not null ? state : state with
+        var refusal = isLate ? "client 1 has withdrawn its request" : WhyNotGrant(state, server);
+        if (refusal is not null)
+        {
+            return Can(name, state, writer =>
+            {
+                writer.Receive(server, $"{client} {server}", $"S{server} refuses client {client}: {refusal}.");
+                writer.Exchange(server, LaneOf(client), $"S{server} answers no.", DescribeGrants(state, client));
+            });
+        }
+
+        var granted = state with
         {
             Keys = state.Keys.With(server, client),
             Grants = state.Grants.With(client - 1, state.Grants[client - 1] + 1),
         };
-        return Can(name, next, writer =>
+        return Can(name, granted, writer =>
         {
-            writer.Receive(server, $"{client} {server}", refusal is null
-                ? $"S{server} grants the lock to client {client}."
-                : $"S{server} refuses client {client}: {refusal}.");
-            var has = $"Client {client} has {next.Grants[client - 1]} of {model.Servers} servers";
-            writer.Exchange(server, LaneOf(client), $"S{server} answers {(refusal is null ? "yes" : "no")}.",
-                Holds(next, client) ? $"{has}, and holds the lock."
-                : client == 1 && HasFailed(next) && !_isInTime ? $"{has}, but the lock {model.Expired}."
-                : $"{has}; a majority is {_majority}.");
+            writer.Receive(server, $"{client} {server}", $"S{server} grants the lock to client {client}.");
+            writer.Exchange(server, LaneOf(client), $"S{server} answers yes.", DescribeGrants(granted, client));
         });
+    }
+
+    private string? WhyNotGrant(RedlockState state, int server)
+    {
+        if (state.Crashed == server && model.Restart == "delayed")
+        {
+            return "it stays out after its restart";
+        }
+
+        if (state.Keys[server] != 0)
+        {
+            return $"it has the key of client {state.Keys[server]}";
+        }
+
+        return null;
+    }
+
+    private string DescribeGrants(RedlockState state, int client)
+    {
+        var tally = $"Client {client} has {state.Grants[client - 1]} of {model.Servers} servers";
+        if (Holds(state, client))
+        {
+            return $"{tally}, and holds the lock.";
+        }
+
+        if (client == 1 && HasFirstFailed(state) && !_isInTime)
+        {
+            return $"{tally}, but the lock {model.Expired}.";
+        }
+
+        return $"{tally}; a majority is {_majority}.";
     }
 
     private GuardedCommand<RedlockState> Fault(RedlockState state, int server)
@@ -167,13 +245,16 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         if (IsDown(state, server))
         {
             var forgets = model.Restart != "with-fsync";
-            var next = state with { IsBack = true, Keys = forgets ? state.Keys.With(server, 0) : state.Keys };
-            var how = model.Restart == "delayed" ? "and stays out until every key that it had has expired"
-                : forgets ? "without the keys that it had in memory"
-                : "with the keys that it had written to disk";
+            var keys = forgets ? state.Keys.With(server, 0) : state.Keys;
+            var how = model.Restart switch
+            {
+                "delayed" => "and stays out until every key that it had has expired",
+                "with-fsync" => "with the keys that it had written to disk",
+                _ => "without the keys that it had in memory",
+            };
             return Can(
                 $"S{server} restarts",
-                next,
+                state with { IsBack = true, Keys = keys },
                 writer => writer.AddEvent(server, TraceEventKind.Restart, $"S{server} restarts {how}."));
         }
 
@@ -194,12 +275,13 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     private GuardedCommand<RedlockState> Jump(RedlockState state, int server)
     {
         var expires = model.ElapsedMs + model.JumpMs >= model.TtlMs;
-        var next = state with { HasJumped = true, Keys = expires ? state.Keys.With(server, 0) : state.Keys };
+        var keys = expires ? state.Keys.With(server, 0) : state.Keys;
+        var outcome = expires ? "and the key expires early" : "which isn't enough for the key to expire";
+        var next = state with { HasJumped = true, Keys = keys };
         return Can($"the clock of S{server} jumps ahead", next, writer => writer.AddEvent(
             server,
             TraceEventKind.Timer,
-            $"The clock of S{server} jumps {ProseNumber.Of(model.JumpMs)} ms ahead, "
-            + (expires ? "and the key expires early." : "which isn't enough for the key to expire.")));
+            $"The clock of S{server} jumps {ProseNumber.Of(model.JumpMs)} ms ahead, {outcome}."));
     }
 }
 

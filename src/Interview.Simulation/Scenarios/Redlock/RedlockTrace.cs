@@ -6,6 +6,8 @@ namespace Interview.Simulation.Scenarios.Redlock;
 /// <summary>Builds the trace of both lock attempts, with the restart and clock jump between them.</summary>
 internal sealed class RedlockTrace
 {
+    private const int FirstClient = 0;
+
     private readonly RedlockModel _model;
     private readonly TraceBuilder _trace;
     private readonly string[] _names;
@@ -28,36 +30,37 @@ internal sealed class RedlockTrace
     public static Trace Build(RedlockModel model, IEnumerable<int>? numbers = null)
     {
         var run = new RedlockTrace(model, numbers ?? Enumerable.Range(1, model.Servers));
-        run.First();
-        run.Faults();
-        run.Second();
+        run.AddFirstAttempt();
+        run.AddFaults();
+        run.AddSecondAttempt();
         return run._trace.Build();
     }
 
-    private void First()
+    private void AddFirstAttempt()
     {
         var servers = _model.Servers;
         var grants = _model.FirstGrants;
         _trace.AtMicroseconds = 0;
         for (var server = 0; server < servers; server++)
         {
-            Ask(0, server, server < grants, server < _model.Live ? "cannot be reached by C1" : "is down");
+            Ask(FirstClient, server, server < grants, server < _model.Live ? "cannot be reached by C1" : "is down");
         }
 
         for (var server = 0; server < grants; server++)
         {
             _trace.AtMicroseconds = 1000L * _model.ElapsedMs * (server + 1) / grants;
-            Grant(0, server);
+            Grant(FirstClient, server);
         }
 
         _trace.AtMicroseconds = 1000L * _model.ElapsedMs;
-        _trace.Add(0, TraceEventKind.Local, _model.FirstHolds
+        var result = _model.FirstHolds
             ? $"C1 holds the lock: {grants} of {servers} servers, {_model.TimeLeft}."
-            : $"C1 does not get the lock ({grants} of {servers} servers, {_model.TimeLeft}) and takes its keys back.");
+            : $"C1 does not get the lock ({grants} of {servers} servers, {_model.TimeLeft}) and takes its keys back.";
+        _trace.Add(FirstClient, TraceEventKind.Local, result);
         _trace.Name("counts its grants");
     }
 
-    private void Faults()
+    private void AddFaults()
     {
         if (_model.Restart != "none")
         {
@@ -80,18 +83,20 @@ internal sealed class RedlockTrace
         }
     }
 
-    private void Second()
+    private void AddSecondAttempt()
     {
         for (var server = 0; server < _model.Servers; server++)
         {
-            var grants = _model.SecondGrants.Contains(server);
-            if (grants || server >= _model.Live || !_model.Answers(server))
+            var isDown = server >= _model.Live;
+            var whyNot = isDown ? "is down" : "takes no request yet";
+            if (_model.SecondGrants.Contains(server))
             {
-                Ask(SecondClient, server, grants, server >= _model.Live ? "is down" : "takes no request yet");
-                if (grants)
-                {
-                    Grant(SecondClient, server);
-                }
+                Ask(SecondClient, server, grants: true, whyNot);
+                Grant(SecondClient, server);
+            }
+            else if (isDown || !_model.Answers(server))
+            {
+                Ask(SecondClient, server, grants: false, whyNot);
             }
             else
             {
@@ -116,24 +121,25 @@ internal sealed class RedlockTrace
 
     private void Ask(int client, int server, bool grants, string whyNot)
     {
-        var who = client == 0 ? "C1" : "C2";
-        var whom = _names[server];
-        var asked = _trace.Add(client, TraceEventKind.Send, $"{who} asks {whom} for the lock.");
+        var clientName = client == FirstClient ? "C1" : "C2";
+        var serverName = _names[server];
+        var asked = _trace.Add(client, TraceEventKind.Send, $"{clientName} asks {serverName} for the lock.");
         if (grants)
         {
-            _trace.Receive(server + 1, asked, $"{whom} stores the key of {who}.", new StateChange("key", who));
+            _trace.Receive(
+                server + 1, asked, $"{serverName} stores the key of {clientName}.", new StateChange("key", clientName));
         }
         else
         {
-            _trace.Drop(server + 1, asked, $"{whom} {whyNot}.");
+            _trace.Drop(server + 1, asked, $"{serverName} {whyNot}.");
         }
     }
 
     private void Grant(int client, int server)
     {
-        var who = client == 0 ? "C1" : "C2";
-        var whom = _names[server];
-        var granted = _trace.Add(server + 1, TraceEventKind.Send, $"{whom} grants the lock.");
-        _trace.Receive(client, granted, $"{who} has the grant of {whom}.");
+        var clientName = client == FirstClient ? "C1" : "C2";
+        var serverName = _names[server];
+        var granted = _trace.Add(server + 1, TraceEventKind.Send, $"{serverName} grants the lock.");
+        _trace.Receive(client, granted, $"{clientName} has the grant of {serverName}.");
     }
 }

@@ -37,21 +37,25 @@ internal sealed class RetryStormModel
             ? new RetryBudget(0.1m).LoadFactor(attempts)
             : new Explained<decimal>(attempts, [new("Every failed attempt is retried.", $"factor {attempts}")]);
         var layers = settings.Whole(RetryStormScenario.Layers);
-        _retriesPerFailure = Enumerable.Repeat(factor.Value, layers).Aggregate(1m, (calls, each) => calls * each) - 1;
+        _retriesPerFailure = Power(factor.Value, layers) - 1;
 
         // A server that sheds answers some requests even in the dip, and these aren't retried.
         var failing = _sheds && Load > DipCapacity ? Load - DipCapacity : Load;
         StormLoad = Load + (failing * _retriesPerFailure);
         var sign = StormLoad > Capacity ? ">" : "<=";
         var power = $"{Figure.Format((double)factor.Value)}^{layers}";
+        var formula = failing == Load ? $"{Load} x {power}" : $"{Load} + {failing} x ({power} - 1)";
+        var explanation =
+            "Each layer multiplies the load while requests fail. Compare that load with the capacity after the dip.";
+        if (backsOff)
+        {
+            explanation += " Backoff delays the retries, so the dip can end before this is reached.";
+        }
+
         StormSteps =
         [
             .. factor.Steps,
-            new(
-                "Each layer multiplies the load while requests fail. Compare that load with the capacity after the "
-                + (backsOff ? "dip. Backoff delays the retries, so the dip can end before this is reached." : "dip."),
-                $"{(failing == Load ? $"{Load} x {power}" : $"{Load} + {failing} x ({power} - 1)")} = "
-                + $"{Figure.Format((double)StormLoad)} {sign} {Capacity}"),
+            new(explanation, $"{formula} = {Figure.Format((double)StormLoad)} {sign} {Capacity}"),
         ];
         Steps = [.. Run()];
     }
@@ -70,24 +74,63 @@ internal sealed class RetryStormModel
 
     public bool Recovers => Steps[^1].Goodput == Load;
 
-    public string Reason => (Recovers, StormLoad > Capacity) switch
+    public string Reason
     {
-        _ when Load <= DipCapacity =>
-            $"Even in the dip, the server answers all {Load} requests, so none of them is retried.",
-        (true, false) => $"With retries {FormatCalls(StormLoad)} calls are offered, not more than the capacity "
-            + $"of {Capacity}: once the dip is over they are answered, and the goodput is {Load} again.",
-        (true, true) when !_sheds => "The dip ends before the delayed retries build up, so the server recovers.",
-        (true, true) => $"The server sheds what is over its capacity, so all {Load} requests get an answer as soon as "
-            + "the dip is over, and the retries end.",
-        _ => $"After the dip the {Load} requests come with their retries as {FormatCalls(StormLoad)} calls, more "
-            + $"than the capacity of {Capacity}: all of them fail and are retried, so the goodput stays 0 although the "
-            + "cause is gone.",
-    };
+        get
+        {
+            if (Load <= DipCapacity)
+            {
+                return $"Even in the dip, the server answers all {Load} requests, so none of them is retried.";
+            }
+
+            if (!Recovers)
+            {
+                return $"After the dip the {Load} requests come with their retries as {FormatCalls(StormLoad)} calls, "
+                    + $"more than the capacity of {Capacity}: all of them fail and are retried, so the goodput stays 0 "
+                    + "although the cause is gone.";
+            }
+
+            if (StormLoad <= Capacity)
+            {
+                return $"With retries {FormatCalls(StormLoad)} calls are offered, not more than the capacity "
+                    + $"of {Capacity}: once the dip is over they are answered, and the goodput is {Load} again.";
+            }
+
+            if (_sheds)
+            {
+                return $"The server sheds what is over its capacity, so all {Load} requests get an answer as soon as "
+                    + "the dip is over, and the retries end.";
+            }
+
+            return "The dip ends before the delayed retries build up, so the server recovers.";
+        }
+    }
 
     /// <summary>Formats a number of calls, precisely enough to compare it with the capacity.</summary>
     public static string FormatCalls(decimal calls) => ProseNumber.Rounded((double)calls, Capacity, DipCapacity);
 
     public int StepsWith(int goodput) => Steps.Count(step => step.Goodput == goodput);
+
+    private static decimal Power(decimal factor, int exponent)
+    {
+        var product = 1m;
+        for (var i = 0; i < exponent; i++)
+        {
+            product *= factor;
+        }
+
+        return product;
+    }
+
+    private int GetGoodput(decimal offered, int capacity)
+    {
+        if (offered <= capacity)
+        {
+            return Load;
+        }
+
+        return _sheds ? Math.Min(Load, capacity) : 0;
+    }
 
     private IEnumerable<RetryStormStep> Run()
     {
@@ -97,7 +140,7 @@ internal sealed class RetryStormModel
         {
             var capacity = step is >= DipFrom and < DipUntil ? DipCapacity : Capacity;
             var offered = Load + (due.Sum(round => round[step]) * _retriesPerFailure / due.Length);
-            var goodput = offered <= capacity ? Load : _sheds ? Math.Min(Load, capacity) : 0;
+            var goodput = GetGoodput(offered, capacity);
             foreach (var (round, maxWait) in _maxWaits.Index())
             {
                 var tried = round == 0 ? Load : due[round - 1][step];

@@ -141,6 +141,8 @@ public sealed class RetryStormScenario : IScenario
         var attempts = settings.Whole(Attempts);
         var calls = Retries.Amplification(attempts, settings.Whole(Layers));
         var mean = Retries.MeanAttempts(settings.Whole(Failure) / 100.0, attempts);
+        var healthySteps = model.StepsWith(model.Load);
+        var otherSteps = model.Steps.Length - healthySteps;
         return new RunBuilder(this, settings, seed)
             .Fact(GoodputAtEnd, Number.ToFactValue(model.Steps[^1].Goodput), model.StormSteps)
             .Fact(
@@ -148,9 +150,7 @@ public sealed class RetryStormScenario : IScenario
                 Number.ToFactValue(model.Total),
                 new FormulaStep(
                     "The goodput summed over all steps.",
-                    $"{model.StepsWith(model.Load)} steps x {model.Load} + the other "
-                    + $"{60 - model.StepsWith(model.Load)} "
-                    + $"steps = {model.Total}"))
+                    $"{healthySteps} steps x {model.Load} + the other {otherSteps} steps = {model.Total}"))
             .Fact(Offered, Number.ToFactValue(Number.ToFraction(model.StormLoad), 2), model.StormSteps)
             .Fact(Recovers, new YesNoValue(model.Recovers), model.StormSteps)
             .Fact(Amplification, Number.ToFactValue((long)calls.Value), calls.Steps)

@@ -20,9 +20,7 @@ internal static class RetryStormTrace
                 Capacity(trace, step);
             }
 
-            var isSampled = step.Number % 10 <= 1; // With backoff, the load changes at almost every step.
-            if (before is null || step.Number == RetryStormModel.LastStep
-                || (isSampled && before with { Number = step.Number } != step))
+            if (IsShown(step, before))
             {
                 Exchange(trace, model, step);
             }
@@ -39,6 +37,19 @@ internal static class RetryStormTrace
         return trace.Build();
     }
 
+    private static bool IsShown(RetryStormStep step, RetryStormStep? before)
+    {
+        if (before is null || step.Number == RetryStormModel.LastStep)
+        {
+            return true;
+        }
+
+        // With backoff, the load changes at almost every step.
+        var isSampled = step.Number % 10 <= 1;
+        var hasChanged = before with { Number = step.Number } != step;
+        return isSampled && hasChanged;
+    }
+
     private static void Capacity(TraceBuilder trace, RetryStormStep step)
     {
         var text = step.Number switch
@@ -53,10 +64,14 @@ internal static class RetryStormTrace
     private static void Exchange(TraceBuilder trace, RetryStormModel model, RetryStormStep step)
     {
         var offered = RetryStormModel.FormatCalls(step.Offered);
-        var repeated = RetryStormModel.FormatCalls(step.Offered - model.Load);
-        var retries = step.Offered > model.Load
-            ? $", {repeated} of them {(repeated == "1" ? "a retry" : "retries")}"
-            : string.Empty;
+        var retries = string.Empty;
+        if (step.Offered > model.Load)
+        {
+            var count = RetryStormModel.FormatCalls(step.Offered - model.Load);
+            var noun = count == "1" ? "a retry" : "retries";
+            retries = $", {count} of them {noun}";
+        }
+
         var sent = trace.Add(
             Clients, TraceEventKind.Send, $"Step {step.Number}: the clients send {offered} calls{retries}.",
             new StateChange("offered", offered));

@@ -14,6 +14,8 @@ internal static class RingFacts
     /// <summary>The needless moves up to which a scheme still works. Maglev accepts a few by design.</summary>
     public const int MaxNeedless = RingPlacement.Keys / 50;
 
+    private const int MaxNodesListed = 10;
+
     public static readonly FactDefinition Moved = new(
         "moved", "Expected to move", "The share of all keys that moves, on average over all hash functions.",
         string.Empty);
@@ -99,34 +101,35 @@ internal static class RingFacts
             placement.NodesBefore, placement.NodesAfter, RingPlacement.Keys, new Xoshiro256(seed)));
     }
 
-    private static Explained<Fraction> Expected(RingPlacement placement)
+    private static Explained<Fraction> Expected(RingPlacement placement) => placement.Scheme switch
     {
-        var before = placement.NodesBefore;
-        var after = placement.NodesAfter;
-        if (placement.Scheme == "maglev")
-        {
-            return MovedByMaglev(before, after);
-        }
+        "mod" => HashingExpectation.MovedByModulo(placement.NodesBefore, placement.NodesAfter),
+        "maglev" => MovedByMaglev(placement.NodesBefore, placement.NodesAfter),
+        "slots" => MovedBySlots(placement),
+        _ => HashingExpectation.MovedAtLeast(placement.NodesBefore, placement.NodesAfter),
+    };
 
-        if (placement.Scheme != "slots")
-        {
-            return placement.Scheme == "mod"
-                ? HashingExpectation.MovedByModulo(before, after)
-                : HashingExpectation.MovedAtLeast(before, after);
-        }
-
-        var table = SlotTable.Even(HashSlot.Count, before);
-        var slots = placement.Adds ? HashSlot.Count / after : table.Sizes[^1];
+    private static Explained<Fraction> MovedBySlots(RingPlacement placement)
+    {
+        var (slots, step) = CountMovedSlots(placement);
         var share = Fraction.Of(slots, HashSlot.Count);
-        return new(share,
-        [
-            placement.Adds
-                ? new("The slots that the new node takes.", $"floor({HashSlot.Count} / {after}) = {slots}")
-                : new(
-                    "The removed node's slots, assuming an even split.",
-                    $"{HashSlot.Count} / {before}, whole: {slots}"),
-            new("Their share of all slots.", $"{slots} / {HashSlot.Count} = {share}"),
-        ]);
+        return new(share, [step, new("Their share of all slots.", $"{slots} / {HashSlot.Count} = {share}")]);
+    }
+
+    private static (int Slots, FormulaStep Step) CountMovedSlots(RingPlacement placement)
+    {
+        if (placement.Adds)
+        {
+            var taken = HashSlot.Count / placement.NodesAfter;
+            var formula = $"floor({HashSlot.Count} / {placement.NodesAfter}) = {taken}";
+            return (taken, new("The slots that the new node takes.", formula));
+        }
+
+        var freed = SlotTable.Even(HashSlot.Count, placement.NodesBefore).Sizes[^1];
+        var step = new FormulaStep(
+            "The removed node's slots, assuming an even split.",
+            $"{HashSlot.Count} / {placement.NodesBefore}, whole: {freed}");
+        return (freed, step);
     }
 
     private static Explained<Fraction> MovedByMaglev(int before, int after)
@@ -150,13 +153,13 @@ internal static class RingFacts
         if (placement.Scheme == "ring")
         {
             return new(
-            new WordValue("no closed form"),
-            [new("There's only a formula for one point per node. With more, see the relative spread.", "v > 1")]);
+                new WordValue("no closed form"),
+                [new("There's only a formula for one point per node. With more, see the relative spread.", "v > 1")]);
         }
 
         return new(
-        new DecimalValue(1.0 / placement.NodesBefore, 4),
-        [new("Hashes fall evenly on all nodes.", $"1 / {placement.NodesBefore}")]);
+            new DecimalValue(1.0 / placement.NodesBefore, 4),
+            [new("Hashes fall evenly on all nodes.", $"1 / {placement.NodesBefore}")]);
     }
 
     private static Explained<double> Spread(RingPlacement placement) => placement.Scheme == "ring"
@@ -177,16 +180,22 @@ internal static class RingFacts
     {
         var counts = RingPlacement.Counts(owners, nodes);
         var max = counts.Max();
-        return ($"{placement.NameOf(counts.IndexOf(max))} has {ProseNumber.Of(max)} of the "
-            + $"{ProseNumber.Of(owners.Length)} sample keys {when}",
-            (double)max * nodes / owners.Length);
+        var description = $"{placement.NameOf(counts.IndexOf(max))} has {ProseNumber.Of(max)} of the "
+            + $"{ProseNumber.Of(owners.Length)} sample keys {when}";
+        var load = (double)max * nodes / owners.Length;
+        return (description, load);
     }
 
     private static FormulaStep ListCounts(RingPlacement placement, string verb, ImmutableArray<int> counts)
     {
         var named = counts.Index().Where(item => item.Item > 0)
             .Select(item => $"{placement.NameOf(item.Index)} {item.Item}").ToArray();
-        var more = named.Length > 10 ? $" and {ProseNumber.Count(named.Length - 10, "more node")}" : string.Empty;
-        return new($"Keys that {verb} each node.", $"{string.Join(", ", named.Take(10))}{more}");
+        var list = string.Join(", ", named.Take(MaxNodesListed));
+        if (named.Length > MaxNodesListed)
+        {
+            list += $" and {ProseNumber.Count(named.Length - MaxNodesListed, "more node")}";
+        }
+
+        return new($"Keys that {verb} each node.", list);
     }
 }

@@ -44,7 +44,9 @@ internal sealed record RingPlacement(
 
     private static RingPlacement Create(string scheme, int nodes, int after, int points, int leaving)
     {
-        var numbers = Enumerable.Range(0, Math.Max(nodes, after)).OrderBy(number => number + 1 == leaving).ToArray();
+        // The setting counts nodes from 1, and the node that leaves has to come last.
+        bool IsLeaving(int number) => number + 1 == leaving;
+        var numbers = Enumerable.Range(0, Math.Max(nodes, after)).OrderBy(IsLeaving).ToArray();
         var (ownersBefore, ownersAfter) = scheme switch
         {
             "mod" => ByRemainder(nodes, after),

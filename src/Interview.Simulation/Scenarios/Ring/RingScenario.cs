@@ -90,13 +90,16 @@ public sealed class RingScenario : IScenario
         var builder = new RunBuilder(this, settings, seed);
         RingFacts.AddFacts(builder, placement, movement, seed);
         var (worst, load) = RingFacts.Fullest(placement);
+        var isBalanced = load <= RingFacts.MaxLoad;
+        var movementReason = OnlyNeeded(movement);
+        var balanceReason = RingFacts.Balance(worst, load);
         return builder
-            .Verdict("only-needed", movement.Needless == 0, OnlyNeeded(movement))
-            .Verdict("balanced", load <= RingFacts.MaxLoad, RingFacts.Balance(worst, load))
+            .Verdict("only-needed", movement.Needless == 0, movementReason)
+            .Verdict("balanced", isBalanced, balanceReason)
             .Verdict(
                 "resizes-well",
-                movement.Needless <= RingFacts.MaxNeedless && load <= RingFacts.MaxLoad,
-                load <= RingFacts.MaxLoad ? OnlyNeeded(movement) : RingFacts.Balance(worst, load))
+                movement.Needless <= RingFacts.MaxNeedless && isBalanced,
+                isBalanced ? movementReason : balanceReason)
             .Build(RingTrace.Build(placement, movement, seed));
     }
 
@@ -104,7 +107,8 @@ public sealed class RingScenario : IScenario
     {
         if (movement.Needless == 0)
         {
-            return $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the removed one.";
+            return $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the "
+                + "removed one.";
         }
 
         return $"{ProseNumber.Of(movement.Needless)} of {ProseNumber.Of(movement.Keys)} sample keys move between nodes "

@@ -9,6 +9,7 @@ namespace Interview.Simulation.Scenarios.Ring;
 /// <summary>Builds the trace of a few random keys moving, preferring unnecessary moves.</summary>
 internal static class RingTrace
 {
+    private const int Router = 0;
     private const int KeysShown = 5;
 
     public static Trace Build(RingPlacement placement, KeyMovement movement, ulong seed)
@@ -24,7 +25,7 @@ internal static class RingTrace
         ];
         var trace = new TraceBuilder(
             [new Lane("router", "router"), .. nodes.Select(node => new Lane($"n{node}", "node"))]);
-        trace.Add(0, TraceEventKind.Local, Announcement(placement));
+        trace.Add(Router, TraceEventKind.Local, Announcement(placement));
         trace.Name("learns of the change");
         foreach (var key in keys)
         {
@@ -37,15 +38,16 @@ internal static class RingTrace
 
     private static ImmutableArray<int> Choose(RingPlacement placement, KeyMovement movement, Xoshiro256 random)
     {
-        int[] moved =
-        [
-            .. Enumerable.Range(0, RingPlacement.Keys)
-                .Where(key => placement.Before[key] != placement.After[key])
-                .Where(key => movement.Needless == 0
-                    || (placement.Before[key] != placement.Changed && placement.After[key] != placement.Changed)),
-        ];
-        random.Shuffle<int>(moved);
-        return [.. moved.Take(KeysShown).Order()];
+        var moved = Enumerable.Range(0, RingPlacement.Keys).Where(key => placement.Before[key] != placement.After[key]);
+        if (movement.Needless > 0)
+        {
+            moved = moved.Where(
+                key => placement.Before[key] != placement.Changed && placement.After[key] != placement.Changed);
+        }
+
+        var keys = moved.ToArray();
+        random.Shuffle<int>(keys);
+        return [.. keys.Take(KeysShown).Order()];
     }
 
     private static string Announcement(RingPlacement placement) => placement.Adds
@@ -57,7 +59,7 @@ internal static class RingTrace
         var from = placement.Numbers[placement.Before[key]];
         var to = placement.Numbers[placement.After[key]];
         var notice = trace.Add(
-            0, TraceEventKind.Send, $"The router tells n{from} that key-{key} now belongs to n{to}.");
+            Router, TraceEventKind.Send, $"The router tells n{from} that key-{key} now belongs to n{to}.");
         trace.Receive(laneOf(from), notice, $"n{from} looks up key-{key}.");
         var sent = trace.Add(laneOf(from), TraceEventKind.Send, $"n{from} sends key-{key} to n{to}.");
         trace.Receive(laneOf(to), sent, $"n{to} stores key-{key}.");
@@ -67,14 +69,14 @@ internal static class RingTrace
     private static void End(TraceBuilder trace, RingPlacement placement, KeyMovement movement)
     {
         trace.Add(
-            0,
+            Router,
             TraceEventKind.Local,
             $"In all, {ProseNumber.Of(movement.Moved)} of {ProseNumber.Of(movement.Keys)} keys have moved; a few are "
             + "shown.");
         if (movement.Needless > 0)
         {
             trace.Add(
-                0,
+                Router,
                 TraceEventKind.Violation,
                 $"{ProseNumber.Of(movement.Needless)} of them have moved between nodes that were there before and "
                 + "after.");
@@ -83,7 +85,7 @@ internal static class RingTrace
         var (worst, load) = RingFacts.Fullest(placement);
         if (load > RingFacts.MaxLoad)
         {
-            trace.Add(0, TraceEventKind.Violation, RingFacts.Balance(worst, load));
+            trace.Add(Router, TraceEventKind.Violation, RingFacts.Balance(worst, load));
         }
     }
 }

@@ -31,13 +31,13 @@ internal sealed class CustomerTable
     public int Stored => Count(_ => true);
 
     /// <summary>Customers whose number is in no column.</summary>
-    public int Lost => Count(kind => (kind & Columns) == 0);
+    public int Lost => Count(kind => !HasAny(kind, Columns));
 
     /// <summary>Customers who seemed to have no number while it was in the other column.</summary>
-    public int Unseen => Count(kind => (kind & IsUnseen) != 0);
+    public int Unseen => Count(kind => HasAny(kind, IsUnseen));
 
     /// <summary>Counts the phone numbers in a column, or returns null if the column doesn't exist.</summary>
-    public int? NumbersIn(int column) => (_columns & column) == 0 ? null : Count(kind => (kind & column) != 0);
+    public int? NumbersIn(int column) => HasAny(_columns, column) ? Count(kind => HasAny(kind, column)) : null;
 
     /// <summary>Determines whether the table has every column that a version writes.</summary>
     public bool Accepts(DeployVersion version) => (version.Writes & ~_columns) == 0;
@@ -52,11 +52,11 @@ internal sealed class CustomerTable
                 _columns |= Mobile;
                 break;
             case RollingDeployScenario.Copy when _columns == Columns:
-                Move(kind => (kind & Phone) == 0 ? kind : kind | Mobile);
+                Move(kind => HasAny(kind, Phone) ? kind | Mobile : kind);
                 break;
             case RollingDeployScenario.Rename:
                 _columns = Mobile;
-                Move(kind => (kind & Phone) == 0 ? kind : (kind & ~Phone) | Mobile);
+                Move(kind => HasAny(kind, Phone) ? (kind & ~Phone) | Mobile : kind);
                 break;
             case RollingDeployScenario.Drop:
                 _columns &= ~Phone;
@@ -86,11 +86,16 @@ internal sealed class CustomerTable
     /// <param name="version">The version that the pod runs.</param>
     public void Show(DeployVersion version)
     {
-        if ((version.Reads & _columns) != 0)
+        if (HasAny(_columns, version.Reads))
         {
-            Move(kind => (kind & Columns) != 0 && (kind & version.Reads) == 0 ? kind | IsUnseen : kind);
+            Move(kind => IsNumberHiddenFrom(version, kind) ? kind | IsUnseen : kind);
         }
     }
+
+    private static bool HasAny(int bits, int mask) => (bits & mask) != 0;
+
+    private static bool IsNumberHiddenFrom(DeployVersion version, int kind) =>
+        HasAny(kind, Columns) && !HasAny(kind, version.Reads);
 
     private int Count(Func<int, bool> isCounted) =>
         Enumerable.Range(0, Kinds).Where(isCounted).Sum(kind => _customers[kind]);

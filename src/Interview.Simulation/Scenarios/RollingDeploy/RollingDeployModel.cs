@@ -39,8 +39,9 @@ internal sealed class RollingDeployModel
                 return "Every pod finds the numbers that it looks for.";
             }
 
-            return $"{ProseNumber.Count(Table.Unseen, "customer")} {(Table.Unseen == 1 ? "seems" : "seem")} to have no number, "
-                + "because it's in the other column.";
+            var customers = ProseNumber.Count(Table.Unseen, "customer");
+            var verb = Table.Unseen == 1 ? "seems" : "seem";
+            return $"{customers} {verb} to have no number, because it's in the other column.";
         }
     }
 
@@ -65,24 +66,26 @@ internal sealed class RollingDeployModel
 
     private static string Text(int count) => Figure.Grouped(count, 0);
 
-    private static ImmutableArray<string> StepsOf(string plan)
+    private static ImmutableArray<string> StepsOf(string plan) => plan switch
     {
-        var steps = plan switch
-        {
-            RollingDeployScenario.CopyFirst => "add copy new drop",
-            RollingDeployScenario.DeployFirst => "add new copy drop",
-            RollingDeployScenario.Rename => "rename new",
-            RollingDeployScenario.EarlyCopy => "add copy both switched new drop",
-            RollingDeployScenario.TwoDeploys => "add both copy new drop",
-            _ => "add both copy switched new drop",
-        };
-        return [.. steps.Split(' ')];
-    }
+        RollingDeployScenario.CopyFirst => ["add", "copy", "new", "drop"],
+        RollingDeployScenario.DeployFirst => ["add", "new", "copy", "drop"],
+        RollingDeployScenario.Rename => ["rename", "new"],
+        RollingDeployScenario.EarlyCopy => ["add", "copy", "both", "switched", "new", "drop"],
+        RollingDeployScenario.TwoDeploys => ["add", "both", "copy", "new", "drop"],
+        _ => ["add", "both", "copy", "switched", "new", "drop"],
+    };
 
     /// <summary>Returns all permutations of the steps.</summary>
-    private static IEnumerable<ImmutableArray<string>> Orders(ImmutableArray<string> steps) => steps.IsEmpty
-        ? [steps]
-        : steps.SelectMany((first, i) => Orders(steps.RemoveAt(i)).Select(rest => rest.Insert(0, first)));
+    private static IEnumerable<ImmutableArray<string>> Orders(ImmutableArray<string> steps)
+    {
+        if (steps.IsEmpty)
+        {
+            return [steps];
+        }
+
+        return steps.SelectMany((first, i) => Orders(steps.RemoveAt(i)).Select(rest => rest.Insert(0, first)));
+    }
 
     private int SafeOrders() => Orders(StepsOf(RollingDeployScenario.CopyFirst))
         .Select(order => Rollout.Run(order, Pods, Customers))
@@ -91,7 +94,12 @@ internal sealed class RollingDeployModel
     private ImmutableArray<FormulaStep> UntilReplaced(int count)
     {
         const string Why = "Each old pod takes one sign-up after each step until it's replaced.";
-        return count == 0 ? [] : [new FormulaStep(Why, $"{Pods} x ({Pods} + 1) / 2 = {count}")];
+        if (count == 0)
+        {
+            return [];
+        }
+
+        return [new FormulaStep(Why, $"{Pods} x ({Pods} + 1) / 2 = {count}")];
     }
 
     private ImmutableArray<FormulaStep> UnseenSteps()
@@ -102,10 +110,13 @@ internal sealed class RollingDeployModel
             RollingDeployScenario.DeployFirst => $"{Customers} + {Pods}^2",
             RollingDeployScenario.EarlyCopy => $"{Pods} x ({Pods} + 1) / 2",
             RollingDeployScenario.TwoDeploys => $"{Pods} x ({Pods} - 1) / 2",
-            _ => string.Empty,
+            _ => null,
         };
-        return formula.Length == 0
-            ? []
-            : [new FormulaStep("Customers whose number was only in the other column.", $"{formula} = {Table.Unseen}")];
+        if (formula is null)
+        {
+            return [];
+        }
+
+        return [new FormulaStep("Customers whose number was only in the other column.", $"{formula} = {Table.Unseen}")];
     }
 }

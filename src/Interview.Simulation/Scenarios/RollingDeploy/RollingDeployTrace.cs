@@ -14,6 +14,8 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
     /// <summary>With more pods than this, the trace groups all but the first two and the last.</summary>
     private const int MaxUngroupedPods = 4;
 
+    private const int FirstGroupedPod = 2;
+
     private readonly Rollout _rollout = new(model.Pods, model.Customers);
     private readonly TraceBuilder _trace = new(
         [new Lane("you", "engineer"), new Lane("pods", "service"), new Lane("table", "database")]);
@@ -84,8 +86,8 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         var first = 0;
         while (first < model.Pods)
         {
-            var isTogether = model.Pods > MaxUngroupedPods && first == 2;
-            var next = isTogether ? model.Pods - 1 : first + 1;
+            var isGrouped = model.Pods > MaxUngroupedPods && first == FirstGroupedPod;
+            var next = isGrouped ? model.Pods - 1 : first + 1;
             Replace(first, next, version, isLast && next == model.Pods);
             first = next;
         }

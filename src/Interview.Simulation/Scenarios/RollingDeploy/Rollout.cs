@@ -42,7 +42,8 @@ internal sealed class Rollout
                 }
 
                 // Nothing happens after the last step.
-                if (step != plan[^1] || part < parts - 1)
+                var isEndOfPlan = step == plan[^1] && part == parts - 1;
+                if (!isEndOfPlan)
                 {
                     rollout.Serve();
                 }

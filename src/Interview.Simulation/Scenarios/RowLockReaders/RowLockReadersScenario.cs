@@ -97,26 +97,30 @@ public sealed class RowLockReadersScenario : IPlayableScenario
     {
         var times = new RowLockTimes(settings);
         var end = times.Start + times.WaitSeconds;
-        var outcome = times.IsRefused ? "error 40001" : times.SawNew ? "new value" : "old value";
+        var readReason = times.Seen is { } value
+            ? Invariant($"T2 sees {value} at {end} s, and T1 commits at {times.Commit} s.")
+            : "T2 is refused and sees nothing.";
         return new RunBuilder(this, settings, seed)
             .Fact("waits", new WholeValue(times.WaitSeconds), WaitStep(times))
             .Fact("ends-at", new WholeValue(end), new FormulaStep(
                 "T2's start time plus its wait.", Invariant($"{times.Start} s + {times.WaitSeconds} s = {end} s")))
-            .Fact("outcome", new WordValue(outcome), OutcomeStep(times))
+            .Fact("outcome", new WordValue(DescribeOutcome(times)), OutcomeStep(times))
             .Fact("value", times.Seen is { } seen ? new WholeValue((int)seen) : new WordValue("none"))
             .Fact("final", new WholeValue((int)times.Run.Last.Values[0]))
-            .Verdict(
-                "no-dirty-read",
-                !times.IsDirty,
-                times.Seen is { } value
-                    ? Invariant($"T2 sees {value} at {end} s, and T1 commits at {times.Commit} s.")
-                    : "T2 is refused and sees nothing.")
+            .Verdict("no-dirty-read", !times.IsDirty, readReason)
             .Verdict(
                 "no-lost-update",
                 !times.LosesUpdate,
                 Invariant($"In the end the row holds {times.Run.Last.Values[0]}, with every acknowledged change."))
             .Build(times.Run.Trace, times.Run.Choices);
     }
+
+    private static string DescribeOutcome(RowLockTimes times) => times switch
+    {
+        { IsRefused: true } => "error 40001",
+        { SawNew: true } => "new value",
+        _ => "old value",
+    };
 
     private static FormulaStep WaitStep(RowLockTimes times) => times switch
     {

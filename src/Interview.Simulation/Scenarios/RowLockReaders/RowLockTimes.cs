@@ -14,6 +14,7 @@ internal sealed class RowLockTimes
     private const int UpdateAfter = 2;
     private const int CommitAfter = 5;
     private const long Old = 100;
+    private const long New = Old + 10;
     private const long MicrosecondsPerSecond = 1_000_000;
 
     private static readonly Turn Writer = new(0);
@@ -62,14 +63,16 @@ internal sealed class RowLockTimes
     public bool SawNew => Seen > Old;
 
     /// <summary>Whether T2 saw a value that was not committed then.</summary>
-    public bool IsDirty => Seen is { } seen && seen != (Start + WaitSeconds >= Commit ? Old + 10 : Old);
+    public bool IsDirty => Seen is { } seen && seen != CommittedValueAt(Start + WaitSeconds);
 
     /// <summary>Whether an acknowledged change is missing from the row.</summary>
     public bool LosesUpdate => !System.KeepsPromise(Run.Last);
 
     /// <summary>Determines whether T2 has seen T1's write before T1 committed.</summary>
     public static bool SeesUncommitted(ProgramState state) =>
-        state.Threads[1].Locals[0] == Old + 10 && state.Threads[0].Next < StepsOfWriter;
+        state.Threads[1].Locals[0] == New && state.Threads[0].Next < StepsOfWriter;
+
+    private long CommittedValueAt(int second) => second >= Commit ? New : Old;
 
     private bool Waits()
     {

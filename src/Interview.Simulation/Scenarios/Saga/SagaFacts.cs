@@ -23,26 +23,21 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     public void AddFacts(RunBuilder run, ulong seed)
     {
         var forward = runs.Forward;
-        var back = runs.Compensations;
-        var total = Fraction.Of(back * MeanAttempts.Numerator, MeanAttempts.Denominator);
+        var compensations = runs.Compensations;
+        var total = Fraction.Of(compensations * MeanAttempts.Numerator, MeanAttempts.Denominator);
         run.Fact(
                 "committed",
-                new WholeValue(forward + back),
+                new WholeValue(forward + compensations),
                 Step(
                     "Each step before the failing one commits, and later so does its compensation.",
-                    $"{forward} + {back} = {forward + back}"))
+                    $"{forward} + {compensations} = {forward + compensations}"))
             .Fact("forward", new WholeValue(forward), ForwardStep())
-            .Fact("compensations", new WholeValue(back))
-            .Fact(
-                "mean-attempts",
-                Number.ToFactValue(MeanAttempts, Digits),
-                _retries
-                    ? Step("Independent attempts until one succeeds: 1 / (1 - q).", $"1 / {Success} = {MeanAttempts}")
-                    : Step("One attempt, with no retries.", $"1"))
+            .Fact("compensations", new WholeValue(compensations))
+            .Fact("mean-attempts", Number.ToFactValue(MeanAttempts, Digits), MeanAttemptsStep())
             .Fact(
                 "total-attempts",
                 Number.ToFactValue(total, Digits),
-                Step("Attempts for all compensations together.", $"{back} x {MeanAttempts} = {total}"))
+                Step("Attempts for all compensations together.", $"{compensations} x {MeanAttempts} = {total}"))
             .Fact("clean-chance", Number.ToFactValue(CleanChance, Digits), [CleanStep()], Sample(seed))
             .Fact("outcome", new WordValue(runs.Outcome))
             .Fact("dirty-read", new YesNoValue(runs.IsMisled));
@@ -54,6 +49,16 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
         return failing == 0
             ? Step("No step fails, so all commit.", $"{runs.Forward}")
             : Step("The steps before the failing one; that one does not commit.", $"{failing} - 1 = {runs.Forward}");
+    }
+
+    private FormulaStep MeanAttemptsStep()
+    {
+        if (_retries)
+        {
+            return Step("Independent attempts until one succeeds: 1 / (1 - q).", $"1 / {Success} = {MeanAttempts}");
+        }
+
+        return Step("One attempt, with no retries.", $"1");
     }
 
     private FormulaStep CleanStep()

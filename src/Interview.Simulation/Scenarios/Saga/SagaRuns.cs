@@ -12,6 +12,7 @@ internal sealed class SagaRuns
     private const long LatencyMicroseconds = 5_000;
     private const long EndMicroseconds = 1_000_000;
     private const int MaxShown = 5;
+    private const int StepsShownAtEachEnd = 2;
 
     private readonly SagaOptions _options;
     private readonly Trace _trace;
@@ -26,10 +27,18 @@ internal sealed class SagaRuns
         IsMisled = SagaPromises.IsMisled(ended);
 
         // In the worst run the first compensation fails once, whatever the chance of that is.
-        var isTried = Compensations > 0 && _options.FailureChance > 0;
-        var worst = isTried
-            ? Run(_options with { FailureChance = 1, MostFailures = 1, StubbornStep = _options.FailingStep - 1 }, seed)
-            : smooth;
+        var worst = smooth;
+        if (Compensations > 0 && _options.FailureChance > 0)
+        {
+            var failsOnce = _options with
+            {
+                FailureChance = 1,
+                MostFailures = 1,
+                StubbornStep = _options.FailingStep - 1,
+            };
+            worst = Run(failsOnce, seed);
+        }
+
         SagaProcess[] worstEnd = [.. worst.States];
         IsClean = SagaPromises.IsClean(worstEnd);
         Outcome = ((SagaOrchestrator)worstEnd[0]).Stage switch
@@ -70,33 +79,53 @@ internal sealed class SagaRuns
     };
 
     /// <summary>Returns the worst run's trace, omitting the middle steps of a long saga.</summary>
-    public Trace Trace()
-    {
-        var last = _options.FailingStep == 0 ? _options.Steps : _options.FailingStep;
-        return TraceExcerpt.Build(
-            _trace,
-            (happened, arrival) => !IsHidden(happened) && !IsHidden(arrival) && happened.Kind switch
-            {
-                TraceEventKind.Timer => !happened.Changes.IsEmpty,
-                TraceEventKind.Local => happened.AtMicroseconds > 0,
-                _ => true,
-            },
-            FindViolation());
+    public Trace Trace() => TraceExcerpt.Build(_trace, IsShown, FindViolation());
 
-        bool IsHidden(TraceEvent? happened) =>
-            last > MaxShown && happened is not null && happened.Lane >= 3 && happened.Lane <= last - 2;
+    private bool IsShown(TraceEvent traceEvent, TraceEvent? arrival)
+    {
+        if (IsInOmittedStep(traceEvent) || IsInOmittedStep(arrival))
+        {
+            return false;
+        }
+
+        return traceEvent.Kind switch
+        {
+            TraceEventKind.Timer => !traceEvent.Changes.IsEmpty,
+            TraceEventKind.Local => traceEvent.AtMicroseconds > 0,
+            _ => true,
+        };
     }
 
-    private (long AtMicroseconds, int Lane, string Text)? FindViolation() => (IsClean, IsMisled) switch
+    private bool IsInOmittedStep(TraceEvent? traceEvent)
     {
-        (false, _) => (EndMicroseconds, 0, string.Create(
-            CultureInfo.InvariantCulture,
-            $"The compensation of step {_options.FailingStep - 1} is not tried again: "
-            + $"{InForce} in force, although the saga has failed.")),
-        (true, true) =>
-            (EndMicroseconds, _options.Steps + 1, "The reader acted on what step 1 did, and that is undone."),
-        _ => null,
-    };
+        var lastStep = _options.FailingStep == 0 ? _options.Steps : _options.FailingStep;
+        if (traceEvent is null || lastStep <= MaxShown)
+        {
+            return false;
+        }
+
+        return traceEvent.Lane > StepsShownAtEachEnd && traceEvent.Lane <= lastStep - StepsShownAtEachEnd;
+    }
+
+    private (long AtMicroseconds, int Lane, string Text)? FindViolation()
+    {
+        if (!IsClean)
+        {
+            var text = string.Create(
+                CultureInfo.InvariantCulture,
+                $"The compensation of step {_options.FailingStep - 1} is not tried again: "
+                + $"{InForce} in force, although the saga has failed.");
+            return (EndMicroseconds, 0, text);
+        }
+
+        if (IsMisled)
+        {
+            var readerLane = _options.Steps + 1;
+            return (EndMicroseconds, readerLane, "The reader acted on what step 1 did, and that is undone.");
+        }
+
+        return null;
+    }
 
     private static TimedRun<SagaProcess, SagaMessage> Run(SagaOptions options, ulong seed)
     {

@@ -132,19 +132,15 @@ public sealed class SagaScenario : IPlayableScenario
         var runs = new SagaRuns(settings, seed);
         var builder = new RunBuilder(this, settings, seed);
         new SagaFacts(settings, runs).AddFacts(builder, seed);
+        var outcomeReason = runs.IsClean
+            ? $"Also in the worst run the outcome is: {runs.Outcome}."
+            : $"A failed compensation is not tried again: up to {runs.InForce} in force.";
+        var readerReason = runs.IsMisled
+            ? "The reader acts on what step 1 did while later steps are missing, and step 1 is undone."
+            : "No reader acts on what is undone.";
         return builder
-            .Verdict(
-                "all-or-nothing",
-                runs.IsClean,
-                runs.IsClean
-                    ? $"Also in the worst run the outcome is: {runs.Outcome}."
-                    : $"A failed compensation is not tried again: up to {runs.InForce} in force.")
-            .Verdict(
-                "no-dirty-read",
-                !runs.IsMisled,
-                runs.IsMisled
-                    ? "The reader acts on what step 1 did while later steps are missing, and step 1 is undone."
-                    : "No reader acts on what is undone.")
+            .Verdict("all-or-nothing", runs.IsClean, outcomeReason)
+            .Verdict("no-dirty-read", !runs.IsMisled, readerReason)
             .Build(runs.Trace());
     }
 }

@@ -18,8 +18,8 @@ internal sealed class SchemaChangeModel
         TimeoutMs = settings.Whole(SchemaChangeScenario.LockTimeout);
         WorkMs = Change == SchemaChangeScenario.ChangeType ? settings.Whole(SchemaChangeScenario.Rewrite) * Second : 0;
         Tries = [.. TriesWith(TimeoutMs + (settings.Whole(SchemaChangeScenario.RetryAfter) * Second))];
-        Worst = Tries.MaxBy(other => other.Waiting)!;
-        Longest = Tries.MaxBy(other => other.LongestWait.ToDouble())!.LongestWait;
+        Worst = Tries.MaxBy(attempt => attempt.Waiting)!;
+        Longest = Tries.MaxBy(attempt => attempt.LongestWait.ToDouble())!.LongestWait;
     }
 
     public string Change { get; }
@@ -51,13 +51,13 @@ internal sealed class SchemaChangeModel
     public Fraction LockAfter => Fraction.Of(Tries[^1].EndMs - WorkMs, Second);
 
     /// <summary>The total number of blocked requests, across all changes.</summary>
-    public long Delayed => Changes * Tries.Sum(other => other.Waiting);
+    public long Delayed => Changes * Tries.Sum(attempt => attempt.Waiting);
 
     /// <summary>
     /// The seconds from an attempt's start until a request finds no free connection, or null if none does.
     /// </summary>
     public Fraction? NoConnectionAfter =>
-        Tries.FirstOrDefault(other => other.Waiting > Connections)?.SecondsUntil(Connections);
+        Tries.FirstOrDefault(attempt => attempt.Waiting > Connections)?.SecondsUntil(Connections);
 
     public bool Holds => Longest.Numerator <= Longest.Denominator;
 

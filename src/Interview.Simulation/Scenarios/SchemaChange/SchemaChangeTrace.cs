@@ -15,7 +15,7 @@ internal sealed class SchemaChangeTrace
     private const long Millisecond = 1000;
 
     private readonly SchemaChangeModel _model;
-    private readonly List<(long AtMicroseconds, Action Tell)> _steps = [];
+    private readonly List<(long AtMicroseconds, Action AddToTrace)> _steps = [];
     private readonly TraceBuilder _trace = new(
     [
         new Lane("Report", "client"), new Lane("Migration", "client"), new Lane("App", "client"),
@@ -42,10 +42,10 @@ internal sealed class SchemaChangeTrace
         var run = new SchemaChangeTrace(model);
 
         // OrderBy is stable, so simultaneous events keep the order in which they were scheduled.
-        foreach (var (at, tell) in run._steps.OrderBy(step => step.AtMicroseconds))
+        foreach (var (at, addToTrace) in run._steps.OrderBy(step => step.AtMicroseconds))
         {
             run._trace.AtMicroseconds = at;
-            tell();
+            addToTrace();
         }
 
         if (!model.Holds)

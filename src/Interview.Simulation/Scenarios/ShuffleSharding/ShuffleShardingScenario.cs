@@ -109,13 +109,9 @@ internal sealed class ShuffleShardingScenario : IScenario
             trace.Add(Tenants + server, TraceEventKind.Crash, $"S{server + 1} crashes.");
         }
 
-        foreach (var (tenant, own) in shards.Examples.Index().Skip(1))
+        foreach (var (tenant, servers) in shards.Examples.Index().Skip(1))
         {
-            var left = own.Except(dead).Count();
-            var (text, state) = left == own.Length ? ("notices nothing", "fine")
-                : left == 0 ? ("has no server left", "down")
-                : shards.Retries ? ("retries on a server that's up", "retries")
-                : ("gets errors from a dead server", "errors");
+            var (text, state) = DescribeImpact(shards, servers, dead);
             trace.Add(
                 tenant,
                 TraceEventKind.Local,
@@ -125,5 +121,27 @@ internal sealed class ShuffleShardingScenario : IScenario
 
         trace.Add(0, holds ? TraceEventKind.Local : TraceEventKind.Violation, reason);
         return trace.Build();
+    }
+
+    private static (string Text, string State) DescribeImpact(
+        TenantShards shards, ImmutableArray<int> servers, ImmutableArray<int> dead)
+    {
+        var alive = servers.Except(dead).Count();
+        if (alive == servers.Length)
+        {
+            return ("notices nothing", "fine");
+        }
+
+        if (alive == 0)
+        {
+            return ("has no server left", "down");
+        }
+
+        if (shards.Retries)
+        {
+            return ("retries on a server that's up", "retries");
+        }
+
+        return ("gets errors from a dead server", "errors");
     }
 }

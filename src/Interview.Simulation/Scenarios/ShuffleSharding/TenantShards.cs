@@ -44,13 +44,22 @@ internal sealed class TenantShards(Settings settings)
             return
             [
                 .. starts.Select(
-                    start => Enumerable.Range(start, size).Select(value => value % used).ToImmutableArray()),
+                    start => Enumerable.Range(start, size).Select(server => server % used).ToImmutableArray()),
             ];
         }
     }
 
     private bool IsShuffled => Assignment == ShuffleShardingScenario.Shuffled;
 
-    private static long Choose(int all, int some) =>
-        Enumerable.Range(0, some).Aggregate(1L, (ways, taken) => ways * Math.Max(0, all - taken) / (taken + 1));
+    /// <summary>Returns the binomial coefficient, or 0 if there aren't enough items to choose from.</summary>
+    private static long Choose(int total, int count)
+    {
+        var ways = 1L;
+        for (var taken = 0; taken < count; taken++)
+        {
+            ways = ways * Math.Max(0, total - taken) / (taken + 1);
+        }
+
+        return ways;
+    }
 }
