@@ -48,7 +48,8 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return [];
         }
 
-        if (question is ChoiceQuestion { Run.Options: [_, ..] runs } choice)
+        var runs = question.Run?.Options ?? [];
+        if (question is ChoiceQuestion choice && !runs.IsEmpty)
         {
             return [.. runs.Select((_, index) => CreateForOption(choice, runs, index, tries))];
         }
@@ -58,7 +59,12 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             return ListForSettings(question, AnswerSettings.FindCorrectResponse(question)!, tries);
         }
 
-        return question.Run is { Headline: not null } run ? [new("", IsCorrect: true) { Run = run.Original }] : [];
+        if (question.Run?.Headline is null)
+        {
+            return [];
+        }
+
+        return [new("", IsCorrect: true) { Run = question.Run.Original }];
     }
 
     private static AnswerTab CreateForOption(
@@ -80,18 +86,23 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     }
 
     private static bool ShowSameResult(OptionRun first, OptionRun second) =>
-        (first.Role, second.Role) is (OptionRole.Prediction, OptionRole.Prediction)
-        && !first.Cases.IsEmpty
-        && !second.Cases.IsEmpty
-        && first.WhatIf is null
-        && second.WhatIf is null
+        IsPlainPrediction(first)
+        && IsPlainPrediction(second)
         && first.Verdict.Evidence.Setup == second.Verdict.Evidence.Setup
         && first.Verdict.Evidence.Race?.Order == second.Verdict.Evidence.Race?.Order;
+
+    private static bool IsPlainPrediction(OptionRun run) =>
+        run.Role == OptionRole.Prediction && !run.Cases.IsEmpty && run.WhatIf is null;
 
     private static List<AnswerTab> ListForSettings(Question question, string correct, List<string> tries)
     {
         var tabs = tries.Select((response, index) => CreateForSettings(question, response, index)).ToList();
-        return tabs.Exists(tab => tab.IsCorrect) ? tabs : [.. tabs, CreateForSettings(question, correct, -1)];
+        if (!tabs.Exists(tab => tab.IsCorrect))
+        {
+            tabs.Add(CreateForSettings(question, correct, tryIndex: -1));
+        }
+
+        return tabs;
     }
 
     private static AnswerTab CreateForSettings(Question question, string response, int tryIndex)
@@ -114,11 +125,19 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
 
     private static OptionRun? CreateVariant(Question question, string? link)
     {
+        if (link is null)
+        {
+            return null;
+        }
+
         // In older files, an option may just repeat the question's settings.
-        var isOriginal = question is ChoiceQuestion && link is not null
+        var isOriginal = question is ChoiceQuestion
             && new ScenarioSetup(link).GetFingerprint() == new ScenarioSetup(question.Scenario!).GetFingerprint();
-        return link is null || isOriginal
-            ? null
-            : question.Run?.CreateVariant(link) ?? new([new ScenarioSetup(link)]) { Role = OptionRole.Fix };
+        if (isOriginal)
+        {
+            return null;
+        }
+
+        return question.Run?.CreateVariant(link) ?? new([new ScenarioSetup(link)]) { Role = OptionRole.Fix };
     }
 }

@@ -55,7 +55,8 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     /// <summary>Returns null unless the answer is a wrong prediction that other settings would make true.</summary>
     public RunComparison? CreateComparison()
     {
-        if (tab is not { IsCorrect: false, Run.WhatIf: { } whatIf } || Headline is not { } headline)
+        var whatIf = tab.Run?.WhatIf;
+        if (tab.IsCorrect || whatIf is null || Headline is not { } headline)
         {
             return null;
         }
@@ -85,7 +86,8 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     private static string Describe(SettingWords words, Parameter parameter, string value)
     {
         var text = words.Describe(parameter, value);
-        return ((parameter as WholeNumber)?.Unit ?? (parameter as DecimalNumber)?.Unit) switch
+        var unit = (parameter as WholeNumber)?.Unit ?? (parameter as DecimalNumber)?.Unit;
+        return unit switch
         {
             "s" or "seconds" => $"{text} s",
             "ms" or "milliseconds" => $"{text} ms",
@@ -108,7 +110,7 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         var full = WidgetFrame.Create(view);
         var board = Html.RenderWithNames(new RaceBoardWriter(view.Board) { View = view }.Write(), Names.Replace);
         var frame = full with { Query = "", Race = new RaceMarkup(board), Taps = [] };
-        if (setup is not { Order: null, Headline: null })
+        if (setup.Order is not null || setup.Headline is not null)
         {
             var orders = Prose.FormatCount((double)race.Total, race.Program.Labels.Noun);
             frame = frame with
@@ -133,8 +135,12 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
 
         // A drill counts the scenario's interleavings, so the board's own count would seem to contradict it.
         var hidesCount = question is DrillQuestion && RaceNarrator.Find(scenario, settings)?.View.IsExcerpt == false;
-        var shown = ApplyVerdict(hidesCount ? frame with { Formula = [], Hint = "" } : frame);
-        return new WidgetModel(shown, isFinal ? $"/scenarios/{link}" : "");
+        if (hidesCount)
+        {
+            frame = frame with { Formula = [], Hint = "" };
+        }
+
+        return new WidgetModel(ApplyVerdict(frame), isFinal ? $"/scenarios/{link}" : "");
     }
 
     private WidgetFrame CreateFrame(string link)
@@ -149,7 +155,12 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         var frame = WidgetFrame.CreateReadOnly(new(scenario, FindStory(scenario)), settings, run, wording);
 
         // The scenario's formula would still use its own names.
-        return question.Run is { Names.Count: > 0 } ? frame with { Formula = [] } : frame;
+        if (question.Run is { Names.Count: > 0 })
+        {
+            return frame with { Formula = [] };
+        }
+
+        return frame;
     }
 
     private ScenarioStory? FindStory(IScenario scenario) =>
@@ -158,15 +169,28 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     /// <summary>Adds the question's headline. A fix is judged by the question's goal, not the scenario's.</summary>
     private WidgetFrame ApplyVerdict(WidgetFrame frame)
     {
-        bool? reachesGoal = tab.Run switch
+        var outcome = JudgeFix() ?? frame.Outcome;
+        if (Headline is { } headline)
         {
-            _ when question is FixQuestion => tab.Grade!.Score > 0,
-            { Role: OptionRole.Fix, Always: not null } => Verdict.IsConfirmed,
-            _ => null,
-        };
-        return (Headline is { } headline ? frame.WithHeadline(headline) : frame) with
+            frame = frame.WithHeadline(headline);
+        }
+
+        return frame with { Outcome = outcome };
+    }
+
+    /// <summary>Returns whether a fix reaches the question's goal, or null if the answer isn't such a fix.</summary>
+    private Outcome? JudgeFix()
+    {
+        if (question is FixQuestion)
         {
-            Outcome = reachesGoal switch { true => Outcome.Holds, false => Outcome.Breaks, null => frame.Outcome },
-        };
+            return tab.Grade!.Score > 0 ? Outcome.Holds : Outcome.Breaks;
+        }
+
+        if (tab.Run is { Role: OptionRole.Fix, Always: not null })
+        {
+            return Verdict.IsConfirmed ? Outcome.Holds : Outcome.Breaks;
+        }
+
+        return null;
     }
 }

@@ -34,7 +34,12 @@ internal sealed class ElectionSceneBuilder(ElectionCheck check)
                 var isCut = step.After.Cuts.IsCut(step.Action.Other, step.Action.Process);
                 var label = message is VoteReply reply ? FormatReply(reply) : "vote?";
                 var arrow = new Arrow(step.Action.Other, step.Action.Process, index + 0.3, index + 1, label);
-                scene.Arrows.Add(isCut ? arrow with { Look = SceneStyle.Lost } : arrow);
+                if (isCut)
+                {
+                    arrow = arrow with { Look = SceneStyle.Lost };
+                }
+
+                scene.Arrows.Add(arrow);
             }
             else if (step.Action.Kind == ClusterActionKind.Partition)
             {

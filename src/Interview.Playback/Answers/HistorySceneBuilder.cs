@@ -59,7 +59,8 @@ internal sealed class HistorySceneBuilder
     {
         var isRead = operation.Input.Verb == Verb.Read;
         var value = isRead ? operation.Result : operation.Input.Value;
-        var action = $"{(isRead ? "reads" : "writes")} {value}".TrimEnd();
+        var verb = isRead ? "reads" : "writes";
+        var action = $"{verb} {value}".TrimEnd();
         return operation.End switch
         {
             OperationEnd.Unknown => $"{action}, and gets no answer|{action}",

@@ -55,12 +55,20 @@ internal sealed class SituationFactory(QuestionBank bank, Question question)
         // A fix is asked about a system that's known to fail, so its statements tell nothing about the options.
         var showsStatements = question.IsFix && run.Original.Cases is [{ Case: null }];
         var original = run.Original.Verdict.Evidence.Race!;
-        return CreateForRace(
-            [original, .. options.Select(option => option.Verdict.Evidence.Race!)], showsStatements ? original : null);
+        var optionRuns = options.Select(option => option.Verdict.Evidence.Race!);
+        return CreateForRace([original, .. optionRuns], showsStatements ? original : null);
     }
 
-    private static List<T> ListCommon<T>(IEnumerable<RaceRun> runs, Func<RaceRun, IEnumerable<T>> list) =>
-        [.. runs.Select(list).Aggregate((common, next) => common.Intersect(next))];
+    private static List<T> ListCommon<T>(IReadOnlyList<RaceRun> runs, Func<RaceRun, IEnumerable<T>> list)
+    {
+        var common = list(runs[0]);
+        foreach (var run in runs.Skip(1))
+        {
+            common = common.Intersect(list(run));
+        }
+
+        return [.. common];
+    }
 
     /// <summary>Lists rows and keys, but not counters, whose names may describe the outcome.</summary>
     private static IEnumerable<(string Name, string Value)> ListStoredValues(RaceRun run) =>
@@ -77,7 +85,13 @@ internal sealed class SituationFactory(QuestionBank bank, Question question)
     /// <summary>The author vouches that the start of the run tells no more than the prompt.</summary>
     private WidgetModel? CreateForStart(ScenarioSetup situation)
     {
-        if (!ScenarioLink.FindProblems(situation.Link).IsEmpty || Narrate(situation.Link).DrawStart() is not { } scene)
+        if (!ScenarioLink.FindProblems(situation.Link).IsEmpty)
+        {
+            return null;
+        }
+
+        var scene = Narrate(situation.Link).DrawStart();
+        if (scene is null)
         {
             return null;
         }
@@ -118,7 +132,13 @@ internal sealed class SituationFactory(QuestionBank bank, Question question)
             return CreateForRace([.. narrators.Cast<RaceNarrator>().Select(race => race.View.Run)], original: null);
         }
 
-        if (narrators is not [var only] || only.Draw(only.Narrate("")) is not StepScene scene)
+        if (narrators.Count != 1)
+        {
+            return null;
+        }
+
+        var onlyNarrator = narrators[0];
+        if (onlyNarrator.Draw(onlyNarrator.Narrate("")) is not StepScene scene)
         {
             return null;
         }

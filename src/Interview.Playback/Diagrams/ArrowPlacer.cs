@@ -20,7 +20,12 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
 
     /// <summary>If the label doesn't fit on the shortest route, it often fits on one that starts up or down.</summary>
     private static readonly Func<int, bool>[] StartDirectionFilters =
-        [_ => true, way => way == 1, way => way == 3, way => way % 2 == 0];
+    [
+        _ => true,
+        direction => direction == ArrowRouter.Down,
+        direction => direction == ArrowRouter.Up,
+        ArrowRouter.IsHorizontal,
+    ];
 
     private readonly ArrowRouter _router = new(columns.Lines, rows.Lines, boxes);
     private readonly List<Rectangle> _covered = [.. boxes.Select(box => Rectangle.Inflate(box, 4 - Clearance, 2))];
@@ -51,18 +56,19 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
 
     private PlacedArrow DrawArrow(DiagramArrow arrow)
     {
-        var width = DiagramTextMetrics.MeasureWidest(arrow.Mentions);
-        var ways = StartDirectionFilters.Select(start => _router.FindRoute(arrow.From, arrow.To, start))
-            .OfType<ArrowRoute>()
-            .Select(route => (Route: route, Label: width == 0 ? Rectangle.Empty : FindLabelBox(route.Corners, width)));
-        var (route, label) = ways.Where(way => way.Label is not null).Concat(ways).FirstOrDefault();
+        var (route, label) = ChooseRoute(arrow);
         if (route is null)
         {
             Cost += FailureCost;
             return new PlacedArrow(arrow, [GetCenter(boxes[arrow.From]), GetCenter(boxes[arrow.To])], Rectangle.Empty);
         }
 
-        Cost += route.Cost + (label is null ? FailureCost : 0);
+        Cost += route.Cost;
+        if (label is null)
+        {
+            Cost += FailureCost;
+        }
+
         _router.Reserve(route);
         _covered.AddRange(DiagramBounds.GetSegmentBoxes(route.Corners, 2));
         _covered.Add(DiagramBounds.GetBox(route.Corners[^1], route.Corners[^1], 6));
@@ -75,32 +81,76 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
         return new PlacedArrow(arrow, [.. route.Corners], label ?? Rectangle.Empty);
     }
 
+    /// <summary>Returns the first route with room for the label, or else the first route and no label.</summary>
+    private (ArrowRoute? Route, Rectangle? Label) ChooseRoute(DiagramArrow arrow)
+    {
+        var labelWidth = DiagramTextMetrics.MeasureWidest(arrow.Mentions);
+        ArrowRoute? firstRoute = null;
+        foreach (var mayLeave in StartDirectionFilters)
+        {
+            var route = _router.FindRoute(arrow.From, arrow.To, mayLeave);
+            if (route is null)
+            {
+                continue;
+            }
+
+            var label = labelWidth == 0 ? Rectangle.Empty : FindLabelBox(route.Corners, labelWidth);
+            if (label is not null)
+            {
+                return (route, label);
+            }
+
+            firstRoute ??= route;
+        }
+
+        return (firstRoute, null);
+    }
+
     /// <summary>Finds free space for a label within the diagram's width, on the longest segment that has any.</summary>
     private Rectangle? FindLabelBox(List<Point> line, int width)
     {
         var left = boxes.Min(box => box.Left) - Overhang;
         var right = boxes.Max(box => box.Right) + Overhang;
+        var size = new Size(width, DiagramTextMetrics.LineHeight);
         var legs = DiagramBounds.GetSegmentBoxes(line, 0).ToArray();
-        var places =
-            from leg in legs.OrderByDescending(leg => leg.Width + leg.Height)
-            from place in ListLabelBoxes(leg, new Size(width, DiagramTextMetrics.LineHeight))
-            where place.Left >= left && place.Right <= right
-                && !_covered.Any(Rectangle.Inflate(place, Clearance - 2, 0).IntersectsWith)
-                && !legs.Any(other => other != leg && Rectangle.Inflate(other, 3, 3).IntersectsWith(place))
-            select (Rectangle?)place;
-        return places.FirstOrDefault();
+        foreach (var leg in legs.OrderByDescending(leg => leg.Width + leg.Height))
+        {
+            foreach (var corner in ListLabelCorners(leg, size))
+            {
+                var place = new Rectangle(corner, size);
+                var isWithinDiagram = place.Left >= left && place.Right <= right;
+                if (isWithinDiagram && !IsCovered(place) && !TouchesOtherLeg(place, leg, legs))
+                {
+                    return place;
+                }
+            }
+        }
+
+        return null;
     }
 
+    private bool IsCovered(Rectangle place) => _covered.Any(Rectangle.Inflate(place, Clearance - 2, 0).IntersectsWith);
+
+    private static bool TouchesOtherLeg(Rectangle place, Rectangle ownLeg, Rectangle[] legs) =>
+        legs.Any(leg => leg != ownLeg && Rectangle.Inflate(leg, 3, 3).IntersectsWith(place));
+
     /// <summary>Next to a segment if possible, otherwise on it.</summary>
-    private static IEnumerable<Rectangle> ListLabelBoxes(Rectangle leg, Size size)
+    private static Point[] ListLabelCorners(Rectangle leg, Size size)
     {
         var x = GetCenter(leg).X - (size.Width / 2);
         var y = GetCenter(leg).Y - (size.Height / 2);
+        if (leg.Height > 2 * DiagramTextMetrics.LineHeight)
+        {
+            return [new(leg.X + LabelGap, y), new(leg.X - LabelGap - size.Width, y), new(x, y)];
+        }
+
         var slack = (leg.Width - size.Width - (2 * ArrowheadSize)) / 2;
-        Point[] corners = leg.Height > 2 * DiagramTextMetrics.LineHeight
-            ? [new(leg.X + LabelGap, y), new(leg.X - LabelGap - size.Width, y), new(x, y)]
-            : slack >= 0 ? [new(x, y - 10), new(x, y), new(x - slack, y), new(x + slack, y), new(x, y + 10)] : [];
-        return corners.Select(corner => new Rectangle(corner, size));
+        if (slack < 0)
+        {
+            return [];
+        }
+
+        return [new(x, y - 10), new(x, y), new(x - slack, y), new(x + slack, y), new(x, y + 10)];
     }
 
     private static Point GetCenter(Rectangle box) => new(box.X + (box.Width / 2), box.Y + (box.Height / 2));

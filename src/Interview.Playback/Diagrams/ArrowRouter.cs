@@ -8,6 +8,12 @@ namespace Interview.Playback.Diagrams;
 /// <param name="boxes">The parts.</param>
 internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> boxes)
 {
+    // The directions are indexes into Directions, in clockwise order.
+    public const int Right = 0;
+    public const int Down = 1;
+    public const int Left = 2;
+    public const int Up = 3;
+
     // Each cost is the length of detour, in pixels, that's worth taking to avoid it.
     private const int BendCost = 45;
     private const int CrossingCost = 220;
@@ -24,10 +30,12 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
     private readonly int[] _taken = new int[xs.Length * ys.Length];
     private readonly bool[] _isPassed = new bool[xs.Length * ys.Length];
 
+    public static bool IsHorizontal(int direction) => direction is Right or Left;
+
     /// <summary>The cheapest route from border to border, or null if there is none.</summary>
     /// <param name="from">The index of the box where it starts.</param>
     /// <param name="to">The index of the box where it ends.</param>
-    /// <param name="mayLeave">Whether it may start in a direction: 0 is right, 1 down, 2 left, 3 up.</param>
+    /// <param name="mayLeave">Whether it may start in a direction, such as <see cref="Right"/>.</param>
     public ArrowRoute? FindRoute(int from, int to, Func<int, bool> mayLeave)
     {
         var queue = new PriorityQueue<PathNode, int>();
@@ -41,22 +49,25 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
             }
         }
 
-        while (queue.TryDequeue(out var way, out _))
+        while (queue.TryDequeue(out var path, out _))
         {
-            if (_boxAt[way.Node] == to)
+            if (_boxAt[path.Node] == to)
             {
-                return BuildRoute(way, boxes[from], boxes[to]);
+                return BuildRoute(path, boxes[from], boxes[to]);
             }
 
-            if (!seen[(way.Node * 4) + way.Direction])
+            var seenIndex = (path.Node * Directions.Length) + path.Direction;
+            if (seen[seenIndex])
             {
-                seen[(way.Node * 4) + way.Direction] = true;
-                EnqueueNeighbor(queue, way, way.Direction, to);
-                if (!_isPassed[way.Node])
-                {
-                    EnqueueNeighbor(queue, way, (way.Direction + 1) % 4, to);
-                    EnqueueNeighbor(queue, way, (way.Direction + 3) % 4, to);
-                }
+                continue;
+            }
+
+            seen[seenIndex] = true;
+            EnqueueNeighbor(queue, path, path.Direction, to);
+            if (!_isPassed[path.Node])
+            {
+                EnqueueNeighbor(queue, path, TurnClockwise(path.Direction), to);
+                EnqueueNeighbor(queue, path, TurnCounterclockwise(path.Direction), to);
             }
         }
 
@@ -78,7 +89,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
     {
         for (var node = 0; node < _boxAt.Length; node++)
         {
-            for (var direction = 0; direction < 2; direction++)
+            for (var direction = Right; direction <= Down; direction++)
             {
                 if (FindNeighbor(node, direction) is { } next
                     && DiagramBounds.GetBox(GetPoint(node), GetPoint(next), 2).IntersectsWith(area))
@@ -89,23 +100,45 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
         }
     }
 
-    private void EnqueueNeighbor(PriorityQueue<PathNode, int> queue, PathNode way, int direction, int to)
+    private void EnqueueNeighbor(PriorityQueue<PathNode, int> queue, PathNode path, int direction, int to)
     {
-        if (FindNeighbor(way.Node, direction) is not { } next || (_taken[way.Node] & (1 << direction)) != 0
-            || (_boxAt[next] >= 0 && _boxAt[next] != to))
+        if (FindNeighbor(path.Node, direction) is not { } next || IsEdgeBlocked(path.Node, direction))
         {
             return;
         }
 
-        var cost = way.Cost
-            + GetDistance(GetPoint(way.Node), GetPoint(next))
-            + (direction == way.Direction ? 0 : BendCost)
-            + (_boxAt[next] == to ? GetOffsetCost(next, direction) : _isPassed[next] ? CrossingCost : 0);
+        var entersOtherBox = _boxAt[next] >= 0 && _boxAt[next] != to;
+        if (entersOtherBox)
+        {
+            return;
+        }
+
         var at = GetPoint(next);
+        var cost = path.Cost + GetDistance(GetPoint(path.Node), at);
+        if (direction != path.Direction)
+        {
+            cost += BendCost;
+        }
+
+        if (_boxAt[next] == to)
+        {
+            cost += GetOffsetCost(next, direction);
+        }
+        else if (_isPassed[next])
+        {
+            cost += CrossingCost;
+        }
+
         var goal = boxes[to];
         var nearest = new Point(Math.Clamp(at.X, goal.Left, goal.Right), Math.Clamp(at.Y, goal.Top, goal.Bottom));
-        queue.Enqueue(new PathNode(next, direction, cost, way), cost + GetDistance(at, nearest));
+        queue.Enqueue(new PathNode(next, direction, cost, path), cost + GetDistance(at, nearest));
     }
+
+    private static int TurnClockwise(int direction) => (direction + 1) % Directions.Length;
+
+    private static int Reverse(int direction) => (direction + 2) % Directions.Length;
+
+    private static int TurnCounterclockwise(int direction) => (direction + 3) % Directions.Length;
 
     private static int GetDistance(Point first, Point other) =>
         Math.Abs(first.X - other.X) + Math.Abs(first.Y - other.Y);
@@ -117,21 +150,26 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
     {
         var box = boxes[_boxAt[node]];
         var at = GetPoint(node);
-        var off = Math.Abs(direction % 2 == 0 ? box.Y + (box.Height / 2) - at.Y : box.X + (box.Width / 2) - at.X);
-        return off == 0 ? 0 : off + OffCenterCost;
+        var offset = IsHorizontal(direction)
+            ? Math.Abs(box.Y + (box.Height / 2) - at.Y)
+            : Math.Abs(box.X + (box.Width / 2) - at.X);
+        return offset == 0 ? 0 : offset + OffCenterCost;
     }
 
     private ArrowRoute BuildRoute(PathNode end, Rectangle from, Rectangle to)
     {
-        List<Point> corners = [GetBorderPoint(end, to, (end.Direction + 2) % 4)];
+        List<Point> corners = [GetBorderPoint(end, to, Reverse(end.Direction))];
         List<(int, int)> stretches = [];
-        for (var way = end; way.Before is { } before; way = before)
+        for (var path = end; path.Before is { } before; path = before)
         {
-            stretches.Add((before.Node, way.Direction));
-            if (before.Before is null || before.Direction != way.Direction)
+            stretches.Add((before.Node, path.Direction));
+            if (before.Before is null)
             {
-                corners.Insert(
-                    0, before.Before is null ? GetBorderPoint(before, from, way.Direction) : GetPoint(before.Node));
+                corners.Insert(0, GetBorderPoint(before, from, path.Direction));
+            }
+            else if (before.Direction != path.Direction)
+            {
+                corners.Insert(0, GetPoint(before.Node));
             }
         }
 
@@ -140,16 +178,18 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
 
     private Point GetBorderPoint(PathNode inside, Rectangle box, int side) => side switch
     {
-        0 => GetPoint(inside.Node) with { X = box.Right },
-        1 => GetPoint(inside.Node) with { Y = box.Bottom },
-        2 => GetPoint(inside.Node) with { X = box.Left },
+        Right => GetPoint(inside.Node) with { X = box.Right },
+        Down => GetPoint(inside.Node) with { Y = box.Bottom },
+        Left => GetPoint(inside.Node) with { X = box.Left },
         _ => GetPoint(inside.Node) with { Y = box.Top },
     };
+
+    private bool IsEdgeBlocked(int node, int direction) => (_taken[node] & (1 << direction)) != 0;
 
     private void BlockEdge(int node, int direction)
     {
         _taken[node] |= 1 << direction;
-        _taken[FindNeighbor(node, direction)!.Value] |= 1 << ((direction + 2) % 4);
+        _taken[FindNeighbor(node, direction)!.Value] |= 1 << Reverse(direction);
     }
 
     private int? FindNeighbor(int node, int direction)

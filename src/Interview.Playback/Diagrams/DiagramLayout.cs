@@ -12,37 +12,62 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
 {
     private const int PlacementAttempts = 10;
     private const int FinalistCount = 5;
+    private const int MaxSpread = 3;
     private const int Padding = 4;
+
+    // Layouts are ranked by their routing cost, plus their placement's cost and their height with these weights.
+    private const int PlacementCostWeight = 30;
+    private const int HeightWeight = 2;
 
     private static readonly ConditionalWeakTable<MockDiagram, DiagramLayout> WideCache = [];
     private static readonly ConditionalWeakTable<MockDiagram, DiagramLayout> NarrowCache = [];
 
     /// <summary>The bounding box of the whole diagram.</summary>
-    public Rectangle Bounds => Rectangle.Inflate(
-        Parts.Select(part => part.Box)
-            .Concat(Arrows.SelectMany(arrow => DiagramBounds.GetSegmentBoxes(arrow.Line, 0).Append(arrow.Label)))
-            .Aggregate(Rectangle.Union),
-        2,
-        2);
+    public Rectangle Bounds
+    {
+        get
+        {
+            var partBoxes = Parts.Select(part => part.Box);
+            var arrowBoxes = Arrows.SelectMany(
+                arrow => DiagramBounds.GetSegmentBoxes(arrow.Line, 0).Append(arrow.Label));
+            var union = partBoxes.Concat(arrowBoxes).Aggregate(Rectangle.Union);
+            return Rectangle.Inflate(union, 2, 2);
+        }
+    }
 
     /// <summary>Returns the layout of a nonempty diagram, cached for the diagram's lifetime.</summary>
-    public static DiagramLayout Compute(MockDiagram diagram, DiagramViewport screen) =>
-        (screen.IsWide ? WideCache : NarrowCache).GetValue(diagram, _ => ComputeBestLayout(diagram, screen));
+    public static DiagramLayout Compute(MockDiagram diagram, DiagramViewport screen)
+    {
+        var cache = screen.IsWide ? WideCache : NarrowCache;
+        return cache.GetValue(diagram, _ => ComputeBestLayout(diagram, screen));
+    }
 
     /// <summary>Routes arrows for the best placements, widening the gaps until every arrow and label fits.</summary>
     private static DiagramLayout ComputeBestLayout(MockDiagram diagram, DiagramViewport screen)
     {
-        var placements = Enumerable.Range(0, PlacementAttempts).Select(seed => GridPlacer.Place(diagram, screen, seed))
-            .OrderBy(placement => placement.Cost).DistinctBy(placement => placement.Cost).Take(FinalistCount).ToArray();
+        var finalists = Enumerable.Range(0, PlacementAttempts)
+            .Select(seed => GridPlacer.Place(diagram, screen, seed))
+            .OrderBy(placement => placement.Cost)
+            .DistinctBy(placement => placement.Cost)
+            .Take(FinalistCount)
+            .ToArray();
         for (var spread = 0; ; spread++)
         {
-            var (layout, cost) = placements
-                .Select(placement => (Wired: BuildLayout(diagram, screen, placement.Cells, spread), placement.Cost))
-                .MinBy(entry => entry.Wired.Cost + (30 * entry.Cost) + (2 * entry.Wired.Layout.Bounds.Height)).Wired;
-            if (cost < ArrowPlacer.FailureCost || spread == 3)
+            var best = finalists
+                .Select(placement => BuildCandidate(placement.Cells, placement.Cost, spread))
+                .MinBy(candidate => candidate.TotalCost);
+            if (best.RoutingCost < ArrowPlacer.FailureCost || spread == MaxSpread)
             {
-                return layout;
+                return best.Layout;
             }
+        }
+
+        (DiagramLayout Layout, int RoutingCost, double TotalCost) BuildCandidate(
+            Point[] cells, double placementCost, int spread)
+        {
+            var (layout, routingCost) = BuildLayout(diagram, screen, cells, spread);
+            var totalCost = routingCost + (PlacementCostWeight * placementCost) + (HeightWeight * layout.Bounds.Height);
+            return (layout, routingCost, totalCost);
         }
     }
 
@@ -53,22 +78,22 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
             .Select(part => DiagramTextMetrics.WrapLines(part.Name, screen.PartWidth - GetInset(part)))
             .ToArray();
         var size = ComputePartSize(diagram, screen, names);
+        var lastColumn = cells.Max(cell => cell.X);
+        var lastRow = cells.Max(cell => cell.Y);
 
         // Labels can use the width of the columns that a small diagram leaves empty.
-        var spare = (screen.Columns - 1 - cells.Max(cell => cell.X)) * (screen.PartWidth + screen.ColumnGap);
-        var columns = GridTracks.Compute(
-            size.Width,
-            [.. Enumerable.Range(0, cells.Max(cell => cell.X)).Select(gap => GetGapAfter(gap) + (12 * (spread / 2)))],
-            1 + (spread / 2));
-        var rows = GridTracks.Compute(
-            size.Height,
-            [.. Enumerable.Repeat(screen.RowGap + (14 * spread), cells.Max(cell => cell.Y))],
-            spread + 1);
+        var spare = (screen.Columns - 1 - lastColumn) * (screen.PartWidth + screen.ColumnGap);
+        var columnSpread = spread / 2;
+        var columnGaps = Enumerable.Range(0, lastColumn).Select(column => GetGapAfter(column) + (12 * columnSpread));
+        var columns = GridTracks.Compute(size.Width, [.. columnGaps], perGap: columnSpread + 1);
+        var rowGaps = Enumerable.Repeat(screen.RowGap + (14 * spread), lastRow);
+        var rows = GridTracks.Compute(size.Height, [.. rowGaps], perGap: spread + 1);
         Rectangle[] boxes = [.. cells.Select(at => new Rectangle(new(columns.Starts[at.X], rows.Starts[at.Y]), size))];
-        var overhang = Padding + (columns.Starts.Length == 1 ? spare / 2 : 0);
-        var wiring = new ArrowPlacer(diagram, boxes, columns, rows) { Overhang = overhang };
+        var overhang = columns.Starts.Length == 1 ? Padding + (spare / 2) : Padding;
+        var arrowPlacer = new ArrowPlacer(diagram, boxes, columns, rows) { Overhang = overhang };
         var parts = diagram.Parts.Select((part, index) => new PlacedPart(part, boxes[index], names[index]));
-        return (new DiagramLayout([.. parts], wiring.Draw()), wiring.Cost);
+        var layout = new DiagramLayout([.. parts], arrowPlacer.Draw());
+        return (layout, arrowPlacer.Cost);
 
         int GetGapAfter(int column) => diagram.Arrows
             .Where(arrow => cells[arrow.From].Y == cells[arrow.To].Y
@@ -82,15 +107,19 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
     /// <summary>Every part is as large as the one with the most text.</summary>
     private static Size ComputePartSize(MockDiagram diagram, DiagramViewport screen, ImmutableArray<string>[] names)
     {
-        var sizes = diagram.Parts.Zip(names, (part, lines) => new Size(
-            lines.Select(DiagramTextMetrics.MeasureName).Append(DiagramTextMetrics.MeasureWidest(part.Mentions)).Max()
-                + GetInset(part),
-            ((lines.Length + Math.Sign(DiagramTextMetrics.MeasureWidest(part.Mentions)))
-                * DiagramTextMetrics.LineHeight)
-                + (part.Shape == PartShape.Database ? 20 : 12))).ToArray();
+        var sizes = diagram.Parts.Zip(names, MeasurePart).ToArray();
         return new Size(
             Math.Max(screen.PartWidth, sizes.Max(size => size.Width)),
             Math.Max(screen.IsWide ? 60 : 50, sizes.Max(size => size.Height)));
+    }
+
+    private static Size MeasurePart(DiagramPart part, ImmutableArray<string> nameLines)
+    {
+        var noteWidth = DiagramTextMetrics.MeasureWidest(part.Mentions);
+        var textWidth = nameLines.Select(DiagramTextMetrics.MeasureName).Append(noteWidth).Max();
+        var lineCount = noteWidth > 0 ? nameLines.Length + 1 : nameLines.Length;
+        var verticalPadding = part.Shape == PartShape.Database ? 20 : 12;
+        return new Size(textWidth + GetInset(part), (lineCount * DiagramTextMetrics.LineHeight) + verticalPadding);
     }
 
     /// <summary>The width that a part's outline leaves unavailable for text.</summary>

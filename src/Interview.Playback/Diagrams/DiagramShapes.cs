@@ -42,9 +42,16 @@ internal static class DiagramShapes
             + $"L{FormatPoint(MoveToward(line[^1], line[^2], ArrowheadSize))}";
     }
 
-    public static string BuildArrowheads(PlacedArrow arrow) =>
-        BuildArrowhead(arrow.Line[^1], arrow.Line[^2])
-            + (arrow.Arrow.IsTwoWay ? BuildArrowhead(arrow.Line[0], arrow.Line[1]) : "");
+    public static string BuildArrowheads(PlacedArrow arrow)
+    {
+        var path = BuildArrowhead(arrow.Line[^1], arrow.Line[^2]);
+        if (arrow.Arrow.IsTwoWay)
+        {
+            path += BuildArrowhead(arrow.Line[0], arrow.Line[1]);
+        }
+
+        return path;
+    }
 
     private static string BuildArrowhead(Point tip, Point before)
     {

@@ -47,10 +47,19 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         var beside = DiagramBounds.GetSegmentBoxes(arrow.Line, 0)
             .Where(leg => leg.Width == 0 && leg.Top <= label.Top && leg.Bottom >= label.Bottom)
             .Select(leg => leg.X).ToArray();
-        var (x, anchor) = beside.Contains(label.Left - ArrowPlacer.LabelGap) ? (label.Left, " starts")
-            : beside.Contains(label.Right + ArrowPlacer.LabelGap) ? (label.Right, " ends")
-            : (label.X + (label.Width / 2), "");
-        WriteText(arrow.Arrow.Mentions, x, label.Bottom - 3, anchor);
+        var baseline = label.Bottom - 3;
+        if (beside.Contains(label.Left - ArrowPlacer.LabelGap))
+        {
+            WriteText(arrow.Arrow.Mentions, label.Left, baseline, " starts");
+        }
+        else if (beside.Contains(label.Right + ArrowPlacer.LabelGap))
+        {
+            WriteText(arrow.Arrow.Mentions, label.Right, baseline, " ends");
+        }
+        else
+        {
+            WriteText(arrow.Arrow.Mentions, label.X + (label.Width / 2), baseline);
+        }
     }
 
     private void WritePart(PlacedPart placed, bool isMarked)
@@ -60,30 +69,54 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         _svg.Append(Invariant($"<path d=\"{DiagramShapes.BuildPath(placed)}\"/>"));
 
         // A name is in the middle while there is no note, and moves up for one.
-        var x = box.X + (box.Width / 2) - (part.Shape == PartShape.Cache ? 2 : 0);
-        var y = box.Y + ((box.Height - (lines.Length * DiagramTextMetrics.LineHeight)) / 2) + 11
-            + part.Shape switch { PartShape.Database => 4, PartShape.Cache => 2, _ => 0 };
-        WriteText(part.Mentions, x, y + (lines.Length * DiagramTextMetrics.LineHeight) - 6);
+        var offset = GetTextOffset(part.Shape);
+        var nameHeight = lines.Length * DiagramTextMetrics.LineHeight;
+        var x = box.X + (box.Width / 2) + offset.X;
+        var y = box.Y + ((box.Height - nameHeight) / 2) + 11 + offset.Y;
+        WriteText(part.Mentions, x, y + nameHeight - 6);
         var isNamed = view.CanGrow || (view.HasWords && part.Mentions[0].Step <= view.Step);
-        foreach (var (index, line) in lines.Index().Where(_ => isNamed))
+        if (isNamed)
         {
-            _svg.Append(
-                Invariant($"<text class=\"name\" x=\"{x}\" y=\"{y + (index * DiagramTextMetrics.LineHeight)}\">"))
-                .Append(WebUtility.HtmlEncode(line)).Append("</text>");
+            foreach (var (index, line) in lines.Index())
+            {
+                var baseline = y + (index * DiagramTextMetrics.LineHeight);
+                _svg.Append(Invariant($"<text class=\"name\" x=\"{x}\" y=\"{baseline}\">"))
+                    .Append(WebUtility.HtmlEncode(line))
+                    .Append("</text>");
+            }
         }
 
         _svg.Append("</g>");
     }
 
-    private void OpenGroup(string classes, ImmutableArray<DiagramMention> mentions, bool isMarked) => _svg
-        .Append(Invariant($"<g class=\"{classes}{(isMarked ? " marked" : "")}\""))
-        .Append(FormatStateAttributes(step => GetState(mentions, step)))
-        .Append('>');
+    private static (int X, int Y) GetTextOffset(PartShape shape) => shape switch
+    {
+        PartShape.Database => (0, 4),
+        PartShape.Cache => (-2, 2),
+        _ => (0, 0),
+    };
+
+    private void OpenGroup(string classes, ImmutableArray<DiagramMention> mentions, bool isMarked)
+    {
+        if (isMarked)
+        {
+            classes += " marked";
+        }
+
+        _svg.Append(Invariant($"<g class=\"{classes}\""))
+            .Append(FormatStateAttributes(step => GetState(mentions, step)))
+            .Append('>');
+    }
 
     private void WriteText(ImmutableArray<DiagramMention> mentions, int x, int y, string anchor = "")
     {
+        if (!view.HasWords)
+        {
+            return;
+        }
+
         var all = view.CanGrow ? mentions.Select(mention => mention.Words) : [GetTextAt(mentions, view.Step)];
-        foreach (var words in all.Distinct(StringComparer.Ordinal).Where(words => view.HasWords && words.Length > 0))
+        foreach (var words in all.Distinct(StringComparer.Ordinal).Where(words => words.Length > 0))
         {
             _svg.Append(Invariant($"<text class=\"note{anchor}\" x=\"{x}\" y=\"{y}\""))
                 .Append(FormatStateAttributes(step => GetTextAt(mentions, step) == words ? 's' : 'l'))
@@ -91,10 +124,16 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         }
     }
 
-    private string FormatStateAttributes(Func<int, char> at)
+    private string FormatStateAttributes(Func<int, char> getState)
     {
-        var all = string.Concat(Enumerable.Range(0, diagram.Steps.Length + 1).Select(at));
-        return $" data-now=\"{at(view.Step)}\"{(view.CanGrow ? $" data-steps=\"{all}\"" : "")}";
+        var attributes = $" data-now=\"{getState(view.Step)}\"";
+        if (view.CanGrow)
+        {
+            var states = string.Concat(Enumerable.Range(0, diagram.Steps.Length + 1).Select(getState));
+            attributes += $" data-steps=\"{states}\"";
+        }
+
+        return attributes;
     }
 
     private static char GetState(ImmutableArray<DiagramMention> mentions, int step)
@@ -108,8 +147,10 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
     }
 
     private static string GetTextAt(ImmutableArray<DiagramMention> mentions, int step) =>
-        mentions.LastOrDefault(mention => mention.Words.Length > 0
-            && (mention.Step == step || (mention.Step < step && !mention.IsBroken)))?.Words ?? "";
+        mentions.LastOrDefault(mention => mention.Words.Length > 0 && AppliesAt(mention, step))?.Words ?? "";
+
+    private static bool AppliesAt(DiagramMention mention, int step) =>
+        mention.IsBroken ? mention.Step == step : mention.Step <= step;
 }
 
 /// <summary>How a diagram is shown.</summary>

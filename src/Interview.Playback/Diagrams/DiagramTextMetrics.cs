@@ -18,16 +18,29 @@ internal static class DiagramTextMetrics
         mentions.Max(mention => MeasureText(mention.Words, NoteSize));
 
     /// <summary>Wraps a name to the given width. A word that's too long gets its own line.</summary>
-    public static ImmutableArray<string> WrapLines(string name, int width) =>
-        name.Split(' ', StringSplitOptions.RemoveEmptyEntries).Aggregate(
-            ImmutableArray<string>.Empty,
-            (lines, word) => lines is [.. var full, var last] && MeasureName($"{last} {word}") <= width
-                ? full.Add($"{last} {word}")
-                : lines.Add(word));
+    public static ImmutableArray<string> WrapLines(string name, int width)
+    {
+        var lines = new List<string>();
+        foreach (var word in name.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        {
+            var fitsOnLastLine = lines.Count > 0 && MeasureName($"{lines[^1]} {word}") <= width;
+            if (fitsOnLastLine)
+            {
+                lines[^1] += $" {word}";
+            }
+            else
+            {
+                lines.Add(word);
+            }
+        }
+
+        return [.. lines];
+    }
+
+    private static int MeasureText(string text, double size) => (int)Math.Ceiling(size * text.Sum(GetRelativeWidth));
 
     /// <summary>The server has no fonts, so this uses Inter's character widths, rounded up.</summary>
-    private static int MeasureText(
-        string text, double size) => (int)Math.Ceiling(size * text.Sum(letter => letter switch
+    private static double GetRelativeWidth(char letter) => letter switch
     {
         'i' or 'j' or 'l' or 'I' or ' ' or '.' or ',' or ':' or '\'' => 0.28,
         'f' or 'r' or 't' or '/' or '-' or '1' => 0.4,
@@ -35,5 +48,5 @@ internal static class DiagramTextMetrics
         >= 'A' and <= 'Z' => 0.7,
         >= 'a' and <= 'z' => 0.59,
         _ => 0.64,
-    }));
+    };
 }

@@ -30,7 +30,8 @@ internal sealed class GridPlacer
         _cells = new Point[diagram.Parts.Length];
 
         // Every third try has two spare cells, even if that takes one more row.
-        var rows = (diagram.Parts.Length + (seed % 3 == 2 ? 2 : 0) + screen.Columns - 1) / screen.Columns;
+        var spareCells = seed % 3 == 2 ? 2 : 0;
+        var rows = (diagram.Parts.Length + spareCells + screen.Columns - 1) / screen.Columns;
         _parts = [.. Enumerable.Repeat(-1, Math.Max(rows * screen.Columns, MinCells))];
         foreach (var (cell, part) in SortByLayer(diagram).Index())
         {
@@ -43,7 +44,8 @@ internal sealed class GridPlacer
     {
         var (cells, cost) = new GridPlacer(diagram, screen, seed).Improve();
         var columns = cells.Select(cell => cell.X).Distinct().Order().ToList();
-        if (columns is [_, .., var last] && cells[0].X == last)
+        var startsInLastColumn = columns.Count > 1 && cells[0].X == columns[^1];
+        if (startsInLastColumn)
         {
             columns.Reverse();
         }
@@ -79,16 +81,16 @@ internal sealed class GridPlacer
             var first = GetIndex(_cells[GetRandom(_cells.Length)]);
             var other = GetRandom(_parts.Length);
             Swap(first, other);
-            var heat = 0.3 + (2.7 * (SwapCount - trade) / SwapCount);
-            var limit = cost - (heat * Math.Log((GetRandom(1000) + 1) / 1000.0));
-            var then = ComputeCost(limit);
-            if (then > limit)
+            var temperature = 0.3 + (2.7 * (SwapCount - trade) / SwapCount);
+            var limit = cost - (temperature * Math.Log((GetRandom(1000) + 1) / 1000.0));
+            var newCost = ComputeCost(limit);
+            if (newCost > limit)
             {
                 Swap(first, other);
                 continue;
             }
 
-            cost = then;
+            cost = newCost;
             if (cost < best.Cost)
             {
                 best = (_cells.ToArray(), cost);
@@ -104,10 +106,7 @@ internal sealed class GridPlacer
         var cost = 0.0;
         for (var i = 0; i < _cells.Length; i++)
         {
-            // People read from the top left, so requests begin there.
-            var (along, across) = _viewport.IsWide ? (_cells[i].X, _cells[i].Y) : (_cells[i].Y, _cells[i].X);
-            cost += (_diagram.Parts[i].Shape == PartShape.Client ? 1.1 * along : 0)
-                + (i == 0 ? (1.5 * along) + (0.6 * across) : 0) + (0.08 * _cells[i].Y);
+            cost += ComputePositionCost(i);
         }
 
         for (var i = 0; i < _isLabeled.Length && cost <= limit; i++)
@@ -123,6 +122,26 @@ internal sealed class GridPlacer
         return cost;
     }
 
+    private double ComputePositionCost(int part)
+    {
+        // People read from the top left, so requests begin there.
+        var cell = _cells[part];
+        var along = _viewport.IsWide ? cell.X : cell.Y;
+        var across = _viewport.IsWide ? cell.Y : cell.X;
+        var cost = 0.0;
+        if (_diagram.Parts[part].Shape == PartShape.Client)
+        {
+            cost += 1.1 * along;
+        }
+
+        if (part == 0)
+        {
+            cost += (1.5 * along) + (0.6 * across);
+        }
+
+        return cost + (0.08 * cell.Y);
+    }
+
     private double ComputeArrowCost(int index)
     {
         var from = _cells[_diagram.Arrows[index].From];
@@ -130,23 +149,63 @@ internal sealed class GridPlacer
         var right = to.X - from.X;
         var down = to.Y - from.Y;
         var length = Math.Abs(right) + Math.Abs(down);
-        var cost = (right < 0 ? _viewport.IsWide ? 0.8 : 0.2 : 0) + (down < 0 ? _viewport.IsWide ? 0.2 : 0.8 : 0);
+        var cost = ComputeBackwardCost(right, down);
         if (length == 1)
         {
             // Between two neighbors in a row, a phone has no room for a label.
-            return cost + (down == 0 && _isLabeled[index] && !_viewport.IsWide ? 4.5 : 0);
+            if (down == 0 && _isLabeled[index] && !_viewport.IsWide)
+            {
+                cost += 4.5;
+            }
+
+            return cost;
         }
 
+        cost += 1.6 * (length - 1);
+        var isStraight = right == 0 || down == 0;
         var isClear = IsClear(from, new Point(to.X, from.Y), to) || IsClear(from, new Point(from.X, to.Y), to);
-        return cost + (1.6 * (length - 1)) + (right == 0 || down == 0 ? isClear ? 0 : 4.5 : isClear ? 0.4 : 2)
-            + (_isLabeled[index] && !isClear ? 1.5 : 0);
+        cost += (isStraight, isClear) switch
+        {
+            (true, true) => 0,
+            (true, false) => 4.5,
+            (false, true) => 0.4,
+            (false, false) => 2,
+        };
+        if (_isLabeled[index] && !isClear)
+        {
+            cost += 1.5;
+        }
+
+        return cost;
+    }
+
+    /// <summary>An arrow that points left or up costs more if that's against the viewport's flow of requests.</summary>
+    private double ComputeBackwardCost(int right, int down)
+    {
+        var cost = 0.0;
+        if (right < 0)
+        {
+            cost += _viewport.IsWide ? 0.8 : 0.2;
+        }
+
+        if (down < 0)
+        {
+            cost += _viewport.IsWide ? 0.2 : 0.8;
+        }
+
+        return cost;
     }
 
     private int CountCrossings(Point from, Point to)
     {
-        var count = 0;
         var areNeighbors = Math.Abs(to.X - from.X) + Math.Abs(to.Y - from.Y) == 1;
-        for (var i = 0; i < _isLabeled.Length && !areNeighbors; i++)
+        if (areNeighbors)
+        {
+            return 0;
+        }
+
+        var count = 0;
+        for (var i = 0; i < _isLabeled.Length; i++)
         {
             var start = _cells[_diagram.Arrows[i].From];
             var end = _cells[_diagram.Arrows[i].To];
@@ -205,6 +264,7 @@ internal sealed class GridPlacer
 
     private int GetRandom(int below)
     {
+        // This is a linear congruential generator. Its low bits are the least random, so they're dropped.
         _randomState = unchecked((_randomState * 1664525) + 1013904223);
         return (int)((_randomState >> 12) % below);
     }

@@ -14,8 +14,11 @@ internal static class Prose
     /// <summary>
     /// Formats a fraction. The smaller of it and its complement sets the precision: 99.997% is not 100%.
     /// </summary>
-    public static string FormatPercent(double share) =>
-        $"{FormatRounded(share * 100, share < 1 ? Math.Min(share, 1 - share) * 100 : share * 100)}%";
+    public static string FormatPercent(double share)
+    {
+        var measure = share < 1 ? Math.Min(share, 1 - share) : share;
+        return $"{FormatRounded(share * 100, measure * 100)}%";
+    }
 
     /// <summary>Formats a probability without rounding it to a certainty.</summary>
     public static string FormatChance(double chance) => chance switch
@@ -26,14 +29,23 @@ internal static class Prose
     };
 
     /// <summary>Formats a count with its noun, such as "1 replica" or "3 replicas".</summary>
-    public static string FormatCount(double count, string singular, string? plural = null) =>
-        FormatNumber(count) is var number && number == "1" ? $"1 {singular}" : $"{number} {plural ?? singular + "s"}";
+    public static string FormatCount(double count, string singular, string? plural = null)
+    {
+        var number = FormatNumber(count);
+        if (number == "1")
+        {
+            return $"1 {singular}";
+        }
+
+        plural ??= singular + "s";
+        return $"{number} {plural}";
+    }
 
     /// <summary>Joins names as "S1", "S1 and S2", or "S1, S2, and S3".</summary>
     public static string FormatList(IEnumerable<string> names) => names.ToArray() switch
     {
         [] => "none",
-        [var singular] => singular,
+        [var only] => only,
         [var first, var second] => $"{first} and {second}",
         [.. var first, var last] => $"{string.Join(", ", first)}, and {last}",
     };

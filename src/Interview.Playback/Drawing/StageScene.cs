@@ -34,13 +34,19 @@ internal abstract record StageScene
 
     private static JsonNode? RewriteStrings(JsonNode? json, Func<string, string> rewrite) => json switch
     {
-        JsonObject keys => new JsonObject(keys.Select(pair => KeyValuePair.Create(
-            pair.Key,
-            pair.Key is "kind" or "look" or "change" ? pair.Value?.DeepClone() : RewriteStrings(pair.Value, rewrite)))),
+        JsonObject properties => new JsonObject(properties.Select(property => RewriteProperty(property, rewrite))),
         JsonArray items => new JsonArray([.. items.Select(item => RewriteStrings(item, rewrite))]),
         JsonValue text when text.GetValueKind() == JsonValueKind.String => rewrite(text.GetValue<string>()),
         _ => json?.DeepClone(),
     };
+
+    private static KeyValuePair<string, JsonNode?> RewriteProperty(
+        KeyValuePair<string, JsonNode?> property, Func<string, string> rewrite)
+    {
+        var isReadByScript = property.Key is "kind" or "look" or "change";
+        var value = isReadByScript ? property.Value?.DeepClone() : RewriteStrings(property.Value, rewrite);
+        return KeyValuePair.Create(property.Key, value);
+    }
 
     private sealed class RoundingConverter : JsonConverter<double>
     {

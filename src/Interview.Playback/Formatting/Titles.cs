@@ -4,8 +4,14 @@ namespace Interview.Playback.Formatting;
 internal static class Titles
 {
     /// <summary>Adapts a title for use mid-sentence. Names such as CRDT or TrueTime are unchanged.</summary>
-    public static string ToMidSentence(string title) =>
-        title.Length > 1 && title.Skip(1).TakeWhile(char.IsLetter).All(char.IsLower)
-            ? char.ToLowerInvariant(title[0]) + title[1..]
-            : title;
+    public static string ToMidSentence(string title)
+    {
+        var startsWithOrdinaryWord = title.Length > 1 && title.Skip(1).TakeWhile(char.IsLetter).All(char.IsLower);
+        if (!startsWithOrdinaryWord)
+        {
+            return title;
+        }
+
+        return char.ToLowerInvariant(title[0]) + title[1..];
+    }
 }

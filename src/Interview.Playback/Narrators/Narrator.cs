@@ -76,7 +76,7 @@ internal abstract class Narrator
     public Situation Narrate(string name)
     {
         var moments = BuildMoments().ToArray();
-        var deciding = Array.FindIndex(moments, moment => moment.IsKept is not null || (!InvariantHolds && ShowsWrong(moment)));
+        var deciding = Array.FindIndex(moments, IsDeciding);
         moments[^1] = moments[^1] with { Event = Events.Count - 1 };
         if (deciding < 0)
         {
@@ -172,6 +172,8 @@ internal abstract class Narrator
     /// <summary>The events of a kind, optionally limited to one lane.</summary>
     protected RunEvent[] GetEvents(TraceEventKind kind, string? lane = null) =>
         [.. Events.Where(runEvent => runEvent.Kind == kind && (lane is null || runEvent.Lane == lane))];
+
+    private bool IsDeciding(Moment moment) => moment.IsKept is not null || (!InvariantHolds && ShowsWrong(moment));
 
     private static bool ShowsWrong(Moment moment) =>
         moment.Actions.Any(action => action is NodeShows { IsWrong: true } or NodePoints { IsWrong: true });

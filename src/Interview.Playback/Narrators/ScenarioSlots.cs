@@ -8,24 +8,40 @@ namespace Interview.Playback.Narrators;
 internal static class ScenarioSlots
 {
     /// <summary>Lists the slots of some scenario links, and skips the invalid links.</summary>
-    public static IEnumerable<Slot> ListAll(IEnumerable<string> links) => links
-        .SelectMany(link => ScenarioLink.RunOf(link) is { } run
-            ? Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run).Slots
-            : [])
-        .DistinctBy(slot => slot.Name, StringComparer.Ordinal);
+    public static IEnumerable<Slot> ListAll(IEnumerable<string> links) =>
+        links.SelectMany(ListForLink).DistinctBy(slot => slot.Name, StringComparer.Ordinal);
 
     /// <summary>Reports a slot or a situation that a question asks for and its scenario doesn't have.</summary>
     public static IEnumerable<Fault> FindUnknown(Question question) =>
         FindUnknownSlots(question).Concat(FindMissingStart(question));
 
+    private static IReadOnlyList<Slot> ListForLink(string link)
+    {
+        var run = ScenarioLink.RunOf(link);
+        if (run is null)
+        {
+            return [];
+        }
+
+        return Narrator.Create(story: null, ScenarioLink.Read(link).Settings, run).Slots;
+    }
+
     private static IEnumerable<Fault> FindMissingStart(Question question)
     {
-        if (question.Run is not { Situation.Link: var link } run || ScenarioLink.RunOf(link) is not { } result)
+        var run = question.Run;
+        if (run?.Situation is null)
         {
             yield break;
         }
 
-        if (Narrator.Create(story: null, ScenarioLink.Read(link).Settings, result).DrawStart() is null)
+        var link = run.Situation.Link;
+        var scenarioRun = ScenarioLink.RunOf(link);
+        if (scenarioRun is null)
+        {
+            yield break;
+        }
+
+        if (Narrator.Create(story: null, ScenarioLink.Read(link).Settings, scenarioRun).DrawStart() is null)
         {
             yield return new Fault(
                 QuestionIds.GetFilePath(question.Id),

@@ -23,7 +23,7 @@ internal abstract class StepNarrator : Narrator
 
     /// <summary>The first of the narrator's moments by which the event has happened.</summary>
     public override double GetTime(int number) =>
-        GeneratedStory.Moments.TakeWhile(moment => !(moment.Event >= number)).Count();
+        GeneratedStory.Moments.TakeWhile(moment => moment.Event is null || moment.Event < number).Count();
 
     protected abstract StepScene DrawSteps(Situation situation);
 
@@ -65,7 +65,10 @@ internal abstract class StepNarrator : Narrator
         NodeBecomes becomes => SplitNames(becomes.Node).Select(node => becomes with { Node = node }),
         MessageTravels { From.IsEmpty: true } or MessageTravels { To.IsEmpty: true } => [],
         { } action => [action],
-        null => text.Trim() is "down" or "up" ? [] : throw new FormatException($"The stage cannot show `{text}`."),
+
+        // An action such as "S1, S2 down" does nothing if its list of nodes is empty.
+        null when text.Trim() is "down" or "up" => [],
+        null => throw new FormatException($"The stage cannot show `{text}`."),
     };
 
     private static ImmutableArray<string> SplitNames(string nodes) => StageActionReader.ReadNames(nodes);

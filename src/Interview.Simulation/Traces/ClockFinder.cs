@@ -10,6 +10,12 @@ namespace Interview.Simulation.Traces;
 /// </remarks>
 internal static partial class ClockFinder
 {
+    private const int MaxClocksPerLine = 8;
+    private const int MaxHostCandidates = 100;
+
+    /// <summary>How many characters before a clock are searched for the name of its process.</summary>
+    private const int MaxNameDistance = 300;
+
     /// <summary>Returns the events and the numbers of the skipped lines.</summary>
     /// <param name="text">The lines of one run.</param>
     /// <param name="firstLine">The number of the first line.</param>
@@ -20,16 +26,17 @@ internal static partial class ClockFinder
             .. text.Split('\n').Index().Where(line => !string.IsNullOrWhiteSpace(line.Item))
                 .Select(line => Read(line.Item, firstLine + line.Index)),
         ];
-        return 2 * lines.Count(line => line.Host is not null) > lines.Count(line => line.Clock is not null)
-            ? OnTwoLines(lines)
-            : OnOneLine(lines);
+        var hostLineCount = lines.Count(line => line.Host is not null);
+        var clockLineCount = lines.Count(line => line.Clock is not null);
+        var areMostClocksOnHostLines = 2 * hostLineCount > clockLineCount;
+        return areMostClocksOnHostLines ? ParseTwoLineEvents(lines) : ParseOneLineEvents(lines);
     }
 
     private static Line Read(string text, int number)
     {
         Line[] found =
         [
-            .. Clock().Matches(text).Take(8).Select(match => new Line(number, text)
+            .. Clock().Matches(text).Take(MaxClocksPerLine).Select(match => new Line(number, text)
             {
                 Before = text[..match.Index],
                 Clock = ShiVizReader.ParseClock(match.Value, number),
@@ -37,25 +44,35 @@ internal static partial class ClockFinder
             }),
         ];
 
+        if (found.Length == 0)
+        {
+            return new Line(number, text);
+        }
+
+        if (found.Length == 1)
+        {
+            return found[0];
+        }
+
         // A line can have other JSON too. The clock is the one that names a process of the line.
-        return found.Length < 2
-            ? found.FirstOrDefault() ?? new Line(number, text)
-            : Array.Find(found, line => line.Clock!.Exists(entry => line.Names(entry.Host))) ?? found[^1];
+        return Array.Find(found, line => line.Clock!.Exists(entry => line.Mentions(entry.Host))) ?? found[^1];
     }
 
-    private static (List<LoggedEvent>, List<int>) OnTwoLines(Line[] lines)
+    private static (List<LoggedEvent>, List<int>) ParseTwoLineEvents(Line[] lines)
     {
-        var step = lines[0].Host is null && lines[^1].Host is not null ? -1 : 1;
+        var isTextAboveClock = lines[0].Host is null && lines[^1].Host is not null;
+        var textOffset = isTextAboveClock ? -1 : 1;
         var events = new List<LoggedEvent>();
         var skipped = new List<int>();
         foreach (var (index, line) in lines.Index())
         {
             if (line.Host is { } host)
             {
-                var words = lines.ElementAtOrDefault(index + step) is { Host: null } beside ? beside.Text : "";
-                events.Add(new LoggedEvent(line.Number, host, line.Clock!, words.Trim()));
+                var neighbor = lines.ElementAtOrDefault(index + textOffset);
+                var eventText = neighbor is { Host: null } ? neighbor.Text : "";
+                events.Add(new LoggedEvent(line.Number, host, line.Clock!, eventText.Trim()));
             }
-            else if (lines.ElementAtOrDefault(index - step)?.Host is null)
+            else if (lines.ElementAtOrDefault(index - textOffset)?.Host is null)
             {
                 ShiVizReader.ThrowIfMalformedClock(line.Text, line.Number);
                 skipped.Add(line.Number);
@@ -65,28 +82,58 @@ internal static partial class ClockFinder
         return (events, skipped);
     }
 
-    private static (List<LoggedEvent>, List<int>) OnOneLine(Line[] lines)
+    private static (List<LoggedEvent>, List<int>) ParseOneLineEvents(Line[] lines)
     {
-        var clocked = Array.FindAll(lines, line => line.Clock is not null);
-        if (clocked.Length == 0)
+        var clockLines = Array.FindAll(lines, line => line.Clock is not null);
+        if (clockLines.Length == 0)
         {
-            Array.ForEach(lines, line => ShiVizReader.ThrowIfMalformedClock(line.Text, line.Number));
+            foreach (var line in lines)
+            {
+                ShiVizReader.ThrowIfMalformedClock(line.Text, line.Number);
+            }
         }
 
-        var owners = new Dictionary<(string Host, int Time), int>();
-        foreach (var line in clocked.OrderBy(line => line.Clock!.Sum(entry => (long)entry.Time)))
+        var ownerLines = FindOwnerLines(clockLines);
+        var events = new List<LoggedEvent>();
+        foreach (var line in clockLines)
         {
-            line.Clock!.ForEach(entry => owners.TryAdd(entry, line.Number));
+            var host = InferHost(line, ownerLines);
+            events.Add(new LoggedEvent(line.Number, host, line.Clock!, line.GetEventText(host)));
         }
 
-        var events = clocked.Select(line =>
+        var skipped = lines.Where(line => line.Clock is null).Select(line => line.Number).ToList();
+        return (events, skipped);
+    }
+
+    /// <summary>Maps each clock entry to the number of the line with the smallest clock that contains it.</summary>
+    private static Dictionary<(string Host, int Time), int> FindOwnerLines(Line[] clockLines)
+    {
+        var ownerLines = new Dictionary<(string Host, int Time), int>();
+        foreach (var line in clockLines.OrderBy(line => line.Clock!.Sum(entry => (long)entry.Time)))
         {
-            var host = line.Clock!.Where(entry => owners[entry] == line.Number).Select(entry => entry.Host)
-                .Take(100).OrderByDescending(line.Names).FirstOrDefault()
-                ?? throw ShiVizReader.Fault(line.Number, "this clock doesn't advance for any process.");
-            return new LoggedEvent(line.Number, host, line.Clock!, line.Rest(host));
-        });
-        return ([.. events], [.. lines.Where(line => line.Clock is null).Select(line => line.Number)]);
+            foreach (var entry in line.Clock!)
+            {
+                ownerLines.TryAdd(entry, line.Number);
+            }
+        }
+
+        return ownerLines;
+    }
+
+    /// <summary>Returns a process whose clock entry a line owns, preferring one that the line names.</summary>
+    private static string InferHost(Line line, Dictionary<(string Host, int Time), int> ownerLines)
+    {
+        var candidates = line.Clock!
+            .Where(entry => ownerLines[entry] == line.Number)
+            .Select(entry => entry.Host)
+            .Take(MaxHostCandidates)
+            .ToList();
+        if (candidates.Count == 0)
+        {
+            throw ShiVizReader.Fault(line.Number, "this clock doesn't advance for any process.");
+        }
+
+        return candidates.Find(line.Mentions) ?? candidates[0];
     }
 
     [GeneratedRegex(
@@ -110,26 +157,31 @@ internal static partial class ClockFinder
         {
             get
             {
-                if (Clock is not null && string.IsNullOrWhiteSpace(After)
-                    && Before.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [.., var host] words
-                    && (words.Length == 1 || (words.Length == 2 && words[0].All(char.IsAsciiDigit)))
-                    && Clock.Exists(entry => entry.Host == host))
+                if (Clock is null || !string.IsNullOrWhiteSpace(After))
                 {
-                    return host;
+                    return null;
                 }
 
-                return null;
+                var words = Before.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+                var isNumberAndName = words.Length == 2 && words[0].All(char.IsAsciiDigit);
+                if (words.Length != 1 && !isNumberAndName)
+                {
+                    return null;
+                }
+
+                var host = words[^1];
+                return Clock.Exists(entry => entry.Host == host) ? host : null;
             }
         }
 
         /// <summary>Whether a process is named shortly before the clock.</summary>
-        public bool Names(string host) =>
-            Before.AsSpan(Math.Max(0, Before.Length - 300)).Contains(host, StringComparison.Ordinal);
+        public bool Mentions(string host) =>
+            Before.AsSpan(Math.Max(0, Before.Length - MaxNameDistance)).Contains(host, StringComparison.Ordinal);
 
         /// <summary>
         /// Returns the event text: what follows the process and clock, or else the line without the clock.
         /// </summary>
-        public string Rest(string host)
+        public string GetEventText(string host)
         {
             if (After.Any(char.IsLetter)
                 && Before.TrimEnd().TrimEnd(']', ')', ':').EndsWith(host, StringComparison.Ordinal))

@@ -31,13 +31,14 @@ internal sealed partial class LogExpression
             throw Fault($"is longer than {MaxLength} characters");
         }
 
-        var repeats = CountOfGroup().Matches(pattern).Aggregate(1.0, (product, count) =>
-            product * Math.Max(1, double.Parse(count.Groups["least"].ValueSpan, CultureInfo.InvariantCulture)));
-        if (repeats > MaxRepeats || Comment().IsMatch(pattern))
+        if (MultiplyGroupRepeats(pattern) > MaxRepeats)
         {
-            throw Fault(repeats > MaxRepeats
-                ? "repeats its groups more than 1,000 times"
-                : "has a comment or the x flag, which ShiViz doesn't support");
+            throw Fault("repeats its groups more than 1,000 times");
+        }
+
+        if (Comment().IsMatch(pattern))
+        {
+            throw Fault("has a comment or the x flag, which ShiViz doesn't support");
         }
 
         _regex = Compile(pattern.Replace("(?P<", "(?<", StringComparison.Ordinal));
@@ -55,18 +56,38 @@ internal sealed partial class LogExpression
             // Include the previous character so that ^ and \b match correctly.
             var from = Math.Max(0, at - 1);
             var part = text[from..Math.Min(text.Length, at + (2 * HalfWindow))];
-            var end = from + part.Length == text.Length ? text.Length : at + HalfWindow;
-            while (at < end && Next(part, at - from, cancel) is { Success: true } match && from + match.Index < end)
+            var isLastWindow = from + part.Length == text.Length;
+            var end = isLastWindow ? text.Length : at + HalfWindow;
+            while (at < end)
             {
-                at = from + match.Index + Math.Max(1, match.Length);
+                var match = Next(part, at - from, cancel);
+                var start = from + match.Index;
+                if (!match.Success || start >= end)
+                {
+                    break;
+                }
+
+                at = start + Math.Max(1, match.Length);
                 if (match.Length > 0)
                 {
-                    yield return (from + match.Index, match);
+                    yield return (start, match);
                 }
             }
 
             at = Math.Max(at, end);
         }
+    }
+
+    private static double MultiplyGroupRepeats(string pattern)
+    {
+        var product = 1.0;
+        foreach (Match quantifier in CountOfGroup().Matches(pattern))
+        {
+            var minRepeats = double.Parse(quantifier.Groups["least"].ValueSpan, CultureInfo.InvariantCulture);
+            product *= Math.Max(1, minRepeats);
+        }
+
+        return product;
     }
 
     private Match Next(string part, int start, CancellationToken cancel)
@@ -96,12 +117,13 @@ internal sealed partial class LogExpression
                 RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
                 TimeSpan.FromSeconds(1));
         }
-        catch (RegexParseException broken)
+        catch (RegexParseException exception)
         {
-            var reason = broken.Message[(broken.Message.LastIndexOf("' at offset ", StringComparison.Ordinal) + 1)..];
+            // The message quotes the pattern and gives the offset before it states the reason.
+            var afterPattern = exception.Message.LastIndexOf("' at offset ", StringComparison.Ordinal) + 1;
+            var reason = exception.Message[afterPattern..].Split(". ", 2)[^1].TrimEnd('.');
             throw Fault(string.Create(
-                CultureInfo.InvariantCulture,
-                $"has an error at character {broken.Offset}: {reason.Split(". ", 2)[^1].TrimEnd('.')}"));
+                CultureInfo.InvariantCulture, $"has an error at character {exception.Offset}: {reason}"));
         }
     }
 

@@ -17,8 +17,8 @@ public static class MermaidText
         var text = new StringBuilder("sequenceDiagram\n");
         foreach (var (i, lane) in trace.Lanes.Index())
         {
-            var role = lane.Role == lane.Id ? string.Empty : $" ({lane.Role})";
-            text.Append(CultureInfo.InvariantCulture, $"    participant L{i} as {Escape(lane.Id + role)}\n");
+            var label = lane.Role == lane.Id ? lane.Id : $"{lane.Id} ({lane.Role})";
+            text.Append(CultureInfo.InvariantCulture, $"    participant L{i} as {Escape(label)}\n");
         }
 
         for (var i = 0; i < trace.Events.Length; i++)
@@ -36,10 +36,10 @@ public static class MermaidText
     {
         var happened = trace.Events[index];
         var lane = string.Create(CultureInfo.InvariantCulture, $"L{happened.Lane}");
-        var note = $"Note over {lane}: {Escape(Mark(happened) + happened.Text)}";
+        var note = $"Note over {lane}: {Escape(GetPrefix(happened) + happened.Text)}";
         switch (happened.Kind)
         {
-            case TraceEventKind.Send when index + 1 < trace.Events.Length && trace.Events[index + 1].Cause == index:
+            case TraceEventKind.Send when ArrivesImmediately(trace, index):
                 yield break;
             case TraceEventKind.Receive or TraceEventKind.Drop when happened.Cause is { } cause:
                 var sent = trace.Events[cause];
@@ -59,6 +59,9 @@ public static class MermaidText
         }
     }
 
+    private static bool ArrivesImmediately(Trace trace, int sendIndex) =>
+        sendIndex + 1 < trace.Events.Length && trace.Events[sendIndex + 1].Cause == sendIndex;
+
     /// <summary>Returns the message name, or null if the receive event says more than a labeled arrow would.</summary>
     private static string? MessageOf(Trace trace, TraceEvent sent, TraceEvent arrival)
     {
@@ -73,7 +76,7 @@ public static class MermaidText
         return null;
     }
 
-    private static string Mark(TraceEvent happened) => happened.Kind switch
+    private static string GetPrefix(TraceEvent happened) => happened.Kind switch
     {
         TraceEventKind.Violation when !happened.Text.StartsWith("Broken", StringComparison.Ordinal) =>
             "Broken invariant: ",

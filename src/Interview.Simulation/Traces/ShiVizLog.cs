@@ -14,7 +14,7 @@ public sealed class ShiVizLog
     private const string DefaultDelimiter = @"^=== (?<trace>.*) ===[ \t]*$";
 
     /// <summary>The states that the TLA+ model checker prints after the first, each with a host and a clock.</summary>
-    private const string States =
+    private const string TlaStateExpression =
         @"^State (?!1:)\d+: <(?<event>\w+).*\n(/\\ .*\n)*?/\\ Host = (?<host>.*)\n"
         + """/\\ Clock = "(?<clock>.*)"(\n/\\ .*)*""";
 
@@ -34,7 +34,7 @@ public sealed class ShiVizLog
     public int EventCount => _events.Count;
 
     /// <summary>The number of processes that have events.</summary>
-    public int ProcessCount => _events.Select(other => other.Host).Distinct(StringComparer.Ordinal).Count();
+    public int ProcessCount => _events.Select(logged => logged.Host).Distinct(StringComparer.Ordinal).Count();
 
     /// <summary>The one-based numbers of non-empty lines that aren't part of any event.</summary>
     public ImmutableArray<int> SkippedLines { get; }
@@ -54,22 +54,21 @@ public sealed class ShiVizLog
         string text, string? expression = null, string? delimiter = null, CancellationToken cancel = default)
     {
         var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n").Split('\n');
-        var above = TakeExpressions(lines);
+        var headerPatterns = TakeExpressions(lines);
         text = string.Join('\n', lines);
-        expression = TrimToNull(expression) ?? above.Find(line => line.Contains("<clock>", StringComparison.Ordinal))
-            ?? (text.Contains("\n/\\ Clock = \"", StringComparison.Ordinal) ? States : null);
-        delimiter = TrimToNull(delimiter) ?? above.Find(line => !line.Contains("<clock>", StringComparison.Ordinal));
+        expression = TrimToNull(expression) ?? headerPatterns.Find(HasClockGroup);
+        if (expression is null && text.Contains("\n/\\ Clock = \"", StringComparison.Ordinal))
+        {
+            expression = TlaStateExpression;
+        }
+
+        delimiter = TrimToNull(delimiter) ?? headerPatterns.Find(pattern => !HasClockGroup(pattern));
         var parser = expression is null ? null : new LogExpression(expression, "expression", "host", "clock", "event");
-        ImmutableArray<ShiVizLog> runs =
-        [
-            .. Parts(text, new LogExpression(delimiter ?? DefaultDelimiter, "delimiter"), cancel)
-                .Select(part => new ShiVizLog(
-                    part.Name,
-                    parser is null
-                        ? ClockFinder.Find(part.Text, part.Line)
-                        : MatchEvents(parser, part.Text, part.Line, cancel)))
-                .Where(run => run.EventCount > 0),
-        ];
+        var separator = new LogExpression(delimiter ?? DefaultDelimiter, "delimiter");
+        var runs = SplitRuns(text, separator, cancel)
+            .Select(part => new ShiVizLog(part.Name, FindEvents(parser, part.Text, part.Line, cancel)))
+            .Where(run => run.EventCount > 0)
+            .ToImmutableArray();
         if (runs.IsEmpty)
         {
             throw new FormatException(parser is null
@@ -86,12 +85,16 @@ public sealed class ShiVizLog
 
     private static string? TrimToNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
+    private static bool HasClockGroup(string pattern) => pattern.Contains("<clock>", StringComparison.Ordinal);
+
     /// <summary>Extracts the expressions at the top of a log and blanks their lines.</summary>
     private static List<string> TakeExpressions(string[] lines)
     {
         var taken = new List<string>();
-        foreach (var (index, line) in lines.Index().Where(line => !string.IsNullOrWhiteSpace(line.Item))
-            .TakeWhile(line => line.Item.Contains("(?<", StringComparison.Ordinal)))
+        var expressionLines = lines.Index()
+            .Where(line => !string.IsNullOrWhiteSpace(line.Item))
+            .TakeWhile(line => line.Item.Contains("(?<", StringComparison.Ordinal));
+        foreach (var (index, line) in expressionLines)
         {
             taken.Add(line.Trim());
             lines[index] = string.Empty;
@@ -100,7 +103,7 @@ public sealed class ShiVizLog
         return taken;
     }
 
-    private static IEnumerable<(string Name, string Text, int Line)> Parts(
+    private static IEnumerable<(string Name, string Text, int Line)> SplitRuns(
         string text, LogExpression delimiter, CancellationToken cancel)
     {
         var name = string.Empty;
@@ -117,6 +120,10 @@ public sealed class ShiVizLog
         yield return (name, text[at..], line);
     }
 
+    private static (List<LoggedEvent>, List<int>) FindEvents(
+        LogExpression? parser, string text, int firstLine, CancellationToken cancel) =>
+        parser is null ? ClockFinder.Find(text, firstLine) : MatchEvents(parser, text, firstLine, cancel);
+
     private static (List<LoggedEvent>, List<int>) MatchEvents(
         LogExpression parser, string text, int firstLine, CancellationToken cancel)
     {
@@ -126,20 +133,27 @@ public sealed class ShiVizLog
         var line = firstLine;
         foreach (var (start, match) in parser.Matches(text, cancel))
         {
-            (at, line) = (start, line + text.AsSpan(at, start - at).Count('\n'));
-            used.UnionWith(Enumerable.Range(line, match.ValueSpan.TrimEnd('\n').Count('\n') + 1));
+            line += text.AsSpan(at, start - at).Count('\n');
+            at = start;
+            var lineCount = match.ValueSpan.TrimEnd('\n').Count('\n') + 1;
+            used.UnionWith(Enumerable.Range(line, lineCount));
             events.Add(EventOf(match, line));
         }
 
-        var lines = text.Split('\n').Index().Where(item => !string.IsNullOrWhiteSpace(item.Item));
-        return (events, [.. lines.Select(line => firstLine + line.Index).Where(number => !used.Contains(number))]);
+        var skipped = text.Split('\n').Index()
+            .Where(item => !string.IsNullOrWhiteSpace(item.Item))
+            .Select(item => firstLine + item.Index)
+            .Where(number => !used.Contains(number))
+            .ToList();
+        return (events, skipped);
     }
 
     private static LoggedEvent EventOf(Match match, int line)
     {
         var host = match.Groups["host"].Value.Trim();
         var clock = match.Groups["clock"];
-        line += match.ValueSpan[..Math.Clamp(clock.Index - match.Index, 0, match.Length)].Count('\n');
+        var clockOffset = Math.Clamp(clock.Index - match.Index, 0, match.Length);
+        line += match.ValueSpan[..clockOffset].Count('\n');
         var entries = ShiVizReader.ParseClock(clock.Value, line);
         if (!entries.Exists(entry => entry.Host == host))
         {

@@ -7,28 +7,30 @@ internal static class ShiVizOrder
 {
     public static Trace BuildTrace(List<LoggedEvent> logged)
     {
-        string[] hosts = [.. logged.Select(other => other.Host).Distinct(StringComparer.Ordinal)];
+        string[] hosts = [.. logged.Select(entry => entry.Host).Distinct(StringComparer.Ordinal)];
         Check(logged, hosts);
         var lanes = hosts.Index().ToDictionary(host => host.Item, host => host.Index, StringComparer.Ordinal);
-        var order = Sort(
-            [.. logged.Select((entry, place) => new Stamped(entry, place, lanes[entry.Host], StampOf(entry, lanes)))],
-            hosts.Length);
-        var ofLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
-        int[][] places = [.. hosts.Select((_, lane) => ofLane[lane].ToArray())];
+        var stampedEvents = logged
+            .Select((entry, place) => new Stamped(entry, place, lanes[entry.Host], StampOf(entry, lanes)))
+            .ToArray();
+        var order = Sort(stampedEvents, hosts.Length);
+        var byLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
+        int[][] places = [.. hosts.Select((_, lane) => byLane[lane].ToArray())];
         var causes = order.Select(stamped => FindCause(stamped, order, places)).ToArray();
         var sendings = causes.OfType<int>().ToHashSet();
-        return new Trace(
-            [.. hosts.Select(host => new Lane(host, "process"))],
-            [
-                .. order.Select((entry, i) => new TraceEvent(
-                    entry.Lane,
-                    causes[i] is not null
-                        ? TraceEventKind.Receive
-                        : sendings.Contains(i) ? TraceEventKind.Send : TraceEventKind.Local,
-                    entry.Logged.Text,
-                    causes[i],
-                    entry.Stamp)),
-            ]);
+        var events = order.Select((entry, i) => new TraceEvent(
+            entry.Lane, InferKind(i, causes[i], sendings), entry.Logged.Text, causes[i], entry.Stamp));
+        return new Trace([.. hosts.Select(host => new Lane(host, "process"))], [.. events]);
+    }
+
+    private static TraceEventKind InferKind(int index, int? cause, HashSet<int> sendings)
+    {
+        if (cause is not null)
+        {
+            return TraceEventKind.Receive;
+        }
+
+        return sendings.Contains(index) ? TraceEventKind.Send : TraceEventKind.Local;
     }
 
     private static ImmutableArray<int> StampOf(LoggedEvent entry, Dictionary<string, int> lanes)
@@ -45,24 +47,26 @@ internal static class ShiVizOrder
     private static void Check(List<LoggedEvent> logged, string[] hosts)
     {
         var times = hosts.ToDictionary(host => host, _ => 0, StringComparer.Ordinal);
-        foreach (var other in logged.OrderBy(other => other.TimeOf(other.Host)))
+        foreach (var entry in logged.OrderBy(entry => entry.TimeOf(entry.Host)))
         {
-            if (other.TimeOf(other.Host) != ++times[other.Host])
+            times[entry.Host]++;
+            var expected = times[entry.Host];
+            var actual = entry.TimeOf(entry.Host);
+            if (actual != expected)
             {
                 throw ShiVizReader.Fault(
-                    other.Line,
-                    $"the clock of {other.Host} should be {times[other.Host]} here, not {other.TimeOf(other.Host)}.");
+                    entry.Line, $"the clock of {entry.Host} should be {expected} here, not {actual}.");
             }
         }
 
-        foreach (var other in logged)
+        foreach (var entry in logged)
         {
-            foreach (var (host, time) in other.Clock)
+            foreach (var (host, time) in entry.Clock)
             {
                 if (times.GetValueOrDefault(host) < time)
                 {
                     throw ShiVizReader.Fault(
-                        other.Line, $"the clock refers to event {time} of {host}, which is not in the log.");
+                        entry.Line, $"the clock refers to event {time} of {host}, which is not in the log.");
                 }
             }
         }
@@ -71,7 +75,7 @@ internal static class ShiVizOrder
     /// <summary>Sorts events causally, preserving log order where possible.</summary>
     private static List<Stamped> Sort(Stamped[] logged, int lanes)
     {
-        Stamped[][] ofLane =
+        Stamped[][] byLane =
         [
             .. logged.GroupBy(stamped => stamped.Lane)
                 .Select(same => same.OrderBy(stamped => stamped.Stamp[stamped.Lane]).ToArray()),
@@ -80,11 +84,18 @@ internal static class ShiVizOrder
         var sorted = new List<Stamped>();
         while (sorted.Count < logged.Length)
         {
-            var next = ofLane.Select((events, lane) => events.ElementAtOrDefault(done[lane])).OfType<Stamped>()
-                .Where(stamped => IsReady(stamped, done)).MinBy(stamped => stamped.Place)
-                ?? throw ShiVizReader.Fault(
-                    logged.First(stamped => stamped.Stamp[stamped.Lane] > done[stamped.Lane]).Logged.Line,
-                    "the clocks say that this event comes before itself.");
+            var next = byLane
+                .Select((events, lane) => events.ElementAtOrDefault(done[lane]))
+                .OfType<Stamped>()
+                .Where(stamped => IsReady(stamped, done))
+                .MinBy(stamped => stamped.Place);
+            if (next is null)
+            {
+                var firstUnsorted = logged.First(stamped => stamped.Stamp[stamped.Lane] > done[stamped.Lane]);
+                throw ShiVizReader.Fault(
+                    firstUnsorted.Logged.Line, "the clocks say that this event comes before itself.");
+            }
+
             done[next.Lane]++;
             sorted.Add(next);
         }
@@ -108,9 +119,11 @@ internal static class ShiVizOrder
     /// <summary>Returns the index of the latest remote event that this event newly observes, or null.</summary>
     private static int? FindCause(Stamped entry, List<Stamped> order, int[][] places)
     {
-        var before = entry.Stamp[entry.Lane] > 1 ? order[places[entry.Lane][entry.Stamp[entry.Lane] - 2]] : null;
+        // A clock entry counts a lane's events from 1.
+        var indexInLane = entry.Stamp[entry.Lane] - 1;
+        var previous = indexInLane > 0 ? order[places[entry.Lane][indexInLane - 1]] : null;
         return Enumerable.Range(0, places.Length)
-            .Where(lane => lane != entry.Lane && entry.Stamp[lane] > (before?.Stamp[lane] ?? 0))
+            .Where(lane => lane != entry.Lane && entry.Stamp[lane] > (previous?.Stamp[lane] ?? 0))
             .Max(lane => (int?)places[lane][entry.Stamp[lane] - 1]);
     }
 

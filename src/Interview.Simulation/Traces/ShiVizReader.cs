@@ -7,19 +7,15 @@ namespace Interview.Simulation.Traces;
 /// <remarks>The process and clock can appear above each event's text or, as ShiViz expects, below it.</remarks>
 internal sealed class ShiVizReader(string log)
 {
+    private const int MaxQuoteLength = 60;
+
     private readonly string[] _lines = log.ReplaceLineEndings("\n").Split('\n');
     private int _line;
 
     /// <summary>Returns the events in log order.</summary>
     public List<LoggedEvent> Read()
     {
-        var isLastClock = HasClock(Array.FindLast(_lines, line => !string.IsNullOrWhiteSpace(line)) ?? string.Empty);
-        while (_line < _lines.Length
-            && (string.IsNullOrWhiteSpace(_lines[_line]) || IsExpression(_lines[_line]) || IsBetweenRuns(isLastClock)))
-        {
-            _line++;
-        }
-
+        SkipHeader();
         var events = new List<LoggedEvent>();
         var isTextFirst = _line < _lines.Length && !HasClock(_lines[_line]) && IsClockNext();
         for (; _line < _lines.Length; _line++)
@@ -49,7 +45,7 @@ internal sealed class ShiVizReader(string log)
         try
         {
             var plain = isEscaped ? text.Replace("\\\"", "\"", StringComparison.Ordinal) : text;
-            return ReadClock(new TextCursor(plain), own: string.Empty).FindAll(entry => entry.Time > 0);
+            return ReadClock(new TextCursor(plain), ownHost: string.Empty).FindAll(entry => entry.Time > 0);
         }
         catch (FormatException)
         {
@@ -70,7 +66,21 @@ internal sealed class ShiVizReader(string log)
     }
 
     /// <summary>Truncates text for quoting in an error message.</summary>
-    public static string Truncate(string text) => text.Length <= 60 ? text : $"{text.AsSpan(0, 59)}…";
+    public static string Truncate(string text) =>
+        text.Length <= MaxQuoteLength ? text : $"{text.AsSpan(0, MaxQuoteLength - 1)}…";
+
+    private void SkipHeader()
+    {
+        var lastLine = Array.FindLast(_lines, line => !string.IsNullOrWhiteSpace(line)) ?? string.Empty;
+        var isTextFirst = HasClock(lastLine);
+        while (_line < _lines.Length && IsHeaderLine(isTextFirst))
+        {
+            _line++;
+        }
+    }
+
+    private bool IsHeaderLine(bool isTextFirst) =>
+        string.IsNullOrWhiteSpace(_lines[_line]) || IsExpression(_lines[_line]) || IsBetweenRuns(isTextFirst);
 
     /// <summary>Whether a line is a ShiViz expression, which GoVector writes at the top of a log.</summary>
     private static bool IsExpression(string line) => line.Contains("(?<", StringComparison.Ordinal);
@@ -130,8 +140,7 @@ internal sealed class ShiVizReader(string log)
     /// <summary>Whether a word is the time of day, which GoVector can write before the process.</summary>
     private static bool IsTime(string word) => word.Length > 0 && word.All(char.IsAsciiDigit);
 
-    // An entry of 0 says that nothing is known of another process yet.
-    private static List<(string Host, int Time)> ReadClock(TextCursor cursor, string own)
+    private static List<(string Host, int Time)> ReadClock(TextCursor cursor, string ownHost)
     {
         Expect(cursor, '{', "a vector clock such as {\"A\":1}");
         var clock = new List<(string Host, int Time)>();
@@ -147,13 +156,10 @@ internal sealed class ShiVizReader(string log)
             }
 
             Expect(cursor, ':', "a colon");
-            cursor.SkipBlanks();
-            place = cursor.Position;
-            var (min, expected) = host == own ? (1, "a whole number, 1 or more") : (0, "a whole number, 0 or more");
-            var time = cursor.ReadInteger(expected);
-            clock.Add(time >= min && time <= int.MaxValue
-                ? (host, (int)time)
-                : throw cursor.FaultAt(place, expected));
+
+            // An entry of 0 says that nothing is known of another process yet.
+            var minTime = host == ownHost ? 1 : 0;
+            clock.Add((host, ReadTime(cursor, minTime)));
             cursor.SkipBlanks();
         }
         while (cursor.TryTake(','));
@@ -165,6 +171,20 @@ internal sealed class ShiVizReader(string log)
         }
 
         return clock;
+    }
+
+    private static int ReadTime(TextCursor cursor, int min)
+    {
+        cursor.SkipBlanks();
+        var place = cursor.Position;
+        var expected = min == 0 ? "a whole number, 0 or more" : "a whole number, 1 or more";
+        var time = cursor.ReadInteger(expected);
+        if (time < min || time > int.MaxValue)
+        {
+            throw cursor.FaultAt(place, expected);
+        }
+
+        return (int)time;
     }
 
     private static string ReadName(TextCursor cursor)
@@ -194,10 +214,14 @@ internal sealed class ShiVizReader(string log)
     /// <summary>Whether a line begins with a word and a clock.</summary>
     private static bool HasClock(string line)
     {
-        var clock = line.IndexOf('{', StringComparison.Ordinal);
-        return clock > 0
-            && line[..clock].TrimEnd().Split([' ', '\t']) is var words
-            && (words.Length == 1 || (words.Length == 2 && IsTime(words[0])))
-            && line[(clock + 1)..].TrimStart().StartsWith('"');
+        var clockStart = line.IndexOf('{', StringComparison.Ordinal);
+        if (clockStart <= 0)
+        {
+            return false;
+        }
+
+        var words = line[..clockStart].TrimEnd().Split([' ', '\t']);
+        var startsWithHost = words.Length == 1 || (words.Length == 2 && IsTime(words[0]));
+        return startsWithHost && line[(clockStart + 1)..].TrimStart().StartsWith('"');
     }
 }

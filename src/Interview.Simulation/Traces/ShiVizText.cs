@@ -50,7 +50,12 @@ public static class ShiVizText
         var quoted = new StringBuilder("\"");
         foreach (var character in name)
         {
-            quoted.Append(character is '"' or '\\' ? "\\" : string.Empty).Append(character);
+            if (character is '"' or '\\')
+            {
+                quoted.Append('\\');
+            }
+
+            quoted.Append(character);
         }
 
         return quoted.Append('"').ToString();

@@ -15,8 +15,9 @@ internal sealed class SpaceTimePlan
 
     public SpaceTimePlan(Trace trace, SpaceTimeOptions options)
     {
-        if (options is not { LaneDistance: > 0, LabelWidth: > 0, LabelHeight: > 0, SecondLength: >= 0 }
-            || !(options.LabelHeight <= options.EventDistance))
+        var areLengthsValid = options is { LaneDistance: > 0, LabelWidth: > 0, LabelHeight: > 0, SecondLength: >= 0 };
+        var areOptionsValid = areLengthsValid && options.LabelHeight <= options.EventDistance;
+        if (!areOptionsValid)
         {
             throw new ArgumentOutOfRangeException(
                 nameof(options),
@@ -27,7 +28,7 @@ internal sealed class SpaceTimePlan
         _trace = trace;
         _options = options;
         _along = Along();
-        _end = (_along is [.., var last] ? last : 0) + options.EventDistance;
+        _end = _along.LastOrDefault() + options.EventDistance;
     }
 
     /// <summary>Where the labels begin, beyond the last lane.</summary>
@@ -35,10 +36,9 @@ internal sealed class SpaceTimePlan
 
     public SpaceTimeLayout Layout()
     {
-        var labelsEnd = _options.IsTimeToTheRight
-            ? LabelsAcross + (_trace.Events.Length * _options.LabelHeight)
-            : LabelsAcross + _options.LabelWidth;
-        var size = At(_options.IsTimeToTheRight ? _end + _options.LabelWidth : _end, labelsEnd);
+        var size = _options.IsTimeToTheRight
+            ? At(_end + _options.LabelWidth, LabelsAcross + (_trace.Events.Length * _options.LabelHeight))
+            : At(_end, LabelsAcross + _options.LabelWidth);
         return new SpaceTimeLayout(
             size.X,
             size.Y,
@@ -57,8 +57,9 @@ internal sealed class SpaceTimePlan
         for (var i = 0; i < along.Length; i++)
         {
             var min = i == 0 ? _options.EventDistance : along[i - 1] + _options.EventDistance;
-            var time = (_trace.Events[i].AtMicroseconds - first) / MicrosecondsInSecond * _options.SecondLength ?? 0;
-            along[i] = Math.Max(min, _options.EventDistance + time);
+            var elapsedSeconds = (_trace.Events[i].AtMicroseconds - first) / MicrosecondsInSecond;
+            var offset = (elapsedSeconds * _options.SecondLength) ?? 0;
+            along[i] = Math.Max(min, _options.EventDistance + offset);
         }
 
         return along;

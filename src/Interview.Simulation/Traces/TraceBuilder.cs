@@ -88,13 +88,12 @@ public sealed class TraceBuilder
 
     private TraceEvent GetSendEvent(int sending)
     {
-        if (sending >= 0 && sending < _events.Count && _events[sending].Kind == TraceEventKind.Send)
+        if (sending < 0 || sending >= _events.Count || _events[sending].Kind != TraceEventKind.Send)
         {
-            return _events[sending];
+            throw new ArgumentOutOfRangeException(nameof(sending), sending, "The cause must be an earlier send event.");
         }
 
-        throw new ArgumentOutOfRangeException(
-            nameof(sending), sending, "The cause must be an earlier send event.");
+        return _events[sending];
     }
 
     private int Add(

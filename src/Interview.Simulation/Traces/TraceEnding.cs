@@ -27,19 +27,25 @@ internal static class TraceEnding
         var lane = index == 0 ? 0 : trace.Events[index - 1].Lane;
         var marked = start.With(lane, TraceEventKind.Violation, text);
         var clock = marked.Events[index].Stamp[lane];
-        return marked with
+        var laterEvents = trace.Events.Skip(index).Select(Adjust);
+        return marked with { Events = [.. marked.Events, .. laterEvents] };
+
+        TraceEvent Adjust(TraceEvent later)
         {
-            Events =
-            [
-                .. marked.Events,
-                .. trace.Events.Skip(index).Select(later => later with
-                {
-                    Cause = later.Cause >= index ? later.Cause + 1 : later.Cause,
-                    Stamp = later.Lane == lane || later.Stamp[lane] >= clock
-                        ? later.Stamp.SetItem(lane, later.Stamp[lane] + 1)
-                        : later.Stamp,
-                }),
-            ],
-        };
+            var cause = later.Cause;
+            if (cause >= index)
+            {
+                cause++;
+            }
+
+            var stamp = later.Stamp;
+            var observesViolation = later.Lane == lane || stamp[lane] >= clock;
+            if (observesViolation)
+            {
+                stamp = stamp.SetItem(lane, stamp[lane] + 1);
+            }
+
+            return later with { Cause = cause, Stamp = stamp };
+        }
     }
 }

@@ -11,6 +11,9 @@ public static class TraceText
 {
     private const decimal MicrosecondsInSecond = 1_000_000;
 
+    /// <summary>The number of leading columns that are right-aligned: the event number and the time.</summary>
+    private const int NumericColumnCount = 2;
+
     /// <summary>Formats a trace as aligned plain text.</summary>
     /// <returns>One line per event, each ending in a line feed.</returns>
     public static string Of(Trace trace)
@@ -25,23 +28,27 @@ public static class TraceText
     /// <summary>Formats an event's kind and cause, such as <c>receive 3</c>.</summary>
     private static string FormatKind(TraceEvent happened)
     {
-        var sort = happened.Kind.ToString().ToLowerInvariant();
-        return happened.Cause is { } cause ? string.Create(CultureInfo.InvariantCulture, $"{sort} {cause + 1}") : sort;
+        var name = happened.Kind.ToString().ToLowerInvariant();
+        return happened.Cause is { } cause ? string.Create(CultureInfo.InvariantCulture, $"{name} {cause + 1}") : name;
     }
 
     private static string[] Columns(Trace trace, int index)
     {
         var happened = trace.Events[index];
-        var state = happened.Changes.IsEmpty
-            ? string.Empty
-            : $"  {{{string.Join(", ", happened.Changes.Select(change => $"{change.Variable} = {change.Value}"))}}}";
+        var text = happened.Text.ReplaceLineEndings(" ");
+        if (!happened.Changes.IsEmpty)
+        {
+            var changes = happened.Changes.Select(change => $"{change.Variable} = {change.Value}");
+            text += "  {" + string.Join(", ", changes) + "}";
+        }
+
         return
         [
             (index + 1).ToString(CultureInfo.InvariantCulture),
             Time(happened.AtMicroseconds),
             trace.Lanes[happened.Lane].Id,
             FormatKind(happened),
-            happened.Text.ReplaceLineEndings(" ") + state,
+            text,
         ];
     }
 
@@ -53,7 +60,7 @@ public static class TraceText
     {
         var cells = row.Index()
             .Where(cell => widths[cell.Index] > 0)
-            .Select(cell => cell.Index <= 1
+            .Select(cell => cell.Index < NumericColumnCount
                 ? cell.Item.PadLeft(widths[cell.Index])
                 : cell.Item.PadRight(widths[cell.Index]));
         return string.Join("  ", cells).TrimEnd();

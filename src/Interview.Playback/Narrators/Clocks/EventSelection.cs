@@ -52,24 +52,32 @@ internal sealed class EventSelection
 
     private (string Sentence, string Formula) DescribePair(int first, int second)
     {
-        var ordered = $"Event {FormatName(first)} happened before {FormatName(second)}";
-        var concurrent = $"Events {FormatName(first)} and {FormatName(second)} are concurrent";
+        var firstName = FormatName(first);
+        var secondName = FormatName(second);
         var left = FormatStamp(first);
         var right = FormatStamp(second);
-        return _model.Order.Compare(first, second) switch
+        if (_model.Order.Compare(first, second) == Causality.Before)
         {
-            Causality.Before when _model.ComparesVectors =>
-                ($"{ordered}, and their vectors prove it.", $"{left} ≤ {right} in every entry"),
-            Causality.Before =>
-                ($"{ordered}, but the timestamps can't prove it.", $"{left} < {right}, and a path connects them"),
-            _ when _model.ComparesVectors =>
-                ($"{concurrent}: each vector is ahead somewhere.", $"{left} is neither ≤ nor ≥ {right}"),
-            _ when _model.GetLamport(first) == _model.GetLamport(second) =>
-                ($"{concurrent}, and their timestamps are equal.", $"{left} and {right}"),
-            _ => (
-                $"The timestamps put {FormatName(first)} before {FormatName(second)}, but the events are concurrent.",
-                $"{left} < {right}, yet no path connects them"),
-        };
+            var ordered = $"Event {firstName} happened before {secondName}";
+            return _model.ComparesVectors
+                ? ($"{ordered}, and their vectors prove it.", $"{left} ≤ {right} in every entry")
+                : ($"{ordered}, but the timestamps can't prove it.", $"{left} < {right}, and a path connects them");
+        }
+
+        var concurrent = $"Events {firstName} and {secondName} are concurrent";
+        if (_model.ComparesVectors)
+        {
+            return ($"{concurrent}: each vector is ahead somewhere.", $"{left} is neither ≤ nor ≥ {right}");
+        }
+
+        if (_model.GetLamport(first) == _model.GetLamport(second))
+        {
+            return ($"{concurrent}, and their timestamps are equal.", $"{left} and {right}");
+        }
+
+        return (
+            $"The timestamps put {firstName} before {secondName}, but the events are concurrent.",
+            $"{left} < {right}, yet no path connects them");
     }
 
     private int[] SortByTimestamp(IEnumerable<int> indexes) => [.. indexes.OrderBy(_model.GetLamport)];
@@ -79,8 +87,15 @@ internal sealed class EventSelection
 
     private string FormatName(int index) => Colorize(index, _names[index]);
 
-    private string FormatStamp(int index) =>
-        Colorize(index, $"{(_model.ComparesVectors ? "V" : "L")}({_names[index]}) = {_model.FormatStamp(index)}");
+    private string FormatStamp(int index)
+    {
+        var symbol = _model.ComparesVectors ? "V" : "L";
+        return Colorize(index, $"{symbol}({_names[index]}) = {_model.FormatStamp(index)}");
+    }
 
-    private string Colorize(int index, string text) => $"[{(index == Indexes[0] ? 1 : 2)}|{text}]";
+    private string Colorize(int index, string text)
+    {
+        var hue = index == Indexes[0] ? 1 : 2;
+        return $"[{hue}|{text}]";
+    }
 }

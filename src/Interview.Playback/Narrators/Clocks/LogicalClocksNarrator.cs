@@ -21,11 +21,14 @@ internal sealed class LogicalClocksNarrator : Narrator
     {
         var (sentence, formula) = Selected.Describe();
         var outcome = JudgeDesign(isSafe: Model.ComparesVectors);
+        if (outcome == Outcome.Lucky && Selected.Text.Length == 0)
+        {
+            sentence = "Lamport timestamps work here, but only because no concurrent events got different ones.";
+        }
+
         return new ScenarioResult(
             outcome,
-            outcome == Outcome.Lucky && Selected.Text.Length == 0
-                ? "Lamport timestamps work here, but only because no concurrent events got different ones."
-                : sentence,
+            sentence,
             formula,
             new KeyFigure("Ordered pairs", $"{GetFact("ordered")}"),
             new KeyFigure("Concurrent pairs", $"{GetFact("concurrent")}"),
@@ -109,12 +112,17 @@ internal sealed class LogicalClocksNarrator : Narrator
         var sentence = Selected.Indexes.Count == 1
             ? "Every event now has its timestamp."
             : string.Concat(TextSpan.Parse(Selected.Describe().Sentence, controls: []).Select(span => span.Text));
-        return NarrateAt(
-            Events.Count,
-            sentence,
-            InvariantHolds
-                ? "In this run, the timestamps show exactly which events could have caused which."
-                : "A smaller timestamp doesn't make an event the cause. "
-                    + $"The timestamps mislead you for {Prose.FormatCount(Model.Wrong.Length, "pair")}.");
+        return NarrateAt(Events.Count, sentence, ExplainEnding());
+    }
+
+    private string ExplainEnding()
+    {
+        if (InvariantHolds)
+        {
+            return "In this run, the timestamps show exactly which events could have caused which.";
+        }
+
+        return "A smaller timestamp doesn't make an event the cause. "
+            + $"The timestamps mislead you for {Prose.FormatCount(Model.Wrong.Length, "pair")}.";
     }
 }

@@ -10,8 +10,14 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
 {
     protected override string[] Hues => ["stored"];
 
-    protected override string Stage =>
-        $"Client / {JoinRow(CreateNames("N", GetInt("n")))}{(Voters < GetInt("n") ? " (no vote)" : "")}";
+    protected override string Stage
+    {
+        get
+        {
+            var stage = $"Client / {JoinRow(CreateNames("N", GetInt("n")))}";
+            return Voters < GetInt("n") ? $"{stage} (no vote)" : stage;
+        }
+    }
 
     private ClusterSizeModel Model => ClusterSizeModel.Of(Settings);
 
@@ -55,10 +61,10 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
         var answers = GetEvents(TraceEventKind.Receive, "client");
         var voters = GetLanes(answers.Select(runEvent => runEvent.Cause!));
         var stored = GetLanes(Events.Where(runEvent => runEvent["stored"] == "yes"));
+        var downSubject = down.Length == 0 ? "no node is" : Prose.FormatList(down, "is", "are");
         yield return CreateStep(
             crashes.LastOrDefault(),
-            $"You have {Prose.FormatCount(Voters, "voter")}, "
-            + $"and {(down.Length == 0 ? "no node is" : Prose.FormatList(down, "is", "are"))} down.",
+            $"You have {Prose.FormatCount(Voters, "voter")}, and {downSubject} down.",
             $"A write needs a majority, which is {majority}.",
             $"{JoinNames(down)} down", $"Client: 0 of {majority}");
         yield return CreateStep(

@@ -48,14 +48,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         var hasAbort = GetFact("aborts") > 0;
         return new ScenarioResult(
             GetOutcome(),
-            (InvariantHolds, hasAbort) switch
-            {
-                (false, _) =>
-                    $"The {Transaction.Plural} deadlock in "
-                    + $"{GetFact("deadlocks")} of {GetFact("executions")} interleavings.",
-                (_, false) => $"Both {Transaction.Plural} lock in the same order, so they can't deadlock.",
-                _ => "The detector breaks the deadlock by aborting T2, which has to retry.",
-            },
+            DescribeResult(hasAbort),
             $"[t1|T1 locks {GetFirstLock("t1")} first], and [t2|T2 locks {GetFirstLock("t2")} first]",
             CreateFigure("Interleavings", "executions"),
             CreateFigure("Stuck forever", "deadlocks"),
@@ -75,9 +68,19 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         foreach (var runEvent in Events.Where(IsNarrated))
         {
             var words = runEvent.Text.TrimEnd('.').Split(' ');
-            moments.AddRange(runEvent.Mentions("has to wait for")
-                ? [NarrateWait(runEvent, words[0], words[^1])]
-                : NarrateEvent(runEvent, words[0]));
+            var who = words[0];
+            if (runEvent.Mentions("has to wait for"))
+            {
+                moments.Add(NarrateWait(runEvent, who, holder: words[^1]));
+            }
+            else if (runEvent.Mentions(" locks "))
+            {
+                moments.Add(NarrateLock(runEvent, who));
+            }
+            else
+            {
+                moments.Add(NarrateRelease(runEvent, who));
+            }
         }
 
         moments[^1] = moments[^1] with { Why = $"{moments[^1].Why} {Conclusion}" };
@@ -87,66 +90,99 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
     private static bool IsNarrated(RunEvent runEvent) =>
         runEvent is { Lane: "store", Kind: not TraceEventKind.Violation } && !runEvent.Mentions("The store answers");
 
-    private IEnumerable<Moment> NarrateEvent(RunEvent runEvent, string who)
+    private string DescribeResult(bool hasAbort)
     {
-        if (runEvent.Mentions(" locks "))
+        if (!InvariantHolds)
         {
-            var account = $"{Row.Label} {char.ToUpperInvariant(runEvent.Text[^2])}";
-            _holders[account] = who;
-            return
-            [
-                CreateStep(
-                    runEvent,
-                    $"{who} locks account {account[^1]}.",
-                    "It keeps the lock until it's done.",
-                    $"{who} => {account}:", $"{account} => {who}: held by", $"{account}: locked by {who}", $"{who}:"),
-            ];
+            return $"The {Transaction.Plural} deadlock in "
+                + $"{GetFact("deadlocks")} of {GetFact("executions")} interleavings.";
         }
 
-        var lockedRows = _holders.Where(pair => pair.Value == who).Select(pair => pair.Key).ToList();
-        lockedRows.ForEach(account => _holders.Remove(account));
-        var isUndone = runEvent.Mentions("rolled back");
-        return
+        return hasAbort
+            ? "The detector breaks the deadlock by aborting T2, which has to retry."
+            : $"Both {Transaction.Plural} lock in the same order, so they can't deadlock.";
+    }
+
+    private Moment NarrateLock(RunEvent runEvent, string who)
+    {
+        var account = $"{Row.Label} {char.ToUpperInvariant(runEvent.Text[^2])}";
+        _holders[account] = who;
+        return CreateStep(
+            runEvent,
+            $"{who} locks account {account[^1]}.",
+            "It keeps the lock until it's done.",
+            $"{who} => {account}:", $"{account} => {who}: held by", $"{account}: locked by {who}", $"{who}:");
+    }
+
+    private Moment NarrateRelease(RunEvent runEvent, string who)
+    {
+        var lockedRows = ListRowsHeldBy(who);
+        foreach (var account in lockedRows)
+        {
+            _holders.Remove(account);
+        }
+
+        string[] releaseActions =
         [
-            CreateStep(
-                runEvent,
-                isUndone
-                    ? $"{who} would complete a cycle, so the database rolls it back."
-                    : $"{who} moves the money, and unlocks both accounts.",
-                isUndone
-                    ? "The deadlock detector tracks who's waiting for whom. The victim retries later."
-                    : "It holds its locks until the very end.",
-                [
-                    .. lockedRows.Select(account => $"{account} => {who}:"), $"{JoinNames(lockedRows)}: free",
-                    $"{who} => {Row.Label} A:", $"{who} => {Row.Label} B:",
-                    $"{who}: {(isUndone ? "rolled back" : "done")}",
-                ]),
+            .. lockedRows.Select(account => $"{account} => {who}:"),
+            $"{JoinNames(lockedRows)}: free",
+            $"{who} => {Row.Label} A:",
+            $"{who} => {Row.Label} B:",
         ];
+        if (runEvent.Mentions("rolled back"))
+        {
+            return CreateStep(
+                runEvent,
+                $"{who} would complete a cycle, so the database rolls it back.",
+                "The deadlock detector tracks who's waiting for whom. The victim retries later.",
+                [.. releaseActions, $"{who}: rolled back"]);
+        }
+
+        return CreateStep(
+            runEvent,
+            $"{who} moves the money, and unlocks both accounts.",
+            "It holds its locks until the very end.",
+            [.. releaseActions, $"{who}: done"]);
     }
 
     private Moment NarrateWait(RunEvent runEvent, string who, string holder)
     {
-        var wanted = _holders.Where(pair => pair.Value == holder)
-            .OrderBy(pair => pair.Key[^1] != GetFirstLock(who.ToLowerInvariant()))
-            .First().Key;
         var isStuck = !InvariantHolds && runEvent.Number == Events.Count - 2;
+        if (isStuck)
+        {
+            return NarrateDeadlock(runEvent, who, holder);
+        }
+
+        var heldRows = ListRowsHeldBy(holder);
+        var firstLock = GetFirstLock(who.ToLowerInvariant());
+        var wanted = heldRows.Find(account => account[^1] == firstLock) ?? heldRows[0];
         return CreateStep(
             runEvent,
-            isStuck ? "Now each waits for the other." : $"{who} waits for account {wanted[^1]}.",
-            isStuck ? "Neither releases its first lock until it gets its second." : $"{holder} holds that lock.",
-            isStuck
-                ?
-                [
-                    .. _holders.SelectMany(pair =>
-                        (string[])
-                        [
-                            $"{pair.Key} => {pair.Value}: held by!",
-                            $"{(pair.Value == who ? holder : who)} => {pair.Key}: waits for!",
-                        ]),
-                    "T1, T2: stuck!",
-                ]
-                : [$"{who} => {wanted}: waits for", $"{who}: next in line"]);
+            $"{who} waits for account {wanted[^1]}.",
+            $"{holder} holds that lock.",
+            $"{who} => {wanted}: waits for", $"{who}: next in line");
     }
+
+    private Moment NarrateDeadlock(RunEvent runEvent, string who, string holder)
+    {
+        var actions = new List<string>();
+        foreach (var (account, owner) in _holders)
+        {
+            var waiter = owner == who ? holder : who;
+            actions.Add($"{account} => {owner}: held by!");
+            actions.Add($"{waiter} => {account}: waits for!");
+        }
+
+        actions.Add("T1, T2: stuck!");
+        return CreateStep(
+            runEvent,
+            "Now each waits for the other.",
+            "Neither releases its first lock until it gets its second.",
+            actions);
+    }
+
+    private List<string> ListRowsHeldBy(string holder) =>
+        [.. _holders.Where(pair => pair.Value == holder).Select(pair => pair.Key)];
 
     private char GetFirstLock(string setting) => char.ToUpperInvariant(Settings.Text(setting)[0]);
 }

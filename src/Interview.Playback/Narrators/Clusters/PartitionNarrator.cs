@@ -13,8 +13,15 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 
     protected override string FailureText => "error";
 
-    protected override string Stage =>
-        $"{JoinRow(Sides.Select((_, side) => GetClient(side)))} / {JoinRow(Servers)}{(HasWitness ? " / Witness" : "")}";
+    protected override string Stage
+    {
+        get
+        {
+            var clients = Sides.Select((_, side) => GetClient(side));
+            var stage = $"{JoinRow(clients)} / {JoinRow(Servers)}";
+            return HasWitness ? $"{stage} / Witness" : stage;
+        }
+    }
 
     protected override TapTarget[] Targets => [.. Enumerable.Range(1, Servers.Length - 1).Select(ToggleLink)];
 
@@ -32,9 +39,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
     private string[][] Sides =>
     [
         .. Servers.Index()
-            .GroupBy(
-                entry => entry.Index < GetInt("a") ? 0 : entry.Index < GetInt("a") + GetInt("b") ? 1 : 2,
-                entry => entry.Item)
+            .GroupBy(entry => GetSide(entry.Index), entry => entry.Item)
             .Select(side => side.ToArray()),
     ];
 
@@ -45,48 +50,19 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
     private string ServedLabel =>
         Model.Policy == PartitionScenario.LocalReads ? "Nodes that take writes" : "Nodes that answer";
 
-    public override ScenarioResult Summarize()
+    public override ScenarioResult Summarize() => new(
+        Model.Progresses ? JudgeDesign(isSafe: HasSetting("policy", "majority")) : Outcome.Unavailable,
+        DescribeResult(),
+        FormatFormula(),
+        new KeyFigure(ServedLabel, $"{Model.Served.Length} of {Model.Nodes}"),
+        new KeyFigure("In conflict", Item.FormatCount(GetFact("conflicts"))),
+        CreateFigure("Stale", "stale-reads"))
     {
-        var model = Model;
-        var votes = model.Sides.Select((_, side) => model.VotesOf(side)).ToArray();
-        return new ScenarioResult(
-            model.Progresses ? JudgeDesign(isSafe: HasSetting("policy", "majority")) : Outcome.Unavailable,
-            model switch
-            {
-                { Sides.Length: 1, Policy: not PartitionScenario.MajorityOnly } =>
-                    "Nothing conflicts, but only because no link is cut.",
-                { Sides.Length: 1 } => "All nodes are on one side, so every client gets an answer.",
-                { Progresses: false, Policy: PartitionScenario.LocalReads } =>
-                    "No side has a majority, so no write is confirmed.",
-                { Progresses: false } => "No side has a majority, so no client gets an answer.",
-                { IsConsistent: false, ConflictingKeys.IsEmpty: true } =>
-                    "No writes conflict, but a side without a majority reads stale data.",
-                { Policy: PartitionScenario.OldLeader, Writers.Length: 1 } =>
-                    "Nothing conflicts, but only because no other side can elect a leader.",
-                { Policy: PartitionScenario.MajorityOnly } =>
-                    "The data stays consistent, but clients outside the majority get errors.",
-                { ConflictingKeys.IsEmpty: true } =>
-                    $"Nothing conflicts in this run, because the sides share no {Item}.",
-                _ => $"The sides save different values for the same {Item}.",
-            },
-            model switch
-            {
-                { Sides.Length: 1 } => "Without a partition, there's nothing to trade off",
-                { OnlyMajority: true } => $"Largest side: {votes.Max()} of {model.Votes} votes "
-                    + $"{(model.Progresses ? "≥" : "<")} [policy|majority of {model.Majority}]",
-                { Policy: PartitionScenario.OldLeader } => "[policy|The old leader] goes on without counting votes",
-                _ => $"{string.Join(" + ", model.Sides)} nodes, and [policy|every side accepts writes]",
-            },
-            new KeyFigure(ServedLabel, $"{model.Served.Length} of {model.Nodes}"),
-            new KeyFigure("In conflict", Item.FormatCount(GetFact("conflicts"))),
-            CreateFigure("Stale", "stale-reads"))
-        {
-            Hint = Sides.Length < Clients.Length
-                ? "Tap a link between two nodes to cut or reconnect it."
-                : "There can be two cuts, so another tap moves one.",
-            Taps = [.. Targets.Select(target => target.Change)],
-        };
-    }
+        Hint = Sides.Length < Clients.Length
+            ? "Tap a link between two nodes to cut or reconnect it."
+            : "There can be two cuts, so another tap moves one.",
+        Taps = [.. Targets.Select(target => target.Change)],
+    };
 
     protected override IEnumerable<Moment> BuildMoments()
     {
@@ -97,30 +73,98 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
             var end =
                 Events.First(runEvent => runEvent.Number > write.Number && runEvent.Kind == TraceEventKind.Return);
             var side = Array.FindIndex(Sides, item => item.Contains(write.Lane, StringComparer.Ordinal));
-            var client = GetClient(side);
             var key = GetInt("keys") == 1 ? Key.Text : write.Text.Split(' ')[3];
             var value = Prose.FormatNumber(write.Numbers[^1]);
-            var stored = Key.IsDefault || GetInt("keys") > 1 ? $"{key} = {value}" : value; // a name is too wide
-            var isSaved = end.Mentions("acknowledges");
-            if (isSaved)
+            if (end.Mentions("acknowledges"))
             {
-                saved.Add((client, key, value));
+                saved.Add((GetClient(side), key, value));
+                yield return NarrateSavedWrite(write, end, side, key, value);
             }
-
-            yield return CreateStep(
-                end,
-                isSaved
-                    ? $"{client} saves {key} = {value}."
-                    : $"{client} tries to save {key} = {value}, and gets an error.",
-                isSaved
-                    ? $"{(Sides.Length > 1 ? "Only " : "")}{Prose.FormatList(Sides[side], "has", "have")} it."
-                    : $"Its side doesn't have the {GetFact("majority")} votes it needs.",
-                $"{client} -> {write.Lane}: {key} = {value}",
-                $"{JoinNames(Sides[side])}: {(isSaved ? stored : "old")}",
-                $"{client}: {(isSaved ? $"saved {value}" : "error")}");
+            else
+            {
+                yield return NarrateFailedWrite(write, end, side, key, value);
+            }
         }
 
         yield return NarrateEnding(saved);
+    }
+
+    private string DescribeResult() => Model switch
+    {
+        { Sides.Length: 1, Policy: not PartitionScenario.MajorityOnly } =>
+            "Nothing conflicts, but only because no link is cut.",
+        { Sides.Length: 1 } => "All nodes are on one side, so every client gets an answer.",
+        { Progresses: false, Policy: PartitionScenario.LocalReads } =>
+            "No side has a majority, so no write is confirmed.",
+        { Progresses: false } => "No side has a majority, so no client gets an answer.",
+        { IsConsistent: false, ConflictingKeys.IsEmpty: true } =>
+            "No writes conflict, but a side without a majority reads stale data.",
+        { Policy: PartitionScenario.OldLeader, Writers.Length: 1 } =>
+            "Nothing conflicts, but only because no other side can elect a leader.",
+        { Policy: PartitionScenario.MajorityOnly } =>
+            "The data stays consistent, but clients outside the majority get errors.",
+        { ConflictingKeys.IsEmpty: true } => $"Nothing conflicts in this run, because the sides share no {Item}.",
+        _ => $"The sides save different values for the same {Item}.",
+    };
+
+    private string FormatFormula()
+    {
+        if (Model.Sides.Length == 1)
+        {
+            return "Without a partition, there's nothing to trade off";
+        }
+
+        if (Model.OnlyMajority)
+        {
+            var maxVotes = Model.Sides.Select((_, side) => Model.VotesOf(side)).Max();
+            var sign = Model.Progresses ? "≥" : "<";
+            return $"Largest side: {maxVotes} of {Model.Votes} votes {sign} [policy|majority of {Model.Majority}]";
+        }
+
+        if (Model.Policy == PartitionScenario.OldLeader)
+        {
+            return "[policy|The old leader] goes on without counting votes";
+        }
+
+        return $"{string.Join(" + ", Model.Sides)} nodes, and [policy|every side accepts writes]";
+    }
+
+    private Moment NarrateSavedWrite(RunEvent write, RunEvent end, int side, string key, string value)
+    {
+        var client = GetClient(side);
+        var holders = Prose.FormatList(Sides[side], "has", "have");
+
+        // A key with a custom name is too wide to show on a node.
+        var stored = Key.IsDefault || GetInt("keys") > 1 ? $"{key} = {value}" : value;
+        return CreateStep(
+            end,
+            $"{client} saves {key} = {value}.",
+            Sides.Length > 1 ? $"Only {holders} it." : $"{holders} it.",
+            $"{client} -> {write.Lane}: {key} = {value}",
+            $"{JoinNames(Sides[side])}: {stored}",
+            $"{client}: saved {value}");
+    }
+
+    private Moment NarrateFailedWrite(RunEvent write, RunEvent end, int side, string key, string value)
+    {
+        var client = GetClient(side);
+        return CreateStep(
+            end,
+            $"{client} tries to save {key} = {value}, and gets an error.",
+            $"Its side doesn't have the {GetFact("majority")} votes it needs.",
+            $"{client} -> {write.Lane}: {key} = {value}",
+            $"{JoinNames(Sides[side])}: old",
+            $"{client}: error");
+    }
+
+    private int GetSide(int serverIndex)
+    {
+        if (serverIndex < GetInt("a"))
+        {
+            return 0;
+        }
+
+        return serverIndex < GetInt("a") + GetInt("b") ? 1 : 2;
     }
 
     private string GetClient(int side) => Clients[side].Label;
@@ -137,24 +181,41 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 
         int[] ends = [.. cuts.Order(), Servers.Length, Servers.Length];
         var nodes = Servers[(nodesBefore - 1)..(nodesBefore + 1)];
+        var verb = wasCut ? "Reconnect" : "Cut";
         return new TapTarget(
-            $"{(wasCut ? "Reconnect" : "Cut")} the link between {Prose.FormatList(nodes)}",
-            $"a={ends[0]}&b={ends[1] - ends[0]}",
-            nodes);
+            $"{verb} the link between {Prose.FormatList(nodes)}", $"a={ends[0]}&b={ends[1] - ends[0]}", nodes);
     }
 
     private Moment NarrateSplit()
     {
-        var groups = Sides.Select((side, index) =>
-            JoinNames([GetClient(index), .. side, .. index == 0 && HasWitness ? ["Witness"] : (string[])[]]));
+        var groups = Sides.Select(JoinSideMembers);
         return CreateStep(
             Events[0],
-            Sides.Length > 1
-                ? $"The network splits {Servers.Length} nodes into "
-                    + $"{Prose.FormatList(Sides.Select(side => $"{side.Length}"))}."
-                : $"All {Servers.Length} nodes are on one side.",
+            DescribeSplit(),
             DescribePolicy(),
             [$"cut {JoinRow(groups)}", .. ListLeaders().Select(leader => $"{leader} (leader)")]);
+    }
+
+    private string JoinSideMembers(string[] servers, int side)
+    {
+        List<string> members = [GetClient(side), .. servers];
+        if (side == 0 && HasWitness)
+        {
+            members.Add("Witness");
+        }
+
+        return JoinNames(members);
+    }
+
+    private string DescribeSplit()
+    {
+        if (Sides.Length > 1)
+        {
+            var sizes = Sides.Select(side => $"{side.Length}");
+            return $"The network splits {Servers.Length} nodes into {Prose.FormatList(sizes)}.";
+        }
+
+        return $"All {Servers.Length} nodes are on one side.";
     }
 
     private string DescribePolicy() => Model.Policy switch
@@ -165,8 +226,26 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         _ => $"Only a side with at least {Model.Majority} votes may answer.",
     };
 
-    private IEnumerable<string> ListLeaders() =>
-        Model.Policy == PartitionScenario.OldLeader ? Model.Writers.Select(side => Sides[side][0]) : [];
+    private IEnumerable<string> ListLeaders()
+    {
+        if (Model.Policy != PartitionScenario.OldLeader)
+        {
+            return [];
+        }
+
+        return Model.Writers.Select(side => Sides[side][0]);
+    }
+
+    private string DescribeAvailability()
+    {
+        var served = GetFact("served");
+        if (served < 1)
+        {
+            return $"Just {Prose.FormatPercent(Math.Round(served, 2))} of the clients can write during the split.";
+        }
+
+        return $"No {Item} is written on two sides, so there's nothing to merge.";
+    }
 
     /// <summary>The reads on the sides that answer them without having accepted a write.</summary>
     private IEnumerable<string> ListOldReads() => Model.Representatives.Index()
@@ -196,13 +275,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 
         if (InvariantHolds)
         {
-            return CreateStep(
-                null,
-                "Every client that gets an answer gets the latest value.",
-                GetFact("served") < 1
-                    ? $"Just {Prose.FormatPercent(Math.Round(GetFact("served"), 2))} of the clients can write during "
-                        + "the split."
-                    : $"No {Item} is written on two sides, so there's nothing to merge.");
+            return CreateStep(null, "Every client that gets an answer gets the latest value.", DescribeAvailability());
         }
 
         return CreateStep(

@@ -19,13 +19,9 @@ internal sealed class PbsNarrator : ReplicasNarrator
 
     private bool NeedsInstantCopies => Model is { CanMiss: false, System.Overlap.Value: <= 0 };
 
-    private string Caveat => NeedsInstantCopies ? ", but only because copying takes no time" : "";
-
     public override ScenarioResult Summarize() => new(
         JudgeDesign(isSafe: !NeedsInstantCopies),
-        Model.CanMiss
-            ? $"{FreshPercent} of reads get {FreshText}, {(InvariantHolds ? "meeting" : "short of")} the target."
-            : $"Every read gets the latest saved version{Caveat}.",
+        DescribeResult(),
         $"[w|W {GetInt("w")}] + [r|R {GetInt("r")}] " + Model switch
         {
             { System.Overlap.Value: > 0 } => $"> N {GetInt("n")}, so the quorums overlap",
@@ -52,10 +48,9 @@ internal sealed class PbsNarrator : ReplicasNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var stored = Events.Where(runEvent => runEvent["version"] == "new")
-            .ToLookup(runEvent => runEvent.Kind == TraceEventKind.Receive);
-        var first = GetLanes(stored[true]);
-        var later = GetLanes(stored[false]);
+        var stores = Events.Where(runEvent => runEvent["version"] == "new").ToArray();
+        var first = GetLanes(stores.Where(runEvent => runEvent.Kind == TraceEventKind.Receive));
+        var later = GetLanes(stores.Where(runEvent => runEvent.Kind != TraceEventKind.Receive));
         var answers = GetReplies("reader");
         yield return CreateStep(
             null,
@@ -66,17 +61,13 @@ internal sealed class PbsNarrator : ReplicasNarrator
         yield return CreateStep(
             Events.First(runEvent => runEvent.Event.Name == "is done"),
             $"{Prose.FormatList(first, "stores", "store")} the new version, and the writer sees \"saved\".",
-            !HasSetting("spreads") || GetInt("n") == 1 ? "No other replica gets a copy."
-                : GetInt("delay") == 0 ? "Copies reach the other replicas immediately."
-                : $"A copy takes {Prose.FormatNumber(GetInt("delay"))} ms to reach another replica, on average.",
+            DescribeCopying(),
             BuildWriteActions(first, "saved"));
+        var readDelayMs = GetInt("read-delay");
+        var readTime = readDelayMs == 0 ? "Right after that" : $"{Prose.FormatTime(readDelayMs / 1000.0)} later";
         yield return CreateStep(
             Events[answers[0].Cause!.Number - 1],
-            (GetInt("read-delay") == 0
-                ? "Right after that"
-                : $"{Prose.FormatTime(GetInt("read-delay") / 1000.0)} later")
-            + ", "
-            + $"the reader asks {Prose.FormatList(GetSenders(answers))}.",
+            $"{readTime}, the reader asks {Prose.FormatList(GetSenders(answers))}.",
             later.Length > 0
                 ? $"By now, a copy has reached {Prose.FormatList(later)}."
                 : "It picks at random, and can't tell which replicas have the write.",
@@ -84,21 +75,54 @@ internal sealed class PbsNarrator : ReplicasNarrator
                 $"{JoinNames(later)}: new", $"outline has the write: {JoinNames([.. first, .. later])}",
                 .. BuildReadActions("Reader", answers),
             ]);
-        yield return CreateStep(
+        yield return NarrateEnding(answers);
+    }
+
+    private string DescribeResult()
+    {
+        if (Model.CanMiss)
+        {
+            var comparison = InvariantHolds ? "meeting" : "short of";
+            return $"{FreshPercent} of reads get {FreshText}, {comparison} the target.";
+        }
+
+        return NeedsInstantCopies
+            ? "Every read gets the latest saved version, but only because copying takes no time."
+            : "Every read gets the latest saved version.";
+    }
+
+    private string DescribeCopying()
+    {
+        if (!HasSetting("spreads") || GetInt("n") == 1)
+        {
+            return "No other replica gets a copy.";
+        }
+
+        if (GetInt("delay") == 0)
+        {
+            return "Copies reach the other replicas immediately.";
+        }
+
+        return $"A copy takes {Prose.FormatNumber(GetInt("delay"))} ms to reach another replica, on average.";
+    }
+
+    private Moment NarrateEnding(RunEvent[] answers)
+    {
+        var isFresh = IsFresh(answers);
+        var version = isFresh ? "new" : "old";
+        var verdict = InvariantHolds ? "Reads find a recent write often enough" : "Reads miss recent writes too often";
+        return CreateStep(
             null,
             $"{FreshPercent} of reads like this get {FreshText}.",
-            $"This one gets the {(IsFresh(answers) ? "new" : "old")} version. "
-            + (InvariantHolds ? "Reads find a recent write often enough" : "Reads miss recent writes too often")
-            + $" for your target of {Prose.FormatPercent(Model.Target)}.",
-            BuildReplyActions("Reader", answers, !InvariantHolds && !IsFresh(answers)));
+            $"This one gets the {version} version. {verdict} for your target of {Prose.FormatPercent(Model.Target)}.",
+            BuildReplyActions("Reader", answers, isWrong: !InvariantHolds && !isFresh));
     }
 
     private ColumnChart.Column CreateColumn(int delayMs)
     {
         var percent = Model.CanMiss ? 100 * (1 - Model.ChanceAt(delayMs, Model.Versions)) : 0;
-        var text = Model.CanMiss && percent < 0.1
-            ? "<0.1"
-            : Prose.FormatNumber(Math.Round(percent, percent < 1 ? 2 : 1));
+        var decimals = percent < 1 ? 2 : 1;
+        var text = Model.CanMiss && percent < 0.1 ? "<0.1" : Prose.FormatNumber(Math.Round(percent, decimals));
         return new(Prose.FormatNumber(delayMs), percent, $"{text}%", delayMs == Model.ReadMs);
     }
 }

@@ -61,46 +61,72 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
 
     private IEnumerable<Moment> NarrateFirstRead()
     {
-        var first = GetReplies("reader 1");
-        var changed =
-            Events.Where(runEvent => runEvent["value"] == "new")
-                .ToLookup(runEvent => runEvent.Cause?.Lane is "reader 1" or "reader 2");
-        var reached = GetLanes(changed[false]);
-        var isSaved = GetFact("acknowledged") > 0;
+        var changes = Events.Where(runEvent => runEvent["value"] == "new").ToArray();
+        var writes = Array.FindAll(changes, runEvent => runEvent.Cause?.Lane is not ("reader 1" or "reader 2"));
+        var reached = GetLanes(writes);
         yield return CreateStep(
             Events[Replicas.Length - 1],
             $"{Replicas.Length} replicas hold the old {Item}.",
-            HasSetting("readers", "leader")
-                ? "S1 is the leader, and answers every read. "
-                    + $"A write counts once {Prose.FormatCount(GetInt("w"), "replica has", "replicas have")} it."
-                : $"A write waits for {GetInt("w")} of them, and a read for {GetInt("r")}.",
+            DescribeQuorums(),
             $"{JoinNames(Replicas)}: {OldValue}");
-        yield return CreateStep(
-            changed[false].LastOrDefault(),
-            reached.Length > 0
-                ? $"A write of the new {Item} has reached {Prose.FormatList(reached)}."
-                : "A write reaches the leader.",
-            isSaved
-                ? "That's enough: the writer sees \"saved\"."
-                : $"It's still in progress, so a read may return either {Item}.",
-            reached.Length > 0
-                ? BuildWriteActions(reached, isSaved ? "saved" : "waits")
-                : [$"Writer -> S1: {NewValue}", "Writer: waits"]);
-        var repaired = GetLanes(changed[true].Where(runEvent => runEvent.Cause!.Lane == "reader 1"));
+        yield return NarrateWrite(writes.LastOrDefault(), reached);
+
+        var replies = GetReplies("reader 1");
+        var version = IsFresh(replies) ? "new" : "old";
+        var repaired = GetLanes(changes.Where(runEvent => runEvent.Cause?.Lane == "reader 1"));
         yield return CreateStep(
             GetEvents(TraceEventKind.Return, "reader 1")[0],
-            $"Reader 1 asks {Prose.FormatList(GetSenders(first))}, "
-                + $"and returns the {(IsFresh(first) ? "new" : "old")} {Item}.",
-            repaired.Length > 0
-                ? $"Before it does, it writes that {Item} back to {Prose.FormatList(repaired)}."
-                : HasSetting("readers", "leader") ? "The leader only returns a write once it counts."
-                : GetInt("r") == 1 ? "One answer is all it waits for."
-                : "The newest answer wins.",
+            $"Reader 1 asks {Prose.FormatList(GetSenders(replies))}, and returns the {version} {Item}.",
+            ExplainFirstRead(repaired),
             [
-                .. BuildReadActions("Reader 1", first), .. BuildReplyActions("Reader 1", first, isWrong: false),
+                .. BuildReadActions("Reader 1", replies), .. BuildReplyActions("Reader 1", replies, isWrong: false),
                 $"Reader 1 -> {JoinNames(repaired)}: {NewValue}", $"{JoinNames(repaired)}: {NewValue}",
                 $"outline has the write: {JoinNames([.. reached, .. repaired])}",
             ]);
+    }
+
+    private string DescribeQuorums()
+    {
+        if (HasSetting("readers", "leader"))
+        {
+            return "S1 is the leader, and answers every read. "
+                + $"A write counts once {Prose.FormatCount(GetInt("w"), "replica has", "replicas have")} it.";
+        }
+
+        return $"A write waits for {GetInt("w")} of them, and a read for {GetInt("r")}.";
+    }
+
+    private Moment NarrateWrite(RunEvent? last, string[] reached)
+    {
+        var isSaved = GetFact("acknowledged") > 0;
+        var why = isSaved
+            ? "That's enough: the writer sees \"saved\"."
+            : $"It's still in progress, so a read may return either {Item}.";
+        if (reached.Length == 0)
+        {
+            return CreateStep(last, "A write reaches the leader.", why, $"Writer -> S1: {NewValue}", "Writer: waits");
+        }
+
+        return CreateStep(
+            last,
+            $"A write of the new {Item} has reached {Prose.FormatList(reached)}.",
+            why,
+            BuildWriteActions(reached, isSaved ? "saved" : "waits"));
+    }
+
+    private string ExplainFirstRead(string[] repaired)
+    {
+        if (repaired.Length > 0)
+        {
+            return $"Before it does, it writes that {Item} back to {Prose.FormatList(repaired)}.";
+        }
+
+        if (HasSetting("readers", "leader"))
+        {
+            return "The leader only returns a write once it counts.";
+        }
+
+        return GetInt("r") == 1 ? "One answer is all it waits for." : "The newest answer wins.";
     }
 
     private IEnumerable<Moment> NarrateSecondRead()
@@ -114,17 +140,34 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             ["outline read quorum:", .. BuildReadActions("Reader 2", second)]);
         yield return CreateStep(
             null,
-            InvariantHolds
-                ? $"Reader 2 {(IsFresh(first) == IsFresh(second) ? "also " : "")}gets the "
-                    + $"{(IsFresh(second) ? "new" : "old")} {Item}."
-                : $"Reader 2 gets the old {Item}.",
-            InvariantHolds
-                ? HasSetting("readers", "leader")
-                    ? "Every read goes to the leader, and the leader only moves forward."
-                    : $"Whichever replicas answer, reader 2 can't miss {Item.WithArticle} that reader 1 returned."
-                : $"The {Item} went from new to old. "
-                    + $"That happens for {GetFact("inverted-pairs")} of the {GetFact("pairs")} "
-                    + "ways to pick both readers' replicas.",
-            BuildReplyActions("Reader 2", second, !InvariantHolds));
+            DescribeSecondRead(first, second),
+            ExplainSecondRead(),
+            BuildReplyActions("Reader 2", second, isWrong: !InvariantHolds));
+    }
+
+    private string DescribeSecondRead(RunEvent[] first, RunEvent[] second)
+    {
+        if (!InvariantHolds)
+        {
+            return $"Reader 2 gets the old {Item}.";
+        }
+
+        var gets = IsFresh(first) == IsFresh(second) ? "also gets" : "gets";
+        var version = IsFresh(second) ? "new" : "old";
+        return $"Reader 2 {gets} the {version} {Item}.";
+    }
+
+    private string ExplainSecondRead()
+    {
+        if (!InvariantHolds)
+        {
+            return $"The {Item} went from new to old. "
+                + $"That happens for {GetFact("inverted-pairs")} of the {GetFact("pairs")} "
+                + "ways to pick both readers' replicas.";
+        }
+
+        return HasSetting("readers", "leader")
+            ? "Every read goes to the leader, and the leader only moves forward."
+            : $"Whichever replicas answer, reader 2 can't miss {Item.WithArticle} that reader 1 returned.";
     }
 }

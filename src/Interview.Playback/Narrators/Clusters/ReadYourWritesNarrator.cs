@@ -38,15 +38,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
         var toleratesAnyLag = model.HasToken || model.ReplicaFrom is null;
         return new ScenarioResult(
             JudgeDesign(toleratesAnyLag),
-            (InvariantHolds, hasGap) switch
-            {
-                (false, _) =>
-                    $"You see {Stale} on {GetFact("stale-reads")} of {Reads} {Request.Plural} after saving.",
-                (_, true) =>
-                    $"These {Reads} {Request.Plural} show your change, but one at second {model.Window} wouldn't.",
-                _ when !toleratesAnyLag => $"You see your change, but a lag above {model.ReplicaFrom} s would hide it.",
-                _ => $"All {Reads} {Request.Plural} show the change that you saved.",
-            },
+            DescribeResult(model, hasGap, toleratesAnyLag),
             Settings.Text("strategy") switch
             {
                 "leader-window" => $"[window|{model.Window} s window] {(hasGap ? "<" : "≥")} {lag}",
@@ -60,26 +52,20 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             CreateFigure("Load on the leader", "leader-reads"))
         {
             Time = InvariantHolds ? FirstReloadMoment : Narrate("").Deciding,
-            Hint = GetFact("first-stale") switch
-            {
-                _ when InvariantHolds => "",
-                0 => "Without read-your-writes, there's no causal consistency or linearizability.",
-                _ => "The profile goes from new back to old, so monotonic reads break, too.",
-            },
+            Hint = GetHint(),
         };
     }
 
-    protected override StepScene DrawSteps(Situation situation) => CreateScene(situation) with
+    protected override StepScene DrawSteps(Situation situation)
     {
-        Tally = new Tally(
-            (int)GetFact("stale-reads"),
-            $"One {Request} per second: {(InvariantHolds ? "none stale" : $"replicas lag {GetInt("lag")} s")}",
-            situation.Deciding)
+        var result = InvariantHolds ? "none stale" : $"replicas lag {GetInt("lag")} s";
+        var tally = new Tally((int)GetFact("stale-reads"), $"One {Request} per second: {result}", situation.Deciding)
         {
             Count = Reads,
             FirstWrong = InvariantHolds ? 0 : (int)GetFact("first-stale"),
-        },
-    };
+        };
+        return CreateScene(situation) with { Tally = tally };
+    }
 
     protected override IEnumerable<Moment> BuildMoments()
     {
@@ -96,36 +82,85 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
                 || Classify(runEvent) != Classify(reads[index - 1])
                 || runEvent.Seconds == lag)
             .ToList();
+        var firstAfterCopy = narrated.Find(runEvent => runEvent.Seconds >= lag);
         foreach (var read in narrated)
         {
-            yield return NarrateReload(read, isCopied: read == narrated.Find(runEvent => runEvent.Seconds >= lag));
+            yield return NarrateReload(read, isCopied: read == firstAfterCopy);
         }
 
         if (InvariantHolds)
         {
-            yield return CreateStep(
-                null,
-                $"All {Reads} reloads show your change.",
-                GetFact("leader-reads") > 0
-                    ? $"The leader has to answer {Prose.FormatCount(GetFact("leader-reads"), "reload")}."
-                        + (HasSetting("strategy", "leader-window")
-                            ? " That only works while the lag fits in the window."
-                            : "")
-                    : HasSetting("strategy", "position-token") ? "A replica only answers once it has your write."
-                    : "That only holds as long as the replicas don't lag.");
+            yield return CreateStep(null, $"All {Reads} reloads show your change.", ExplainSuccess());
         }
     }
 
-    private Moment NarrateWrite(int lag) => CreateStep(
-        GetEvents(TraceEventKind.Send, "leader").Last(sent => sent.Number < FirstRead.Number),
-        "The leader saves the change and confirms it.",
-        lag == 0 ? "The replicas get a copy instantly." : $"The replicas have it after {Prose.FormatTime(lag)}.",
-        $"{Client.Label} -> Leader: new",
-        "Leader: new",
-        HasSetting("strategy", "semi-sync") ? "Leader -> R1: log" : "",
-        HasSetting("strategy", "semi-sync") ? "R1: old, has the log" : "",
-        $"Leader -> {Client.Label}: ok",
-        $"{Client.Label}: saved");
+    private string DescribeResult(ReadYourWritesModel model, bool hasGap, bool toleratesAnyLag)
+    {
+        if (!InvariantHolds)
+        {
+            return $"You see {Stale} on {GetFact("stale-reads")} of {Reads} {Request.Plural} after saving.";
+        }
+
+        if (hasGap)
+        {
+            return $"These {Reads} {Request.Plural} show your change, but one at second {model.Window} wouldn't.";
+        }
+
+        if (!toleratesAnyLag)
+        {
+            return $"You see your change, but a lag above {model.ReplicaFrom} s would hide it.";
+        }
+
+        return $"All {Reads} {Request.Plural} show the change that you saved.";
+    }
+
+    private string GetHint()
+    {
+        if (InvariantHolds)
+        {
+            return "";
+        }
+
+        return GetFact("first-stale") == 0
+            ? "Without read-your-writes, there's no causal consistency or linearizability."
+            : "The profile goes from new back to old, so monotonic reads break, too.";
+    }
+
+    private string ExplainSuccess()
+    {
+        if (GetFact("leader-reads") > 0)
+        {
+            var text = $"The leader has to answer {Prose.FormatCount(GetFact("leader-reads"), "reload")}.";
+            if (HasSetting("strategy", "leader-window"))
+            {
+                text += " That only works while the lag fits in the window.";
+            }
+
+            return text;
+        }
+
+        return HasSetting("strategy", "position-token")
+            ? "A replica only answers once it has your write."
+            : "That only holds as long as the replicas don't lag.";
+    }
+
+    private Moment NarrateWrite(int lag)
+    {
+        List<string> actions = [$"{Client.Label} -> Leader: new", "Leader: new"];
+        if (HasSetting("strategy", "semi-sync"))
+        {
+            actions.Add("Leader -> R1: log");
+            actions.Add("R1: old, has the log");
+        }
+
+        actions.Add($"Leader -> {Client.Label}: ok");
+        actions.Add($"{Client.Label}: saved");
+        return CreateStep(
+            GetEvents(TraceEventKind.Send, "leader").Last(sent => sent.Number < FirstRead.Number),
+            "The leader saves the change and confirms it.",
+            lag == 0 ? "The replicas get a copy instantly." : $"The replicas have it after {Prose.FormatTime(lag)}.",
+            actions);
+    }
 
     private Moment NarrateReload(RunEvent read, bool isCopied)
     {
@@ -138,14 +173,19 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             (_, "Leader") => "The leader always has your latest change.",
             _ => "The change has reached the replicas.",
         };
-        return CreateStep(
-            read,
-            (read.Seconds == 0 ? "You reload right away, " : $"At second {read.Seconds}, you reload, ")
-            + $"and {(server == "Leader" ? "the leader" : server)} shows the {value} profile.",
-            why,
-            isCopied ? $"Leader -> {JoinNames(Replicas)}: new" : "", isCopied ? $"{JoinNames(Replicas)}: new" : "",
-            $"{Client.Label} -> {server}: read",
-            $"{server} -> {Client.Label}: {value}", $"{Client.Label}: sees {value}{MarkWrong(value == "old")}");
+        var actions = new List<string>();
+        if (isCopied)
+        {
+            actions.Add($"Leader -> {JoinNames(Replicas)}: new");
+            actions.Add($"{JoinNames(Replicas)}: new");
+        }
+
+        actions.Add($"{Client.Label} -> {server}: read");
+        actions.Add($"{server} -> {Client.Label}: {value}");
+        actions.Add($"{Client.Label}: sees {value}{MarkWrong(value == "old")}");
+        var reload = read.Seconds == 0 ? "You reload right away" : $"At second {read.Seconds}, you reload";
+        var responder = server == "Leader" ? "the leader" : server;
+        return CreateStep(read, $"{reload}, and {responder} shows the {value} profile.", why, actions);
     }
 
     private string Rule => Settings.Text("strategy") switch
@@ -158,6 +198,6 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
         _ => "So do all your reads.",
     };
 
-    private static (bool IsOld, bool IsLeaders) Classify(RunEvent read) =>
+    private static (bool IsOld, bool IsFromLeader) Classify(RunEvent read) =>
         (read.Mentions("old"), read.Cause!.Lane == "leader");
 }

@@ -112,29 +112,41 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         yield return NarrateSecondClient();
     }
 
-    private Moment NarrateSecondClient() =>
-        CreateStep(
+    private Moment NarrateSecondClient()
+    {
+        if (InvariantHolds)
+        {
+            return CreateStep(
+                null,
+                $"{Client.Label} 2 needs a yes from {GetFact("majority")} servers, "
+                    + $"but gets {GetFact("second-grants")}.",
+                $"The others still remember {Client} 1, or don't answer.",
+                BuildLockActions(2, "no lock"));
+        }
+
+        return CreateStep(
             null,
-            InvariantHolds
-                ? $"{Client.Label} 2 needs a yes from {GetFact("majority")} servers, "
-                    + $"but gets {GetFact("second-grants")}."
-                : $"{GetFact("second-grants")} servers say yes to {Client} 2. Now both {Client.Plural} have the lock.",
-            InvariantHolds
-                ? $"The others still remember {Client} 1, or don't answer."
-                : $"A server forgot {Client} 1 and said yes again, and neither {Client} can tell.",
-            BuildLockActions(2, InvariantHolds ? "no lock" : "has lock!"));
+            $"{GetFact("second-grants")} servers say yes to {Client} 2. Now both {Client.Plural} have the lock.",
+            $"A server forgot {Client} 1 and said yes again, and neither {Client} can tell.",
+            BuildLockActions(2, "has lock!"));
+    }
 
-    private TapTarget CreateToggle(string server, string change) => new(
-        Array.IndexOf(ModelServers, server) < Model.Live ? $"Take {server} down" : $"Bring {server} back",
-        change,
-        server);
+    private TapTarget CreateToggle(string server, string change)
+    {
+        var isUp = Array.IndexOf(ModelServers, server) < Model.Live;
+        return new(isUp ? $"Take {server} down" : $"Bring {server} back", change, server);
+    }
 
-    private Moment NarrateJump(RunEvent jump) => CreateStep(
-        jump,
-        $"S2's clock jumps ahead by {Prose.FormatTime(Model.JumpMs / 1000.0)}.",
-        Model.JumpForgets ? "To that server, the lock has expired." : "That's too little to expire it yet.",
-        Model.JumpForgets ? "S2: free" : "",
-        "S2 (clock jump)");
+    private Moment NarrateJump(RunEvent jump)
+    {
+        var happens = $"S2's clock jumps ahead by {Prose.FormatTime(Model.JumpMs / 1000.0)}.";
+        if (Model.JumpForgets)
+        {
+            return CreateStep(jump, happens, "To that server, the lock has expired.", "S2: free", "S2 (clock jump)");
+        }
+
+        return CreateStep(jump, happens, "That's too little to expire it yet.", "S2 (clock jump)");
+    }
 
     private Moment NarrateRestart(RunEvent restart) => Model.Restart switch
     {

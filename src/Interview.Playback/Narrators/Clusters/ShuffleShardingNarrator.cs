@@ -15,14 +15,15 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
         ? Prose.FormatPercent(Math.Round(GetFact("failing"), 3))
         : $"1 in {Prose.FormatNumber(Math.Round(1 / GetFact("failing")))}";
 
+    private string GoalComparison => InvariantHolds ? "within" : "above";
+
     protected override string? FailureText => InvariantHolds ? "down" : null;
 
     protected override string Stage => $"{JoinRow(Tenants)} / {JoinRow(CreateNames("S", Shards.Shown))}";
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        (Shards.Retries ? "One bad tenant takes down" : "Without retries, one bad tenant hurts")
-            + $" {Odds} of the others, {(InvariantHolds ? "within" : "above")} the 5% goal.",
+        DescribeResult(),
         Shards.Assignment switch
         {
             ShuffleShardingScenario.All => $"Every tenant shares all [servers|{Shards.Servers} servers]",
@@ -49,8 +50,9 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
         var states = Events.Where(runEvent => runEvent["state"] is not null).ToArray();
         yield return CreateStep(
             null,
-            $"Your tenants share {Shards.Servers} "
-            + $"servers{(Shards.Shown < Shards.Servers ? $", of which you see {Shards.Shown}" : "")}.",
+            Shards.Shown < Shards.Servers
+                ? $"Your tenants share {Shards.Servers} servers, of which you see {Shards.Shown}."
+                : $"Your tenants share {Shards.Servers} servers.",
             Shards.Assignment switch
             {
                 ShuffleShardingScenario.All => "Every tenant can reach all of them.",
@@ -65,7 +67,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
             $"{Tenants[0]} -> {JoinNames(dead)}: bad", $"{JoinNames(dead)} down", $"{Tenants[0]}: bad");
         yield return CreateStep(
             null,
-            $"Requests fail for {Odds} of the other tenants, which is {(InvariantHolds ? "within" : "above")} your 5%.",
+            $"Requests fail for {Odds} of the other tenants, which is {GoalComparison} your 5%.",
             Shards.Retries
                 ? "A tenant is only down if it has exactly the same servers as A."
                 : "Without retries, every tenant that shares a server with A sees errors.",
@@ -76,11 +78,17 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
             ]);
     }
 
+    private string DescribeResult()
+    {
+        var damage = Shards.Retries ? "One bad tenant takes down" : "Without retries, one bad tenant hurts";
+        return $"{damage} {Odds} of the others, {GoalComparison} the 5% goal.";
+    }
+
     private string[] BuildRequestActions(string tenant, string[] servers, string state) =>
     [
         $"{tenant} -x {JoinNames(servers.Intersect(GetServers(0), StringComparer.Ordinal))}:",
         $"{tenant} -> {JoinNames(servers.Except(GetServers(0), StringComparer.Ordinal))}:",
-        $"{tenant}: {state}{MarkWrong(!InvariantHolds && state is "down" or "errors")}",
+        $"{tenant}: {state}{MarkWrong(!InvariantHolds && (state is "down" or "errors"))}",
     ];
 
     private string[] GetServers(int tenant) => [.. Shards.Examples[tenant].Select(server => $"S{server + 1}")];

@@ -19,15 +19,7 @@ internal sealed class SiteOutageNarrator(SiteOutage outage) : ClusterSceneNarrat
 
     public override ScenarioResult Summarize()
     {
-        var (outcome, ending) = outage.Leaders switch
-        {
-            0 => (Outcome.Unavailable, "and without a majority, no write is confirmed"),
-            > 1 => (Outcome.Breaks, "and both sides accept writes: split brain"),
-            _ when !outage.HasMajority => (Outcome.Unavailable, "and B accepts writes without a majority"),
-            _ when outage.RuleOfB == SiteOutage.TakesOver && CountVotes('B') > 0 =>
-                (Outcome.Lucky, "and by luck, there's only one leader"),
-            _ => (Outcome.Holds, "and a majority keeps accepting writes"),
-        };
+        var (outcome, ending) = JudgeOutage();
         return new(
             outcome,
             $"{outage.Description}, {ending}.",
@@ -68,6 +60,31 @@ internal sealed class SiteOutageNarrator(SiteOutage outage) : ClusterSceneNarrat
     }
 
     private static string[] ListNames(IEnumerable<SiteNode> nodes) => [.. nodes.Select(node => node.Name)];
+
+    private (Outcome Outcome, string Ending) JudgeOutage()
+    {
+        if (outage.Leaders == 0)
+        {
+            return (Outcome.Unavailable, "and without a majority, no write is confirmed");
+        }
+
+        if (outage.Leaders > 1)
+        {
+            return (Outcome.Breaks, "and both sides accept writes: split brain");
+        }
+
+        if (!outage.HasMajority)
+        {
+            return (Outcome.Unavailable, "and B accepts writes without a majority");
+        }
+
+        if (outage.RuleOfB == SiteOutage.TakesOver && CountVotes('B') > 0)
+        {
+            return (Outcome.Lucky, "and by luck, there's only one leader");
+        }
+
+        return (Outcome.Holds, "and a majority keeps accepting writes");
+    }
 
     private string OutlineSite(char site) =>
         $"outline site {site}: {JoinNames(ListNames(outage.Nodes.Where(node => node.Site == site)))}";

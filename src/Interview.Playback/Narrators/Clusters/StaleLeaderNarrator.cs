@@ -31,32 +31,12 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
     public override ScenarioResult Summarize()
     {
         var model = StaleLeaderModel.Of(Settings);
-        var isRefused = model.Answer == StaleLeaderModel.NoAnswer;
-        var read = $"[read-at|Read at {FormatMs(model.ReadAt)}]";
         var leaseEnd = model.LeaseEndsAt is { } end ? $"At {FormatMs(end)}" : "Never";
         var isSafe = GetLocalReadsEnd(model) <= model.ElectedAt;
         return new ScenarioResult(
             JudgeDesign(isSafe),
-            model switch
-            {
-                { IsStale: true, UsesLease: true } => $"S1's lease outlasts the election, so it serves a stale {Item}.",
-                { IsStale: true } => $"The old leader answers from memory, and returns an overwritten {Item}.",
-                _ when isRefused && isSafe => "The old leader doesn't answer, rather than risk a stale read.",
-                _ when isRefused => "The old leader doesn't answer now, but an earlier read could be stale.",
-                { NewIsCommitted: true } when isSafe => $"The partition has healed, so this read gets the new {Item}.",
-                { NewIsCommitted: true } => "This read is only fresh because the partition has already healed.",
-                _ when isSafe => $"This read gets the old {Item}, which is fine: the new one isn't saved yet.",
-                _ => $"This read is only fresh because the new {Item} isn't saved yet.",
-            },
-            model switch
-            {
-                { UsesLease: true, IsHealed: false } when isRefused || model.IsStale =>
-                    $"{FormatMs(decimal.Floor(model.LocalTime))} on S1's clock {(isRefused ? "≥" : "<")} "
-                    + $"[lease-length|{model.Lease} ms lease]",
-                _ when isRefused => "S1 can't reach [read|a majority] to confirm that it leads",
-                { IsHealed: true, NewIsCommitted: true } => $"{read} ≥ healed at {FormatMs(model.HealsAt)}",
-                _ => $"{read} {(model.IsStale ? "≥" : "<")} write at {FormatMs(model.CommittedAt)}",
-            },
+            DescribeResult(model, isSafe),
+            FormatFormula(model),
             new KeyFigure("S1's lease ends", model.UsesLease ? leaseEnd : "No lease"),
             new KeyFigure("S2 is elected", $"At {FormatMs(model.ElectedAt)}"),
             new KeyFigure($"New {Item} is saved", $"At {FormatMs(model.CommittedAt)}"))
@@ -81,34 +61,112 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
         };
     }
 
-    protected override IEnumerable<Moment> BuildMoments() => Events.Select(runEvent => runEvent switch
+    protected override IEnumerable<Moment> BuildMoments()
     {
-        { Kind: TraceEventKind.Partition } => CreateStep(
-            runEvent,
-            $"S1 leads the cluster, and gets cut off from {Prose.FormatList(Majority)}.",
-            $"It doesn't notice. {Rule}",
-            $"{JoinNames([.. Minority, .. Majority])}: {OldValue}",
-            $"cut Reader, {JoinNames(Minority)} | Writer, {JoinNames(Majority)}"),
-        _ when runEvent["role"] == "leader" => CreateStep(
-            runEvent,
-            $"After {GetInt("timeout")} ms without a heartbeat, {Prose.FormatList(Majority)} elect S2.",
-            "Now there are two leaders, but only S2 has a majority.",
-            $"{JoinNames(Majority[1..])} -> S2: vote", "S2 (leader)"),
-        _ when runEvent["role"] == "follower" => CreateStep(
-            runEvent,
-            $"After {Prose.FormatTime(runEvent.Seconds)}, the network heals, and S1 steps down.",
-            "A heartbeat from S2 tells it about the newer term.",
-            "heal", "S2 -> S1: heartbeat", "S1 (follower)"),
-        { Kind: TraceEventKind.Return, Lane: "writer" } => CreateStep(
-            runEvent,
-            $"At {Prose.FormatTime(runEvent.Seconds)}, a client saves a new {Item}.",
-            "It's on a majority, so it's committed.",
-            $"Writer -> S2: {NewValue}", $"S2 -> {JoinNames(Majority[1..])}: {NewValue}",
-            $"{JoinNames(Majority)}: {NewValue}", "Writer: saved"),
-        { Kind: TraceEventKind.Return or TraceEventKind.Violation, Lane: "reader" } =>
-            WithVerdict(NarrateRead(runEvent)),
-        _ => null,
-    }).OfType<Moment>();
+        foreach (var runEvent in Events)
+        {
+            if (runEvent.Kind == TraceEventKind.Partition)
+            {
+                yield return NarratePartition(runEvent);
+            }
+            else if (runEvent["role"] == "leader")
+            {
+                yield return NarrateElection(runEvent);
+            }
+            else if (runEvent["role"] == "follower")
+            {
+                yield return NarrateHeal(runEvent);
+            }
+            else if (runEvent is { Kind: TraceEventKind.Return, Lane: "writer" })
+            {
+                yield return NarrateWrite(runEvent);
+            }
+            else if (runEvent is { Kind: TraceEventKind.Return or TraceEventKind.Violation, Lane: "reader" })
+            {
+                yield return WithVerdict(NarrateRead(runEvent));
+            }
+        }
+    }
+
+    private string DescribeResult(StaleLeaderModel model, bool isSafe)
+    {
+        if (model.IsStale)
+        {
+            return model.UsesLease
+                ? $"S1's lease outlasts the election, so it serves a stale {Item}."
+                : $"The old leader answers from memory, and returns an overwritten {Item}.";
+        }
+
+        if (model.Answer == StaleLeaderModel.NoAnswer)
+        {
+            return isSafe
+                ? "The old leader doesn't answer, rather than risk a stale read."
+                : "The old leader doesn't answer now, but an earlier read could be stale.";
+        }
+
+        if (model.NewIsCommitted)
+        {
+            return isSafe
+                ? $"The partition has healed, so this read gets the new {Item}."
+                : "This read is only fresh because the partition has already healed.";
+        }
+
+        return isSafe
+            ? $"This read gets the old {Item}, which is fine: the new one isn't saved yet."
+            : $"This read is only fresh because the new {Item} isn't saved yet.";
+    }
+
+    private static string FormatFormula(StaleLeaderModel model)
+    {
+        var isRefused = model.Answer == StaleLeaderModel.NoAnswer;
+        var reliesOnLease = model.UsesLease && !model.IsHealed;
+        if (reliesOnLease && (isRefused || model.IsStale))
+        {
+            var leaseSign = isRefused ? "≥" : "<";
+            return $"{FormatMs(decimal.Floor(model.LocalTime))} on S1's clock {leaseSign} "
+                + $"[lease-length|{model.Lease} ms lease]";
+        }
+
+        if (isRefused)
+        {
+            return "S1 can't reach [read|a majority] to confirm that it leads";
+        }
+
+        var read = $"[read-at|Read at {FormatMs(model.ReadAt)}]";
+        if (model.IsHealed && model.NewIsCommitted)
+        {
+            return $"{read} ≥ healed at {FormatMs(model.HealsAt)}";
+        }
+
+        var writeSign = model.IsStale ? "≥" : "<";
+        return $"{read} {writeSign} write at {FormatMs(model.CommittedAt)}";
+    }
+
+    private Moment NarratePartition(RunEvent runEvent) => CreateStep(
+        runEvent,
+        $"S1 leads the cluster, and gets cut off from {Prose.FormatList(Majority)}.",
+        $"It doesn't notice. {Rule}",
+        $"{JoinNames([.. Minority, .. Majority])}: {OldValue}",
+        $"cut Reader, {JoinNames(Minority)} | Writer, {JoinNames(Majority)}");
+
+    private Moment NarrateElection(RunEvent runEvent) => CreateStep(
+        runEvent,
+        $"After {GetInt("timeout")} ms without a heartbeat, {Prose.FormatList(Majority)} elect S2.",
+        "Now there are two leaders, but only S2 has a majority.",
+        $"{JoinNames(Majority[1..])} -> S2: vote", "S2 (leader)");
+
+    private static Moment NarrateHeal(RunEvent runEvent) => CreateStep(
+        runEvent,
+        $"After {Prose.FormatTime(runEvent.Seconds)}, the network heals, and S1 steps down.",
+        "A heartbeat from S2 tells it about the newer term.",
+        "heal", "S2 -> S1: heartbeat", "S1 (follower)");
+
+    private Moment NarrateWrite(RunEvent runEvent) => CreateStep(
+        runEvent,
+        $"At {Prose.FormatTime(runEvent.Seconds)}, a client saves a new {Item}.",
+        "It's on a majority, so it's committed.",
+        $"Writer -> S2: {NewValue}", $"S2 -> {JoinNames(Majority[1..])}: {NewValue}",
+        $"{JoinNames(Majority)}: {NewValue}", "Writer: saved");
 
     private string Rule => Settings.Text("read") switch
     {
@@ -132,15 +190,16 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
         var asks = $"At {Prose.FormatTime(runEvent.Seconds)}, a client asks S1, and";
         return Run.Find("answer")!.Value.Text switch
         {
+            "no answer" when HasSetting("read", "read-index") => CreateStep(
+                runEvent,
+                $"{asks} gets no answer.",
+                "No majority confirms that S1 is still the leader. Not answering beats a stale read.",
+                "Reader -> S1: read", $"S1 -x {JoinNames(Majority)}: still leader?", "Reader: no answer"),
             "no answer" => CreateStep(
                 runEvent,
                 $"{asks} gets no answer.",
-                HasSetting("read", "read-index")
-                    ? "No majority confirms that S1 is still the leader. Not answering beats a stale read."
-                    : "Its lease has expired. Not answering beats a stale read.",
-                "Reader -> S1: read",
-                HasSetting("read", "read-index") ? $"S1 -x {JoinNames(Majority)}: still leader?" : "",
-                "Reader: no answer"),
+                "Its lease has expired. Not answering beats a stale read.",
+                "Reader -> S1: read", "Reader: no answer"),
             "new value" => CreateStep(
                 runEvent,
                 $"{asks} gets the new {Item}.",
@@ -152,7 +211,9 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
                 InvariantHolds
                     ? "That's correct, because nothing newer has been saved yet."
                     : "S1 still thinks it's the leader, and has never heard of the write.",
-                "Reader -> S1: read", $"S1 -> Reader: {OldValue}", $"Reader: sees {OldValue}{MarkWrong(!InvariantHolds)}"),
+                "Reader -> S1: read",
+                $"S1 -> Reader: {OldValue}",
+                $"Reader: sees {OldValue}{MarkWrong(!InvariantHolds)}"),
         };
     }
 }

@@ -68,12 +68,8 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         {
             var sent = runEvent.Cause!;
             var number = (int)runEvent.Numbers[0];
-            picture.Marks.Add(new Mark(
-                GetLane(sent),
-                GetX(sent),
-                $"{number}",
-                HasSetting("store", "wall-clock") ? $"at {sent.Numbers[2]} s" : "",
-                Hue: number));
+            var timestamp = HasSetting("store", "wall-clock") ? $"at {sent.Numbers[2]} s" : "";
+            picture.Marks.Add(new Mark(GetLane(sent), GetX(sent), $"{number}", timestamp, Hue: number));
             picture.Arrows.Add(CreateArrow(runEvent));
             if (runEvent.Mentions("ignored"))
             {
@@ -108,26 +104,35 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
             Rule);
         foreach (var runEvent in arrivals)
         {
-            var happens =
-                $"Quantity {runEvent.Numbers[0]} arrives, "
-                    + $"and the cart {(runEvent.Mentions("ignored") ? "ignores" : "takes")} it.";
-            yield return runEvent != arrivals[^1]
-                ? NarrateAt(
-                    runEvent,
-                    happens,
-                    runEvent.Mentions("ignored")
-                        ? "It looks older than what the cart has."
-                        : "The cart can't know what's still in flight.")
-                : CreateEnding(
-                    happens,
-                    InvariantHolds
-                        ? DescribeSuccess("any order of arrival")
-                        : $"The cart should have {GetInt("events")}, but an older update "
-                            + (HasSetting("store", "wall-clock") ? "looks at least as new. " : "arrived after it. ")
-                            + (GetFact("wrong") == GetFact("orders") ? "It ends up wrong in every possible ordering."
-                                : $"It ends up wrong in {GetFact("wrong")} of the {GetFact("orders")} "
-                                    + "possible orderings."));
+            var verb = runEvent.Mentions("ignored") ? "ignores" : "takes";
+            var happens = $"Quantity {runEvent.Numbers[0]} arrives, and the cart {verb} it.";
+            if (runEvent == arrivals[^1])
+            {
+                yield return CreateEnding(happens, ExplainEnding());
+            }
+            else
+            {
+                yield return NarrateAt(runEvent, happens, ExplainArrival(runEvent));
+            }
         }
+    }
+
+    private static string ExplainArrival(RunEvent arrival) => arrival.Mentions("ignored")
+        ? "It looks older than what the cart has."
+        : "The cart can't know what's still in flight.";
+
+    private string ExplainEnding()
+    {
+        if (InvariantHolds)
+        {
+            return DescribeSuccess("any order of arrival");
+        }
+
+        var cause = HasSetting("store", "wall-clock") ? "looks at least as new" : "arrived after it";
+        var scope = GetFact("wrong") == GetFact("orders")
+            ? "every possible ordering"
+            : $"{GetFact("wrong")} of the {GetFact("orders")} possible orderings";
+        return $"The cart should have {GetInt("events")}, but an older update {cause}. It ends up wrong in {scope}.";
     }
 
     private string DescribeSuccess(string scope) => Settings.Text("store") switch

@@ -37,15 +37,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         var dependsOnTiming = times is { IsDeletedAgain: true, Ttl: 0 or > StaleTimes.MaxSeconds };
         return new(
             JudgeDesign(isSafe: !dependsOnTiming),
-            times.Seconds switch
-            {
-                0 => $"The cache rejects the slow reader's old {Item}.",
-                null => $"A slow reader puts the old {Item} back, and it stays there.",
-                _ when dependsOnTiming =>
-                    $"The old {Item} is gone in {duration}, but only because the reader beat the second delete.",
-                _ when InvariantHolds => $"A slow reader puts the old {Item} back, but only for {duration}.",
-                _ => $"A slow reader puts the old {Item} back for {duration}.",
-            },
+            DescribeResult(times, duration, dependsOnTiming),
             DescribeCause(times),
             new KeyFigure("Staleness", duration),
             new KeyFigure("Staleness allowed", Prose.FormatTime(StaleTimes.MaxSeconds)),
@@ -64,20 +56,11 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         return lanes.Picture;
     }
 
-    protected override double GetWidth(
-        RunEvent runEvent)
+    protected override double GetWidth(RunEvent runEvent)
     {
-        if (GetLabel(runEvent) is not null || runEvent.Kind == TraceEventKind.Timer)
-        {
-            return 1;
-        }
-
-        if (runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("stores"))
-        {
-            return 1;
-        }
-
-        return 0.08;
+        var isDrawn = GetLabel(runEvent) is not null || runEvent.Kind == TraceEventKind.Timer;
+        var isStoreRequest = runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("stores");
+        return isDrawn || isStoreRequest ? 1 : 0.08;
     }
 
     protected override void Fill(LanesScene picture)
@@ -102,12 +85,9 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
             if (to is not null)
             {
-                picture.Marks.Add(new Mark(
-                    1,
-                    GetX(to),
-                    "",
-                    to.Kind == TraceEventKind.Timer ? "expired" : "deleted",
-                    Hue: to.Kind == TraceEventKind.Timer ? 2 : 3));
+                var hasExpired = to.Kind == TraceEventKind.Timer;
+                var text = hasExpired ? "expired" : "deleted";
+                picture.Marks.Add(new Mark(1, GetX(to), "", text, Hue: hasExpired ? 2 : 3));
             }
         }
 
@@ -130,33 +110,68 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var isRejected = Store.Mentions("rejects");
         yield return NarrateAt(
             Stall,
             $"A reader misses the cache, gets {OldValue} from the database, and stalls.",
             HasSetting("policy", "lease")
                 ? $"On the miss, the cache gave it a token, which it needs to store {Item.WithArticle}."
                 : $"It's about to store that {Item} in the cache.");
+        var cacheUpdate = HasSetting("policy", "versioned") ? "stores it in" : "deletes it from";
         yield return NarrateAt(
-            Invalidation,
-            $"The writer changes the {Item} to {NewValue}, "
-            + $"and {(HasSetting("policy", "versioned") ? "stores it in" : "deletes it from")} the cache.",
-            Rule);
+            Invalidation, $"The writer changes the {Item} to {NewValue}, and {cacheUpdate} the cache.", Rule);
         yield return NarrateAt(
             Store.Cause!,
             $"After {Prose.FormatTime(GetInt("stall"))}, the reader stores its {OldValue}.",
             $"It doesn't know that the {Item} has changed.");
-        yield return CreateEnding(
-            isRejected ? "The cache rejects it."
-                : double.IsNaN(GetFact("stale-for")) ? $"The old {Item} stays in the cache until the next change."
-                : $"The old {Item} stays in the cache for {Prose.FormatTime(GetFact("stale-for"))}.",
-            isRejected ? HasSetting("policy", "lease") ? "The delete invalidated the reader's token."
-                : "It already has a newer version."
-            : InvariantHolds
-                ? $"Readers get the wrong {Item}, but for no more than a minute."
-                : "The reader stored it after the delete, and nothing removes it in time. That happens in "
-                    + $"{Prose.FormatNumber(GetFact("stale"))} of the {Prose.FormatNumber(GetFact("schedules"))} "
-                    + "possible interleavings.");
+        yield return NarrateEnding();
+    }
+
+    private Moment NarrateEnding()
+    {
+        if (Store.Mentions("rejects"))
+        {
+            var why = HasSetting("policy", "lease")
+                ? "The delete invalidated the reader's token."
+                : "It already has a newer version.";
+            return CreateEnding("The cache rejects it.", why);
+        }
+
+        var staleSeconds = GetFact("stale-for");
+        var happens = double.IsNaN(staleSeconds)
+            ? $"The old {Item} stays in the cache until the next change."
+            : $"The old {Item} stays in the cache for {Prose.FormatTime(staleSeconds)}.";
+        if (InvariantHolds)
+        {
+            return CreateEnding(happens, $"Readers get the wrong {Item}, but for no more than a minute.");
+        }
+
+        return CreateEnding(
+            happens,
+            "The reader stored it after the delete, and nothing removes it in time. That happens in "
+                + $"{Prose.FormatNumber(GetFact("stale"))} of the {Prose.FormatNumber(GetFact("schedules"))} "
+                + "possible interleavings.");
+    }
+
+    private string DescribeResult(StaleTimes times, string duration, bool dependsOnTiming)
+    {
+        if (times.Seconds == 0)
+        {
+            return $"The cache rejects the slow reader's old {Item}.";
+        }
+
+        if (times.Seconds is null)
+        {
+            return $"A slow reader puts the old {Item} back, and it stays there.";
+        }
+
+        if (dependsOnTiming)
+        {
+            return $"The old {Item} is gone in {duration}, but only because the reader beat the second delete.";
+        }
+
+        return InvariantHolds
+            ? $"A slow reader puts the old {Item} back, but only for {duration}."
+            : $"A slow reader puts the old {Item} back for {duration}.";
     }
 
     private string Rule => Settings.Text("policy") switch

@@ -12,18 +12,9 @@ internal sealed class ContinuousBatchingNarrator : Narrator
 {
     private BatchSchedule Schedule => field ??= new BatchSchedule(Settings);
 
-    private string Headline => Settings.Text("batching") switch
-    {
-        _ when !InvariantHolds =>
-            $"Slots sit empty while requests wait, wasting room for {Prose.FormatCount(Schedule.Wasted, "token")}.",
-        "static" when GetInt("batches") == 1 => "No request waits, but only because they all fit in one batch.",
-        "static" => "No slot sits empty, but only because all responses are the same length.",
-        _ => "No slot sits empty while a request waits.",
-    };
-
     public override ScenarioResult Summarize() => new(
         JudgeDesign(isSafe: HasSetting("batching", "continuous")),
-        Headline,
+        DescribeResult(),
         $"{Prose.FormatNumber(Schedule.Tokens)} tokens ÷ ([slots|{Schedule.Slots} slots] × "
             + $"{Prose.FormatNumber(Schedule.Steps)} steps) {Equation.FormatPercent(GetFact("used"))} used",
         new KeyFigure("Slot utilization", Prose.FormatPercent(GetFact("used"))),
@@ -80,7 +71,25 @@ internal sealed class ContinuousBatchingNarrator : Narrator
         yield return NarrateAt(
             ToSeconds(Schedule.Steps),
             $"All responses are complete after {Prose.FormatTime(GetFact("done"))}.",
-            Headline);
+            DescribeResult());
+    }
+
+    private string DescribeResult()
+    {
+        if (!InvariantHolds)
+        {
+            var wasted = Prose.FormatCount(Schedule.Wasted, "token");
+            return $"Slots sit empty while requests wait, wasting room for {wasted}.";
+        }
+
+        if (!HasSetting("batching", "static"))
+        {
+            return "No slot sits empty while a request waits.";
+        }
+
+        return GetInt("batches") == 1
+            ? "No request waits, but only because they all fit in one batch."
+            : "No slot sits empty, but only because all responses are the same length.";
     }
 
     /// <summary>The queue length between consecutive request starts.</summary>

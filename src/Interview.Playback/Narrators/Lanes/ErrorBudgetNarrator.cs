@@ -8,6 +8,7 @@ namespace Interview.Playback.Narrators.Lanes;
 internal sealed class ErrorBudgetNarrator : Narrator
 {
     private const int MaxDependencyLanes = 5;
+    private const double NegligibleMinutes = 0.0001;
 
     private bool HasIncident => GetInt("incident") > 0;
 
@@ -54,7 +55,7 @@ internal sealed class ErrorBudgetNarrator : Narrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        Balance,
+        DescribeBalance(),
         $"Budget: (100% − {Settings.Highlight("objective", "%")}) × {GetInt("window")} days "
             + $"{Equation.FormatResult(GetFact("budget"))} min",
         new("Used by incident", FormatMinutes(GetFact("used"))),
@@ -70,35 +71,61 @@ internal sealed class ErrorBudgetNarrator : Narrator
             $"Over {GetInt("window")} days, {Prose.FormatPercent(GetDouble("objective") / 100)} of the requests "
                 + "have to succeed.",
             $"That's a budget of {Prose.FormatTime(60 * GetFact("budget"))} of full outage.");
-        yield return NarrateAt(
-            Used / 2,
-            $"A request needs {Prose.FormatCount(GetInt("dependencies"), "other service")}, "
-            + $"{(GetInt("dependencies") == 1 ? "which has" : "each with")} "
-            + $"{Prose.FormatCount(GetInt("copies"), "copy", "copies")}.",
-            $"A copy is up {Prose.FormatPercent(GetDouble("available") / 100)} of the time."
-            + (HasIncident && GetDouble("errors") > 0
-                ? $" On top of that, {Prose.FormatNumber(GetDouble("errors"))}% of requests fail for "
-                    + $"{Prose.FormatTime(60 * GetInt("incident"))}."
-                : ""));
-        var incident = GetFact("used") > 0 ? $", and the incident uses {Prose.FormatTime(60 * GetFact("used"))}" : "";
-        yield return NarrateAt(
-            Math.Max(Budget, Used),
-            Balance,
-            "Dependency failures use "
-                + (60 * UsedByDependencies < 1
-                    ? "less than a second"
-                    : Prose.FormatTime(Math.Round(60 * UsedByDependencies)))
-                + $"{incident}.");
+        yield return NarrateAt(Used / 2, DescribeDependencies(), DescribeFailures());
+        yield return NarrateAt(Math.Max(Budget, Used), DescribeBalance(), DescribeUsage());
     }
 
-    private string Balance => GetFact("left") switch
+    private string DescribeDependencies()
     {
-        var left when !InvariantHolds => $"You miss the SLO: you're {Prose.FormatTime(-60 * left)} over your error budget.",
-        < 0.0001 => "You use up your whole error budget, but no more.",
-        var left when GetFact("used") > 0 =>
-            $"Requests fail, but you meet the SLO with {Prose.FormatTime(60 * left)} of budget left.",
-        var left => $"You meet the SLO, with {Prose.FormatTime(60 * left)} of error budget left.",
-    };
+        var count = GetInt("dependencies");
+        var connector = count == 1 ? "which has" : "each with";
+        return $"A request needs {Prose.FormatCount(count, "other service")}, "
+            + $"{connector} {Prose.FormatCount(GetInt("copies"), "copy", "copies")}.";
+    }
+
+    private string DescribeFailures()
+    {
+        var text = $"A copy is up {Prose.FormatPercent(GetDouble("available") / 100)} of the time.";
+        if (HasIncident && GetDouble("errors") > 0)
+        {
+            text += $" On top of that, {Prose.FormatNumber(GetDouble("errors"))}% of requests fail for "
+                + $"{Prose.FormatTime(60 * GetInt("incident"))}.";
+        }
+
+        return text;
+    }
+
+    private string DescribeUsage()
+    {
+        var seconds = 60 * UsedByDependencies;
+        var duration = seconds < 1 ? "less than a second" : Prose.FormatTime(Math.Round(seconds));
+        var text = $"Dependency failures use {duration}";
+        if (GetFact("used") > 0)
+        {
+            text += $", and the incident uses {Prose.FormatTime(60 * GetFact("used"))}";
+        }
+
+        return $"{text}.";
+    }
+
+    private string DescribeBalance()
+    {
+        var minutesLeft = GetFact("left");
+        if (!InvariantHolds)
+        {
+            return $"You miss the SLO: you're {Prose.FormatTime(-60 * minutesLeft)} over your error budget.";
+        }
+
+        if (minutesLeft < NegligibleMinutes)
+        {
+            return "You use up your whole error budget, but no more.";
+        }
+
+        var timeLeft = Prose.FormatTime(60 * minutesLeft);
+        return GetFact("used") > 0
+            ? $"Requests fail, but you meet the SLO with {timeLeft} of budget left."
+            : $"You meet the SLO, with {timeLeft} of error budget left.";
+    }
 
     private IEnumerable<(string Name, double Minutes, string Text, int Hue)> ListCauses()
     {
@@ -120,6 +147,9 @@ internal sealed class ErrorBudgetNarrator : Narrator
         }
     }
 
-    private static string FormatMinutes(double minutes) =>
-        60 * minutes is > 0 and < 1 ? "Under 1 second" : Prose.FormatTime(60 * minutes);
+    private static string FormatMinutes(double minutes)
+    {
+        var seconds = 60 * minutes;
+        return seconds is > 0 and < 1 ? "Under 1 second" : Prose.FormatTime(seconds);
+    }
 }

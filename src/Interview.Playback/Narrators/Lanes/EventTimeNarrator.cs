@@ -115,7 +115,8 @@ internal sealed class EventTimeNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        yield return NarrateAt(Events[1], "Your song gets 600 plays a minute, half of them on a train.", Rule);
+        yield return NarrateAt(
+            Events[1], "Your song gets 600 plays a minute, half of them on a train.", DescribeRule());
         if (GetInt("tunnel") > 0)
         {
             yield return NarrateAt(
@@ -127,27 +128,34 @@ internal sealed class EventTimeNarrator : Narrator
         yield return NarrateAt(
             End,
             $"In the end, the {Store} shows {Prose.FormatNumber(GetFact("shown"))} for 12:00.",
-            InvariantHolds
-                ? $"Every {Item} is counted in the right minute."
-                    + (GetFact("settled") > 0
-                        ? $" The last result comes {Prose.FormatTime(GetFact("settled"))} late."
-                        : "")
-                : Verdict.Reason);
+            ExplainEnding());
     }
 
-    private string Rule
+    private string ExplainEnding()
     {
-        get
+        if (!InvariantHolds)
         {
-            if (HasSetting("count-by", "arrival"))
-            {
-                return $"The job counts each {Item} by when it arrives.";
-            }
-
-            return $"The job counts each {Item} by when it happened, "
-                + $"and {(GetInt("wait") == 0 ? "doesn't wait" : $"waits {Prose.FormatTime(GetInt("wait"))}")} "
-                + "for stragglers.";
+            return Verdict.Reason;
         }
+
+        var text = $"Every {Item} is counted in the right minute.";
+        if (GetFact("settled") > 0)
+        {
+            text += $" The last result comes {Prose.FormatTime(GetFact("settled"))} late.";
+        }
+
+        return text;
+    }
+
+    private string DescribeRule()
+    {
+        if (HasSetting("count-by", "arrival"))
+        {
+            return $"The job counts each {Item} by when it arrives.";
+        }
+
+        var waits = GetInt("wait") == 0 ? "doesn't wait" : $"waits {Prose.FormatTime(GetInt("wait"))}";
+        return $"The job counts each {Item} by when it happened, and {waits} for stragglers.";
     }
 
     private string DescribeCause()
@@ -163,7 +171,8 @@ internal sealed class EventTimeNarrator : Narrator
             return $"Some {Item.Plural} from 12:00 [count-by|arrive] at [tunnel|{FormatTick(Model.Exit)}]";
         }
 
-        return $"[tunnel|{lateness} s late] {(Model.Dropped > 0 ? ">" : "≤")} [wait|{GetInt("wait")} s watermark] + "
+        var sign = Model.Dropped > 0 ? ">" : "≤";
+        return $"[tunnel|{lateness} s late] {sign} [wait|{GetInt("wait")} s watermark] + "
             + $"[lateness|{GetInt("lateness")} s lateness]";
     }
 }

@@ -11,12 +11,7 @@ internal sealed class FanOutNarrator : LanesNarrator
     [
         ("client", Request.Label),
         .. Run.Trace.Lanes.Where(lane => lane.Id != "client" && Events.Any(runEvent => runEvent.Lane == lane.Id))
-            .Select(lane => (lane.Id, lane.Id switch
-        {
-            "copy" => "Replica",
-            "S6" when GetInt("width") > 6 => $"{GetInt("width") - 5} more",
-            var server => server,
-        })),
+            .Select(lane => (lane.Id, FormatLaneName(lane.Id))),
     ];
 
     protected override double TimeShare => 0.9;
@@ -47,13 +42,6 @@ internal sealed class FanOutNarrator : LanesNarrator
 
     private bool IsHedgedInTime => !HasSetting("hedging", "off") && GetFact("hedge-helps") > 0;
 
-    private string SlowCallLabel => this switch
-    {
-        { InvariantHolds: false, Spare: > 0 } => $"slow, like {Prose.FormatCount(Spare, "other")} not shown|slow",
-        { InvariantHolds: false, IsHedgedInTime: true } => "slow, and so is its replica|slow",
-        _ => "slow",
-    };
-
     public override IReadOnlyList<Slot> Slots => [Request, Node];
 
     private Slot Request => GetSlot("request", "search");
@@ -65,19 +53,15 @@ internal sealed class FanOutNarrator : LanesNarrator
         var slow = $"[slow|{Settings.Text("slow")}%]";
         var call = IsHedgedInTime ? $"{slow} × {slow}" : slow;
         var width = $"[width|{Prose.FormatNumber(GetInt("width"))}]";
-        var result = GetInt("width") <= 2 || GetDouble("slow") == 0 // Higher powers are too long to print exactly.
+
+        // Higher powers are too long to print exactly.
+        var isShortEnough = GetInt("width") <= 2 || GetDouble("slow") == 0;
+        var result = isShortEnough
             ? Equation.FormatPercent(GetFact("slow-requests"))
             : $"≈ {Prose.FormatPercent(RoundedShare)}";
         return new(
             GetOutcome(),
-            InvariantHolds switch
-            {
-                true when Spare > 0 =>
-                    $"{Share} of {Request.Plural} are slow, and each skips up to {Prose.FormatCount(Spare, "answer")}.",
-                false when !HasSetting("hedging", "off") && !IsHedgedInTime =>
-                    $"{Share} of {Request.Plural} are slow, because the hedge comes too late.",
-                _ => $"{Share} of {Request.Plural} have to wait for a slow {Node}.",
-            },
+            DescribeResult(),
             Spare == 0
                 ? $"1 − (1 − {call})^{width} {result}"
                 : $"P(over [spare|{Spare}] of {width} slow, at {call} each) {result}",
@@ -98,7 +82,7 @@ internal sealed class FanOutNarrator : LanesNarrator
                 GetLane(call),
                 GetX(from),
                 call.Mentions("slow") ? GetX(end) : GetX(call.Seconds + took),
-                call.Mentions("slow") ? SlowCallLabel : Prose.FormatTime(took),
+                call.Mentions("slow") ? FormatSlowCallLabel() : Prose.FormatTime(took),
                 call.Mentions("slow") ? 1 : 0,
                 SceneStyle.Filled));
         }
@@ -128,10 +112,48 @@ internal sealed class FanOutNarrator : LanesNarrator
             HasSetting("hedging", "off")
                 ? "Each server is slow or fast independently of the others."
                 : "If a call takes longer than 95% of all calls, the search asks a replica, too.");
+        var verdict = InvariantHolds
+            ? "Searches wait for a slow call rarely enough to meet the goal of at most 1%."
+            : "The goal is at most 1%, but a search is as slow as the slowest call it waits for.";
         yield return CreateEnding(
-            $"{Share} of {Request.Plural} are slow.",
-            $"This one takes {Prose.FormatTime(Answer.Seconds)}. "
-                + (InvariantHolds ? "Searches wait for a slow call rarely enough to meet the goal of at most 1%."
-                    : "The goal is at most 1%, but a search is as slow as the slowest call it waits for."));
+            $"{Share} of {Request.Plural} are slow.", $"This one takes {Prose.FormatTime(Answer.Seconds)}. {verdict}");
+    }
+
+    private string DescribeResult()
+    {
+        if (InvariantHolds && Spare > 0)
+        {
+            return $"{Share} of {Request.Plural} are slow, and each skips up to {Prose.FormatCount(Spare, "answer")}.";
+        }
+
+        var isHedgedTooLate = !HasSetting("hedging", "off") && !IsHedgedInTime;
+        if (!InvariantHolds && isHedgedTooLate)
+        {
+            return $"{Share} of {Request.Plural} are slow, because the hedge comes too late.";
+        }
+
+        return $"{Share} of {Request.Plural} have to wait for a slow {Node}.";
+    }
+
+    private string FormatLaneName(string id) => id switch
+    {
+        "copy" => "Replica",
+        "S6" when GetInt("width") > 6 => $"{GetInt("width") - 5} more",
+        _ => id,
+    };
+
+    private string FormatSlowCallLabel()
+    {
+        if (InvariantHolds)
+        {
+            return "slow";
+        }
+
+        if (Spare > 0)
+        {
+            return $"slow, like {Prose.FormatCount(Spare, "other")} not shown|slow";
+        }
+
+        return IsHedgedInTime ? "slow, and so is its replica|slow" : "slow";
     }
 }

@@ -17,20 +17,9 @@ internal sealed class GossipNarrator : Narrator
 
     private GossipCurve Spread => field ??= GossipCurve.Sample(Settings, Run.Id.Seed, InvariantHolds);
 
-    private string Odds =>
-        $"{Prose.FormatCount(Deadline, "round reaches", "rounds reach")} {(Nodes == 2 ? "both" : $"all {Nodes}")} "
-        + $"nodes in {Chance} of runs";
-
-    private string Chance => GetFact("contacts") switch
-    {
-        var contacts when contacts == Nodes - 1 && GetInt("loss") == 0 => "100%",
-        var contacts when HasSetting("exchange", "push") && Math.Pow(1 + contacts, Deadline) < Nodes => "0%",
-        _ => Prose.FormatChance(GetFact("chance-in-time")),
-    };
-
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        InvariantHolds ? $"{Odds}." : $"{Odds}, short of the 99% goal.",
+        InvariantHolds ? $"{DescribeOdds()}." : $"{DescribeOdds()}, short of the 99% goal.",
         $"[deadline|{Prose.FormatCount(Deadline, "round")}] {(InvariantHolds ? "≥" : "<")} "
             + $"{GetFact("almost-sure-rounds")} needed for 99% of runs",
         CreateFigure("On average", "expected-rounds"),
@@ -75,11 +64,13 @@ internal sealed class GossipNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        yield return NarrateAt(
-            0,
-            $"One of {Nodes} nodes has news.",
-            $"In each round, a node that knows tells {Prose.FormatCount(GetFact("contacts"), "random node")}"
-            + $"{(HasSetting("exchange", "push") ? "" : ", and a node that doesn't know asks around")}.");
+        var rule = $"In each round, a node that knows tells {Prose.FormatCount(GetFact("contacts"), "random node")}";
+        if (!HasSetting("exchange", "push"))
+        {
+            rule += ", and a node that doesn't know asks around";
+        }
+
+        yield return NarrateAt(0, $"One of {Nodes} nodes has news.", $"{rule}.");
         for (var round = 1; round < Math.Min(Spread.Rounds.Length, MaxNarratedRounds); round++)
         {
             var growth = (double)Spread.Known[round] / Spread.Known[round - 1];
@@ -91,8 +82,30 @@ internal sealed class GossipNarrator : Narrator
             });
         }
 
-        var conclusion = InvariantHolds ? "That meets the goal of 99%." : $"For 99%, you need {GetFact("almost-sure-rounds")}.";
-        yield return NarrateRound(Spread.Rounds.Length, $"{Odds}. {conclusion}");
+        var conclusion = InvariantHolds
+            ? "That meets the goal of 99%."
+            : $"For 99%, you need {GetFact("almost-sure-rounds")}.";
+        yield return NarrateRound(Spread.Rounds.Length, $"{DescribeOdds()}. {conclusion}");
+    }
+
+    private string DescribeOdds()
+    {
+        var roundsReach = Prose.FormatCount(Deadline, "round reaches", "rounds reach");
+        var allNodes = Nodes == 2 ? "both nodes" : $"all {Nodes} nodes";
+        return $"{roundsReach} {allNodes} in {FormatChanceInTime()} of runs";
+    }
+
+    private string FormatChanceInTime()
+    {
+        var contacts = GetFact("contacts");
+        var isCertain = contacts == Nodes - 1 && GetInt("loss") == 0;
+        if (isCertain)
+        {
+            return "100%";
+        }
+
+        var isImpossible = HasSetting("exchange", "push") && Math.Pow(1 + contacts, Deadline) < Nodes;
+        return isImpossible ? "0%" : Prose.FormatChance(GetFact("chance-in-time"));
     }
 
     /// <summary>Draws the nodes that learn in a round. If there are more than rows, they share dots.</summary>
@@ -120,7 +133,8 @@ internal sealed class GossipNarrator : Narrator
     private Moment NarrateRound(int round, string why)
     {
         var count = Spread.Known[round];
-        var progress = count == Nodes ? "every node knows" : $"{count} of {Nodes} {(count == 1 ? "knows" : "know")}";
+        var verb = count == 1 ? "knows" : "know";
+        var progress = count == Nodes ? "every node knows" : $"{count} of {Nodes} {verb}";
         return NarrateAt(round, $"After {Prose.FormatCount(round, "round")}, {progress}.", why);
     }
 }

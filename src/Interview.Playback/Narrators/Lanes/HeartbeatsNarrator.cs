@@ -43,9 +43,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
                 _ when isPauseSuspected => $"The {Watcher} mistakes {Paused.WithArticle} {Node} for a dead one.",
                 _ => $"Lost heartbeats make a healthy {Node} look dead about every {AlarmInterval}.",
             },
-            InvariantHolds || isPauseSuspected
-                ? $"{TimeoutFormula} {(isPauseSuspected ? "≤" : ">")} [pause|{Settings.Text("pause")} s pause]"
-                : $"{TimeoutFormula} timeout, with {Settings.Text("loss")}% loss",
+            FormatFormula(isPauseSuspected),
             new KeyFigure("Detection time", detection),
             new KeyFigure("Detection goal", Prose.FormatTime(GetInt("target"))),
             new KeyFigure("Time to a false alarm", isPauseSuspected ? "One pause" : AlarmInterval));
@@ -59,7 +57,8 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             return 2;
         }
 
-        return base.GetWidth(runEvent) * (runEvent.Seconds > 0 ? 1 : 0.2);
+        var width = base.GetWidth(runEvent);
+        return runEvent.Seconds > 0 ? width : width * 0.2;
     }
 
     /// <summary>A pause that starts right before a heartbeat is due adds a whole interval to the silence.</summary>
@@ -92,13 +91,9 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             var cause = id switch { "live" => "", "paused" => Cause.Text, _ => "dead" };
             if (id != "live" || beats.Any(runEvent => runEvent.Kind == TraceEventKind.Drop))
             {
-                picture.Bars.Add(new Bar(
-                    lane,
-                    GetX(Events[6]),
-                    GetX(until),
-                    cause,
-                    id == "paused" ? 2 : 0,
-                    id == "live" ? SceneStyle.Believed : SceneStyle.Paused));
+                var hue = id == "paused" ? 2 : 0;
+                var look = id == "live" ? SceneStyle.Believed : SceneStyle.Paused;
+                picture.Bars.Add(new Bar(lane, GetX(Events[6]), GetX(until), cause, hue, look));
             }
 
             picture.Marks.AddRange(
@@ -116,27 +111,49 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
     protected override IEnumerable<Moment> BuildMoments()
     {
         var first = Events.First(runEvent => Lanes.Any(lane => runEvent[lane.Id] is not null));
-        var alarms = !(GetFact("alarm-seconds") < Year)
-            ? "Lost heartbeats hardly ever cause a false alarm."
-            : $"On average, lost heartbeats cause a false alarm every {AlarmInterval} per node. You allow one a day.";
         yield return NarrateAt(
             Events[5],
             $"Three nodes send a heartbeat {Prose.FormatInterval(GetDouble("interval"))}.",
             HasSetting("detector", "phi")
                 ? $"The watcher suspects a node when its phi reaches {GetInt("phi")}."
                 : $"The watcher suspects a node after {Prose.FormatCount(GetInt("missed"), "missed heartbeat")}.");
+        var failures = GetDouble("pause") > 0
+            ? $"Node C dies, and Node B freezes for {Prose.FormatTime(GetDouble("pause"))}."
+            : "Node C dies.";
+        var loss = GetDouble("loss") == 0 ? "none" : $"{Prose.FormatNumber(GetDouble("loss"))}%";
         yield return NarrateAt(
             (GetX(Events[5]) + GetX(first)) / 2,
-            "Node C dies"
-                + (GetDouble("pause") > 0 ? $", and Node B freezes for {Prose.FormatTime(GetDouble("pause"))}" : "")
-                + ".",
-            $"The network loses {(GetDouble("loss") == 0 ? "none" : $"{Prose.FormatNumber(GetDouble("loss"))}%")} of "
-                + "the heartbeats. The watcher only sees who's silent.");
+            failures,
+            $"The network loses {loss} of the heartbeats. The watcher only sees who's silent.");
         yield return CreateEnding(
             $"After {Prose.FormatTime(GetFact("detection"))} of silence, "
                 + $"the watcher suspects {Prose.FormatList(Suspected)}.",
-            (Suspected.Length > 1 ? "But only Node C is dead. " : "That's correct. ")
-                + (GetFact("pause-suspected") > 0 ? "A pause that long looks like a crash. " : "") + alarms);
+            ExplainEnding());
+    }
+
+    private string FormatFormula(bool isPauseSuspected)
+    {
+        if (InvariantHolds || isPauseSuspected)
+        {
+            var sign = isPauseSuspected ? "≤" : ">";
+            return $"{TimeoutFormula} {sign} [pause|{Settings.Text("pause")} s pause]";
+        }
+
+        return $"{TimeoutFormula} timeout, with {Settings.Text("loss")}% loss";
+    }
+
+    private string ExplainEnding()
+    {
+        var text = Suspected.Length > 1 ? "But only Node C is dead." : "That's correct.";
+        if (GetFact("pause-suspected") > 0)
+        {
+            text += " A pause that long looks like a crash.";
+        }
+
+        var alarms = GetFact("alarm-seconds") < Year
+            ? $"On average, lost heartbeats cause a false alarm every {AlarmInterval} per node. You allow one a day."
+            : "Lost heartbeats hardly ever cause a false alarm.";
+        return $"{text} {alarms}";
     }
 
     private Mark CreateSuspicionMark(string id, RunEvent suspicion)

@@ -46,28 +46,12 @@ internal sealed class HlcNarrator : LanesNarrator
     {
         picture.IsSorted = true;
         picture.Ticks.Add(new Tick(End / 2, "sorted by timestamp →"));
-        picture.Marks.AddRange(
-            Stamped.Select(runEvent =>
-                new Mark(
-                    GetLane(runEvent),
-                    GetStampPosition(runEvent),
-                    GetStamp(runEvent),
-                    GetVerb(runEvent),
-                    Hue: GetHue(runEvent))
-                {
-                    Known = GetX(runEvent),
-                }));
-        picture.Arrows.AddRange(GetEvents(TraceEventKind.Receive).Select(runEvent =>
-            new Arrow(
-                GetLane(runEvent.Cause!),
-                GetLane(runEvent),
-                GetStampPosition(runEvent.Cause!),
-                GetStampPosition(runEvent),
-                IsOutOfOrder(runEvent) ? "out of order" : "",
-                IsOutOfOrder(runEvent) ? SceneStyle.Wrong : null)
-            { Known = GetX(runEvent) }));
-        if (GetEvents(TraceEventKind.Receive).FirstOrDefault(IsOutOfOrder) is { Cause: { } sent } receipt)
+        picture.Marks.AddRange(Stamped.Select(CreateStampMark));
+        var receipts = GetEvents(TraceEventKind.Receive);
+        picture.Arrows.AddRange(receipts.Select(CreateMessageArrow));
+        if (receipts.FirstOrDefault(IsOutOfOrder) is { } receipt)
         {
+            var sent = receipt.Cause!;
             var lane = GetLane(receipt);
             var ticks = Prose.FormatCount(GetSortKey(sent).Time - GetSortKey(receipt).Time, "tick");
             var text = $"{ticks} behind {sent.Lane}";
@@ -91,24 +75,58 @@ internal sealed class HlcNarrator : LanesNarrator
                 runEvent,
                 $"{runEvent.Cause!.Lane} sends a message stamped {GetStamp(runEvent.Cause)}, "
                     + $"and {runEvent.Lane} logs its arrival at {GetStamp(runEvent)}.",
-                IsOutOfOrder(runEvent)
-                    ? $"{runEvent.Lane}'s clock is behind, so the message seems to arrive "
-                        + (GetStamp(runEvent) == GetStamp(runEvent.Cause)
-                            ? "the instant it was sent."
-                            : "before it was sent.")
-                    : $"{runEvent.Lane}'s wall clock shows {runEvent["pt"]}.");
+                ExplainReceipt(runEvent));
             yield return runEvent == first ? WithVerdict(moment) : moment;
         }
 
-        yield return InvariantHolds
-            ? CreateEnding(
-                "Sort the logs by timestamp, and every cause comes before its effect.",
-                HasSetting("stamp", "hybrid")
-                    ? "That holds no matter how far apart the clocks are."
-                    : "That only holds because no receiver's clock is too far behind.")
-            : CreateEnding(
-                "Sort the logs by timestamp, and an effect can come before its cause.",
-                $"That's the case for {Prose.FormatCount(GetFact("misplaced"), "pair")} of events, "
+        yield return NarrateEnding();
+    }
+
+    private Mark CreateStampMark(RunEvent runEvent) => new(
+        GetLane(runEvent), GetStampPosition(runEvent), GetStamp(runEvent), GetVerb(runEvent), Hue: GetHue(runEvent))
+    {
+        Known = GetX(runEvent),
+    };
+
+    private Arrow CreateMessageArrow(RunEvent receipt)
+    {
+        var sent = receipt.Cause!;
+        var arrow = new Arrow(GetLane(sent), GetLane(receipt), GetStampPosition(sent), GetStampPosition(receipt))
+        {
+            Known = GetX(receipt),
+        };
+        if (IsOutOfOrder(receipt))
+        {
+            return arrow with { Text = "out of order", Look = SceneStyle.Wrong };
+        }
+
+        return arrow;
+    }
+
+    private string ExplainReceipt(RunEvent receipt)
+    {
+        if (!IsOutOfOrder(receipt))
+        {
+            return $"{receipt.Lane}'s wall clock shows {receipt["pt"]}.";
+        }
+
+        var arrival = GetStamp(receipt) == GetStamp(receipt.Cause!) ? "the instant it was sent" : "before it was sent";
+        return $"{receipt.Lane}'s clock is behind, so the message seems to arrive {arrival}.";
+    }
+
+    private Moment NarrateEnding()
+    {
+        if (InvariantHolds)
+        {
+            var why = HasSetting("stamp", "hybrid")
+                ? "That holds no matter how far apart the clocks are."
+                : "That only holds because no receiver's clock is too far behind.";
+            return CreateEnding("Sort the logs by timestamp, and every cause comes before its effect.", why);
+        }
+
+        return CreateEnding(
+            "Sort the logs by timestamp, and an effect can come before its cause.",
+            $"That's the case for {Prose.FormatCount(GetFact("misplaced"), "pair")} of events, "
                 + "and the logs don't say which clock is wrong.");
     }
 

@@ -12,7 +12,7 @@ namespace Interview.Playback.Narrators.Lanes;
 internal abstract class LanesNarrator : Narrator
 {
     private const double Margin = 0.04;
-    private const double StartEnd = 0.75;
+    private const double EndOfStartBars = 0.75;
 
     /// <summary>The lanes of the run from top to bottom, each with its name on the stage.</summary>
     protected abstract (string Id, string Name)[] Lanes { get; }
@@ -60,7 +60,7 @@ internal abstract class LanesNarrator : Narrator
         var until = GetX(last);
         var start = new LanesScene(whole.Lanes) { Begin = Begin, End = End };
         start.Bars.AddRange(
-            whole.Bars.Where(bar => bar.From <= until).Select(bar => bar with { To = StartEnd, Lost = null }));
+            whole.Bars.Where(bar => bar.From <= until).Select(bar => bar with { To = EndOfStartBars, Lost = null }));
         start.Arrows.AddRange(whole.Arrows.Where(arrow => arrow.Arrives <= until));
         start.Marks.AddRange(whole.Marks.Where(mark => mark.At <= until));
         start.Ticks.AddRange(whole.Ticks.Where(tick => tick.At <= until));
@@ -124,9 +124,15 @@ internal abstract class LanesNarrator : Narrator
 
     private double ComputePosition(double seconds, double room)
     {
-        var first = Start;
-        var span = Events.Max(runEvent => runEvent.Seconds) - Start;
-        var share = span > 0 ? TimeShare : 0;
-        return (span > 0 ? share * (seconds - first) / span : 0) + ((1 - share) * room / EventWidths.Sum());
+        var start = Start;
+        var span = Events.Max(runEvent => runEvent.Seconds) - start;
+        if (span <= 0)
+        {
+            return room / EventWidths.Sum();
+        }
+
+        var byTime = TimeShare * (seconds - start) / span;
+        var byOrder = (1 - TimeShare) * room / EventWidths.Sum();
+        return byTime + byOrder;
     }
 }

@@ -20,6 +20,8 @@ internal sealed class LwwSkewNarrator : LanesNarrator
 
     private LwwSkewModel Model => field ??= new LwwSkewModel(Settings);
 
+    private string StampNoun => Model.HasOwner ? "version" : "timestamp";
+
     public override IReadOnlyList<Slot> Slots => [NodeA, NodeB, Item, Success, Failure];
 
     private Slot NodeA => GetSlot("node-a", "server");
@@ -68,23 +70,20 @@ internal sealed class LwwSkewNarrator : LanesNarrator
         {
             // B's lost tries are marked on its copy of A's write, where a long label would cover them.
             var isCopyWithMarks = Model.Tries.Length > 1 && from.Lane == "B" && value == "A";
-            picture.Bars.Add(new Bar(
-                GetLane(from),
-                GetX(from),
-                GetX(to),
-                isCopyWithMarks ? value : GetLabel(from),
-                value == "A" ? 0 : 1,
-                SceneStyle.Filled)
+            var label = isCopyWithMarks ? value : GetLabel(from);
+            var hue = value == "A" ? 0 : 1;
+            var isLost = to is not null && !InvariantHolds && value == "B";
+            picture.Bars.Add(new Bar(GetLane(from), GetX(from), GetX(to), label, hue, SceneStyle.Filled)
             {
-                Lost = to is not null && !InvariantHolds && value == "B" ? GetX(to) : null,
+                Lost = isLost ? GetX(to) : null,
             });
         }
 
-        if (GetDouble("skew") is not 0 and var skew && !Model.HasOwner)
+        if (GetDouble("skew") != 0 && !Model.HasOwner)
         {
             var first = ListValues("A", "value").First().From;
-            var off = $"its clock is {Prose.FormatTime(Math.Abs(skew))} {(skew > 0 ? "fast" : "slow")}";
-            picture.Marks.Add(new Mark(0, GetX(first), "", off, SceneStyle.Faint) { Known = 0 });
+            var text = $"its clock is {DescribeSkew()}";
+            picture.Marks.Add(new Mark(0, GetX(first), "", text, SceneStyle.Faint) { Known = 0 });
         }
 
         foreach (var retry in Events.Where(runEvent => runEvent.Data is LwwTry { Survives: false }))
@@ -101,23 +100,19 @@ internal sealed class LwwSkewNarrator : LanesNarrator
     {
         var first = ListValues("A", "value").First().From;
         var second = ListValues("B", "value").First().From;
-        var skew = GetDouble("skew");
         yield return NarrateAt(
             first,
             $"A writes a key, and stamps it {first["stamp"]}.",
             Model.HasOwner
                 ? "The key's owner numbers the writes, so no clock matters."
-                : "Its clock is "
-                    + (skew == 0 ? "accurate" : $"{Prose.FormatTime(Math.Abs(skew))} {(skew > 0 ? "fast" : "slow")}")
-                    + ".");
+                : $"Its clock is {DescribeSkew()}.");
+        var delay = GetDouble("delay") == 0 ? "Right after that" : $"{Prose.FormatTime(GetDouble("delay"))} later";
         yield return NarrateAt(
             second,
-            $"{(GetDouble("delay") == 0 ? "Right after that" : $"{Prose.FormatTime(GetDouble("delay"))} later")}, "
-            + $"B writes the same key, and stamps it {second["stamp"]}.",
+            $"{delay}, B writes the same key, and stamps it {second["stamp"]}.",
             HasSetting("heard") && HasSetting("stamp", "hybrid")
                 ? "It has heard from A, and a hybrid clock never falls behind a timestamp that it has seen."
-                : "That's the last write. If the servers disagree, "
-                    + $"the higher {(Model.HasOwner ? "version" : "timestamp")} wins.");
+                : $"That's the last write. If the servers disagree, the higher {StampNoun} wins.");
         var retries = Events.Where(runEvent => runEvent.Data is LwwTry).ToList();
         var mergedAt = retries.Count == 0 ? End : GetTime(retries[0].Number - 1);
         yield return NarrateMerge(mergedAt, isTie: first["stamp"] == second["stamp"]) with { IsKept = InvariantHolds };
@@ -127,11 +122,23 @@ internal sealed class LwwSkewNarrator : LanesNarrator
         }
     }
 
+    private string DescribeSkew()
+    {
+        var skew = GetDouble("skew");
+        if (skew == 0)
+        {
+            return "accurate";
+        }
+
+        var direction = skew > 0 ? "fast" : "slow";
+        return $"{Prose.FormatTime(Math.Abs(skew))} {direction}";
+    }
+
     private Moment NarrateMerge(double at, bool isTie)
     {
         var rule = isTie
             ? "The timestamps are equal, so the server's ID decides."
-            : $"It has the higher {(Model.HasOwner ? "version" : "timestamp")}.";
+            : $"It has the higher {StampNoun}.";
         var result = InvariantHolds
             ? "The last write survives."
             : "B's client saw \"saved\", but its write is gone without an error.";

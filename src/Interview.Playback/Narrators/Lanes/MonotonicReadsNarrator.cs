@@ -31,7 +31,9 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         var gap = isBFurtherBehind ? $"{lagB} − {lagA}" : $"{lagA} − {lagB}";
         return new(
             JudgeDesign(isSafe: model.Routing is "sticky" or "max-position"),
-            InvariantHolds ? SuccessReason : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
+            InvariantHolds
+                ? SuccessReason
+                : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
             model.Routing switch
             {
                 "sticky" => $"[routing|One {Node}] only moves forward",
@@ -63,19 +65,8 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         picture.Marks.Add(new Mark(2, Begin, "", DescribeLag("lag-b"), SceneStyle.Faint) { Known = -1 });
         picture.Arrows.AddRange(
             Reads.Select(runEvent => CreateArrow(runEvent, look: IsDrop(runEvent) ? SceneStyle.Wrong : null)));
-        picture.Marks.AddRange(
-            Reads.Select(
-                runEvent =>
-                    new Mark(GetLane(runEvent.Cause!), GetX(runEvent.Cause), "", Hue: GetHue(runEvent.Cause!))));
-        picture.Marks.AddRange(
-            Reads.Select(runEvent =>
-                new Mark(
-                    1,
-                    GetX(runEvent),
-                    $"{runEvent.Numbers[0]}",
-                    "",
-                    IsDrop(runEvent) ? SceneStyle.Wrong : null,
-                    GetHue(runEvent.Cause!))));
+        picture.Marks.AddRange(Reads.Select(read => CreateAnswerMark(read.Cause!)));
+        picture.Marks.AddRange(Reads.Select(CreateReadMark));
         picture.Bars.AddRange(
             GetEvents(TraceEventKind.Crash)
                 .Select(runEvent => new Bar(GetLane(runEvent), GetX(runEvent), End, "down", Look: SceneStyle.Paused)));
@@ -85,12 +76,10 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
     {
         var drop = Reads.FirstOrDefault(IsDrop);
         var before = Reads.Last(runEvent => runEvent.Number < (drop ?? Reads[1]).Number);
-        yield return CreateOpening(
-            GetInt("lag-a") == GetInt("lag-b")
-                ? $"A video gets a view every second. Both replicas are {DescribeLag("lag-a")}."
-                : $"A video gets a view every second. Replica A is {DescribeLag("lag-a")}, "
-                    + $"and B is {DescribeLag("lag-b")}.",
-            Rule);
+        var lags = GetInt("lag-a") == GetInt("lag-b")
+            ? $"Both replicas are {DescribeLag("lag-a")}."
+            : $"Replica A is {DescribeLag("lag-a")}, and B is {DescribeLag("lag-b")}.";
+        yield return CreateOpening($"A video gets a view every second. {lags}", Rule);
         yield return NarrateAt(
             before,
             $"You load the page, and {before.Cause!.Lane} shows {before.Numbers[0]}.",
@@ -126,6 +115,14 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         "sticky-failover" => "Your reads go to A until it fails.",
         _ => "Each read carries the last position you've seen, and a replica that's behind forwards the read.",
     };
+
+    private Mark CreateAnswerMark(RunEvent answer) => new(GetLane(answer), GetX(answer), "", Hue: GetHue(answer));
+
+    private Mark CreateReadMark(RunEvent read)
+    {
+        SceneStyle? look = IsDrop(read) ? SceneStyle.Wrong : null;
+        return new Mark(1, GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!));
+    }
 
     private string DescribeLag(string setting) =>
         GetInt(setting) == 0 ? "up to date" : $"{Prose.FormatTime(GetInt(setting))} behind";

@@ -82,9 +82,9 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
         foreach (var runEvent in GetEvents(TraceEventKind.Receive))
         {
-            var isCopy = runEvent.Lane[0] != 'C' && runEvent.Cause!.Lane[0] != 'C';
+            var isCopy = !IsAtClient(runEvent) && !IsAtClient(runEvent.Cause!);
             picture.Arrows.Add(CreateArrow(runEvent, isCopy ? GetCopyLabel(runEvent.Cause!) : ""));
-            if (runEvent.Lane[0] == 'C')
+            if (IsAtClient(runEvent))
             {
                 picture.Marks.Add(new Mark(GetLane(runEvent), GetX(runEvent), "saved"));
             }
@@ -140,6 +140,8 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
         return sent.Mentions("milk") ? ValueB.Text : ValueA.Text;
     }
+
+    private static bool IsAtClient(RunEvent runEvent) => runEvent.Lane[0] == 'C';
 
     private static int GetHue(string value) => value switch { "eggs" => 5, "milk" => 4, _ => 3 };
 }

@@ -33,10 +33,10 @@ internal sealed class RaftElectionNarrator : LanesNarrator
 
     public override ScenarioResult Summarize() => new(
         InvariantHolds ? Outcome.Holds : Outcome.Unavailable,
-        $"Raft is safe{(InvariantHolds ? ", and" : ", but")} {SplitVotePercent} of elections need a retry, "
-            + $"{(InvariantHolds ? "within" : "above")} the 1% goal.",
-        $"[d|{GetInt("d")} ms delay] vs. [w|{GetInt("w")} ms spread]"
-            + (HasUnequalLogs ? ", with [logs|unequal logs]" : ""),
+        InvariantHolds
+            ? $"Raft is safe, and {SplitVotePercent} of elections need a retry, within the 1% goal."
+            : $"Raft is safe, but {SplitVotePercent} of elections need a retry, above the 1% goal.",
+        FormatFormula(),
         new KeyFigure("Votes needed", $"{GetFact("majority")} of {Lanes.Length}"),
         HasUnequalLogs
             ? CreateFigure($"S{GetInt("candidate")} can get", "votes")
@@ -49,8 +49,15 @@ internal sealed class RaftElectionNarrator : LanesNarrator
     };
 
     /// <summary>Without a delay, the whole round is one instant, so its events are spaced evenly.</summary>
-    public override double GetTime(int number) =>
-        GetInt("d") == 0 && number > 0 ? 0.2 + (0.3 * number / Events.Count) : Math.Max(0.05, base.GetTime(number));
+    public override double GetTime(int number)
+    {
+        if (GetInt("d") == 0 && number > 0)
+        {
+            return 0.2 + (0.3 * number / Events.Count);
+        }
+
+        return Math.Max(0.05, base.GetTime(number));
+    }
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
@@ -118,13 +125,28 @@ internal sealed class RaftElectionNarrator : LanesNarrator
             + $"which {(InvariantHolds ? "meets" : "misses")} the goal of under 1%.");
     }
 
-    /// <summary>The outcome is certain if a request beats every other timeout, or none of them.</summary>
-    private string FormatOdds(string fact) => GetInt("d") switch
+    private string FormatFormula()
     {
-        0 when !HasUnequalLogs => "0%",
-        var delay when delay >= GetInt("w") => "100%",
-        _ => Prose.FormatChance(GetFact(fact)),
-    };
+        var formula = $"[d|{GetInt("d")} ms delay] vs. [w|{GetInt("w")} ms spread]";
+        if (HasUnequalLogs)
+        {
+            formula += ", with [logs|unequal logs]";
+        }
+
+        return formula;
+    }
+
+    /// <summary>The outcome is certain if a request beats every other timeout, or none of them.</summary>
+    private string FormatOdds(string fact)
+    {
+        var delayMs = GetInt("d");
+        if (delayMs == 0 && !HasUnequalLogs)
+        {
+            return "0%";
+        }
+
+        return delayMs >= GetInt("w") ? "100%" : Prose.FormatChance(GetFact(fact));
+    }
 
     private Bar CreateTally(RunEvent timeout)
     {

@@ -42,42 +42,13 @@ internal sealed class SagaNarrator : LanesNarrator
 
     private bool IsSafe => HasSetting("retry") && (HasSetting("pending") || !HasSetting("reader"));
 
-    private string Headline => GetInt("k") switch
-    {
-        0 when IsSafe => $"The whole {Item} is {Done}.",
-        0 => $"The whole {Item} is {Done}, but a failed step could have left a trace.",
-        1 when IsSafe => $"The {Item} fails before anything is {Done}.",
-        1 => $"The {Item} fails cleanly, but only because nothing was {Done} yet.",
-        _ when !Holds("all-or-nothing") => Wording.HidesFix
-            ? $"A cancellation can fail, and leave the {Item} partly {Done}."
-            : $"Without retries, a failed cancellation leaves the {Item} partly {Done}.",
-        _ when !InvariantHolds => $"The {Item} is canceled, but {Notice.WithArticle} already {Leak}.",
-        _ when IsSafe => $"The {Item} fails, and is canceled without misleading anyone.",
-        _ => $"Without retries, the {Item} is fully canceled only because no cancellation fails.",
-    };
-
-    public override ScenarioResult Summarize()
-    {
-        var cancellations = GetFact("compensations");
-        var cleanChance = GetFact("clean-chance");
-        var failure = $"[k|Step {GetInt("k")}] fails";
-        return new(
-            JudgeDesign(IsSafe),
-            Headline,
-            GetInt("k") switch
-            {
-                0 => $"All [n|{GetInt("n")} steps] commit, so there's nothing to undo",
-                1 => $"{failure}, so there's nothing to undo",
-                _ when !Holds("all-or-nothing") =>
-                    $"[retry|No retries]: (1 − {Settings.Text("q")})^[k|{cancellations}] "
-                        + $"{Equation.FormatPercent(cleanChance)} fully undone",
-                _ when !InvariantHolds => $"{failure}, and step 1 was [pending|not marked pending]",
-                _ => $"{failure} → {Prose.FormatCount(cancellations, "compensating transaction")}",
-            },
-            new KeyFigure("Bookings to cancel", $"{cancellations}"),
-            new KeyFigure("Ends all or nothing", Prose.FormatPercent(cleanChance)),
-            CreateFigure("Email can mislead", "dirty-read"));
-    }
+    public override ScenarioResult Summarize() => new(
+        JudgeDesign(IsSafe),
+        DescribeResult(),
+        FormatFormula(),
+        new KeyFigure("Bookings to cancel", $"{GetFact("compensations")}"),
+        new KeyFigure("Ends all or nothing", Prose.FormatPercent(GetFact("clean-chance"))),
+        CreateFigure("Email can mislead", "dirty-read"));
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
@@ -130,13 +101,83 @@ internal sealed class SagaNarrator : LanesNarrator
         _ => Steps[laneId[1] - '1'].Label,
     };
 
-    private string GetArrowLabel(RunEvent message) => message switch
+    private string DescribeResult()
     {
-        { Lane: "R" } => "",
-        _ when message.Mentions("compensate") => "cancel",
-        _ when message.Mentions("final") => "confirm",
-        _ => Verb.Text,
-    };
+        var failingStep = GetInt("k");
+        if (failingStep == 0)
+        {
+            return IsSafe
+                ? $"The whole {Item} is {Done}."
+                : $"The whole {Item} is {Done}, but a failed step could have left a trace.";
+        }
+
+        if (failingStep == 1)
+        {
+            return IsSafe
+                ? $"The {Item} fails before anything is {Done}."
+                : $"The {Item} fails cleanly, but only because nothing was {Done} yet.";
+        }
+
+        if (!Holds("all-or-nothing"))
+        {
+            return Wording.HidesFix
+                ? $"A cancellation can fail, and leave the {Item} partly {Done}."
+                : $"Without retries, a failed cancellation leaves the {Item} partly {Done}.";
+        }
+
+        if (!InvariantHolds)
+        {
+            return $"The {Item} is canceled, but {Notice.WithArticle} already {Leak}.";
+        }
+
+        return IsSafe
+            ? $"The {Item} fails, and is canceled without misleading anyone."
+            : $"Without retries, the {Item} is fully canceled only because no cancellation fails.";
+    }
+
+    private string FormatFormula()
+    {
+        var failingStep = GetInt("k");
+        if (failingStep == 0)
+        {
+            return $"All [n|{GetInt("n")} steps] commit, so there's nothing to undo";
+        }
+
+        var failure = $"[k|Step {failingStep}] fails";
+        if (failingStep == 1)
+        {
+            return $"{failure}, so there's nothing to undo";
+        }
+
+        var cancellations = GetFact("compensations");
+        if (!Holds("all-or-nothing"))
+        {
+            return $"[retry|No retries]: (1 − {Settings.Text("q")})^[k|{cancellations}] "
+                + $"{Equation.FormatPercent(GetFact("clean-chance"))} fully undone";
+        }
+
+        if (!InvariantHolds)
+        {
+            return $"{failure}, and step 1 was [pending|not marked pending]";
+        }
+
+        return $"{failure} → {Prose.FormatCount(cancellations, "compensating transaction")}";
+    }
+
+    private string GetArrowLabel(RunEvent message)
+    {
+        if (message.Lane == "R")
+        {
+            return "";
+        }
+
+        if (message.Mentions("compensate"))
+        {
+            return "cancel";
+        }
+
+        return message.Mentions("final") ? "confirm" : Verb.Text;
+    }
 
     private void FillEmail(LanesScene picture)
     {
@@ -155,7 +196,8 @@ internal sealed class SagaNarrator : LanesNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var booked = Events.Where(runEvent => runEvent["effect"] is not null && !(runEvent.Number > Failure?.Number))
+        var lastNumber = Failure?.Number ?? int.MaxValue;
+        var booked = Events.Where(runEvent => runEvent["effect"] is not null && runEvent.Number <= lastNumber)
             .DistinctBy(runEvent => runEvent.Lane, StringComparer.Ordinal)
             .ToArray();
         yield return CreateOpening(
@@ -165,27 +207,29 @@ internal sealed class SagaNarrator : LanesNarrator
                 : "Each is committed right away, so every other service can see it.");
         if (booked.Length > 0)
         {
-            yield return NarrateAt(
-                Math.Max(GetX(booked[^1]), Email is null ? Begin : GetX(Email)),
-                $"The {Prose.FormatList([.. booked.Select(runEvent => GetLowercaseName(runEvent.Lane))], "is", "are")} "
-                + $"{(HasSetting("pending") ? "pending" : "booked")}.",
-                Email is not null
-                    ? "Meanwhile, an email goes out: \"Your flight is booked.\""
-                    : "No email has gone out.");
+            yield return NarrateBookings(booked);
         }
 
         if (Failure is not null)
         {
-            yield return NarrateAt(
-                Failure,
-                $"The {GetLowercaseName(Failure.Lane)} is sold out.",
-                booked.Length > 0
-                    ? "There's no rollback across databases, "
-                        + "so the trip service has to cancel each booking itself."
-                    : "Nothing has been booked yet.");
+            var why = booked.Length > 0
+                ? "There's no rollback across databases, so the trip service has to cancel each booking itself."
+                : "Nothing has been booked yet.";
+            yield return NarrateAt(Failure, $"The {GetLowercaseName(Failure.Lane)} is sold out.", why);
         }
 
         yield return NarrateOutcome();
+    }
+
+    private Moment NarrateBookings(RunEvent[] booked)
+    {
+        var names = booked.Select(runEvent => GetLowercaseName(runEvent.Lane)).ToArray();
+        var state = HasSetting("pending") ? "pending" : "booked";
+        var emailX = Email is null ? Begin : GetX(Email);
+        return NarrateAt(
+            Math.Max(GetX(booked[^1]), emailX),
+            $"The {Prose.FormatList(names, "is", "are")} {state}.",
+            Email is null ? "No email has gone out." : "Meanwhile, an email goes out: \"Your flight is booked.\"");
     }
 
     private Moment NarrateOutcome() => Run.Find("outcome")!.Value.Text switch
@@ -195,11 +239,11 @@ internal sealed class SagaNarrator : LanesNarrator
             "A cancellation fails, and the trip service gives up.",
             "Something stays booked for a trip that isn't happening. "
             + $"Only {Prose.FormatPercent(GetFact("clean-chance"))} of failed trips end cleanly."),
-        _ => InvariantHolds
-            ? CreateEnding("The failed trip leaves no trace.", "Nothing stays booked, and no one was told that it was.")
-            : CreateEnding(
-                "Everything is canceled, but the customer still has the email.",
-                "A saga has no isolation: the email service acted on a booking that was later canceled."),
+        _ when InvariantHolds =>
+            CreateEnding("The failed trip leaves no trace.", "Nothing stays booked, and no one was told that it was."),
+        _ => CreateEnding(
+            "Everything is canceled, but the customer still has the email.",
+            "A saga has no isolation: the email service acted on a booking that was later canceled."),
     };
 
     private string GetLowercaseName(string lane) => char.ToLowerInvariant(GetName(lane)[0]) + GetName(lane)[1..];

@@ -61,30 +61,39 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
         foreach (var attempt in Attempts)
         {
             var end = FindNext(attempt, runEvent => runEvent is { Lane: "Migration", Kind: TraceEventKind.Receive })!;
-            var locked = end.Mentions("gives up") ? end
-                : Events[attempt.Number + 1].Mentions("gets its lock") ? attempt
-                : FindNext(attempt, runEvent => runEvent.Mentions("is free"))!;
-            if (locked != attempt)
+            var waitEnd = FindEndOfWait(attempt, end);
+            if (waitEnd != attempt)
             {
                 picture.Bars.Add(
-                    new Bar(1, GetX(attempt), GetX(locked), "waits for the report|waits", 1, SceneStyle.Paused));
+                    new Bar(1, GetX(attempt), GetX(waitEnd), "waits for the report|waits", 1, SceneStyle.Paused));
             }
 
-            if (locked != end)
+            if (waitEnd != end)
             {
-                picture.Bars.Add(new Bar(
-                    1,
-                    GetX(locked),
-                    GetX(end),
-                    HasSetting("change", "change-type") ? "rewrites the table|rewrites" : "",
-                    Hue: 0,
-                    SceneStyle.Filled));
+                var label = HasSetting("change", "change-type") ? "rewrites the table|rewrites" : "";
+                picture.Bars.Add(new Bar(1, GetX(waitEnd), GetX(end), label, Hue: 0, SceneStyle.Filled));
             }
 
             picture.Marks.Add(new Mark(1, GetX(end), "", end.Mentions("gives up") ? retries : "done", Hue: 1));
         }
 
         FillQueue(picture);
+    }
+
+    /// <summary>Returns the event at which an attempt stops waiting for its lock.</summary>
+    private RunEvent FindEndOfWait(RunEvent attempt, RunEvent end)
+    {
+        if (end.Mentions("gives up"))
+        {
+            return end;
+        }
+
+        if (Events[attempt.Number + 1].Mentions("gets its lock"))
+        {
+            return attempt;
+        }
+
+        return FindNext(attempt, runEvent => runEvent.Mentions("is free"))!;
     }
 
     /// <summary>The requests that wait behind the migration.</summary>
@@ -117,23 +126,31 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
                 ? $"A report will be reading the table for {Prose.FormatTime(GetInt("report"))}."
                 : "No report is running.",
             $"The app sends the table {Prose.FormatCount(GetInt("rate"), "request")} a second.");
+        var waitLimit = GetInt("lock-timeout") > 0
+            ? $"for {Prose.FormatTime(GetInt("lock-timeout") / 1000.0)} at most"
+            : "as long as it takes";
         yield return NarrateAt(
             Events[Attempts[0].Number + 1],
             "The migration needs an exclusive lock on the table.",
-            GetInt("lock-timeout") > 0
-                ? $"It waits for {Prose.FormatTime(GetInt("lock-timeout") / 1000.0)} at most, "
-                    + "and new requests line up behind it."
-                : "It waits as long as it takes, and new requests line up behind it.");
-        var rewrite = HasSetting("change", "change-type")
-            ? $", and rewrites the table for {Prose.FormatTime(GetInt("rewrite"))}"
-            : "";
+            $"It waits {waitLimit}, and new requests line up behind it.");
         yield return CreateEnding(
             GetFact("longest-wait") == 0
                 ? "No request has to wait."
                 : $"Requests wait for up to {Prose.FormatTime(GetFact("longest-wait"))}.",
-            $"The migration gets its lock on attempt {Model.Tries.Length}{rewrite}. "
-                + (InvariantHolds ? "It never blocks the app for more than a second."
-                    : $"Meanwhile, {Prose.FormatCount(GetFact("waiting"), "request piles", "requests pile")} "
-                        + "up behind it."));
+            ExplainEnding());
+    }
+
+    private string ExplainEnding()
+    {
+        var migration = $"The migration gets its lock on attempt {Model.Tries.Length}";
+        if (HasSetting("change", "change-type"))
+        {
+            migration += $", and rewrites the table for {Prose.FormatTime(GetInt("rewrite"))}";
+        }
+
+        var effect = InvariantHolds
+            ? "It never blocks the app for more than a second."
+            : $"Meanwhile, {Prose.FormatCount(GetFact("waiting"), "request piles", "requests pile")} up behind it.";
+        return $"{migration}. {effect}";
     }
 }

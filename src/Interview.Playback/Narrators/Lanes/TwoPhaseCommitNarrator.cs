@@ -11,10 +11,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
     private static readonly string[] Databases = ["Orders", "Payments", "Stock", "Shipping", "Billing"];
 
     protected override (string Id, string Name)[] Lanes =>
-        [
-            .. Run.Trace.Lanes.Select(lane =>
-                (lane.Id, lane.Id[0] == 'C' ? $"Coordinator {lane.Id[1..]}".Trim() : Slots[lane.Id[1] - '1'].Label)),
-        ];
+        [.. Run.Trace.Lanes.Select(lane => (lane.Id, FormatLaneName(lane.Id)))];
 
     protected override double TimeShare => 0.4;
 
@@ -34,17 +31,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         return new(
             JudgeDesign(isSafe: HasSetting("replicated")),
             InvariantHolds ? DescribeSuccess(outcome) : $"{blocked} stuck holding locks until the coordinator is back.",
-            Settings.Text("crash") switch
-            {
-                _ when !InvariantHolds => $"{GetFact("voted")} voted yes − {GetFact("voted") - GetFact("in-doubt")} "
-                    + $"heard a decision = {GetFact("in-doubt")} in doubt",
-                "none" => $"{GetInt("n")} of {GetInt("n")} vote yes, and hear the decision",
-                "p0" => "[crash|No database has voted], so each is free to abort",
-                "p5" => "[crash|The decision was sent] before the crash",
-                _ when HasSetting("replicated") => "[replicated|2 of 3 coordinators] are still up: a majority",
-                "p1" => "[peers|A peer] hasn't voted, so it's safe to abort",
-                _ => "[peers|A peer] heard the decision, and passes it on",
-            },
+            FormatFormula(),
             new KeyFigure("Blocked databases", $"{GetFact("in-doubt")} of {GetInt("n")}"),
             new KeyFigure("In doubt after crash", Crash is null ? "No crash" : doubt),
             CreateFigure("Final outcome", "outcome"));
@@ -80,7 +67,9 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
 
         if (GetEvents(TraceEventKind.Violation) is [var stuck, ..])
         {
-            var waiting = Phases.Where(phase => phase.Value == "in doubt" && !(phase.To?.Number < stuck.Number))
+            var waiting = Phases
+                .Where(phase => phase.Value == "in doubt")
+                .Where(phase => phase.To is null || phase.To.Number >= stuck.Number)
                 .Select(phase => GetLane(phase.From))
                 .ToArray();
             picture.Zones.Add(
@@ -98,8 +87,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var votes =
-            Events.Where(runEvent => runEvent["phase"] == "in doubt" && !(runEvent.Number > Crash?.Number)).ToArray();
+        var votes = ListVotesBeforeCrash();
         yield return CreateOpening(
             $"{GetInt("n")} databases have to commit together, or not at all.",
             HasSetting("replicated")
@@ -117,7 +105,7 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         {
             yield return NarrateAt(
                 crash,
-                $"The coordinator crashes{DescribePhase(crash)}.",
+                $"The coordinator crashes {DescribePhase(crash)}.",
                 HasSetting("peers")
                     ? "The databases can ask each other for the decision."
                     : "The databases can only get the decision from a coordinator.");
@@ -134,6 +122,43 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         }
 
         yield return NarrateOutcome(Run.Find("outcome")!.Value.Text);
+    }
+
+    private RunEvent[] ListVotesBeforeCrash()
+    {
+        var lastNumber = Crash?.Number ?? int.MaxValue;
+        return [.. Events.Where(runEvent => runEvent["phase"] == "in doubt" && runEvent.Number <= lastNumber)];
+    }
+
+    private string FormatLaneName(string id)
+    {
+        if (id[0] == 'C')
+        {
+            return $"Coordinator {id[1..]}".Trim();
+        }
+
+        var participantIndex = id[1] - '1';
+        return Slots[participantIndex].Label;
+    }
+
+    private string FormatFormula()
+    {
+        if (!InvariantHolds)
+        {
+            var voted = GetFact("voted");
+            var inDoubt = GetFact("in-doubt");
+            return $"{voted} voted yes − {voted - inDoubt} heard a decision = {inDoubt} in doubt";
+        }
+
+        return Settings.Text("crash") switch
+        {
+            "none" => $"{GetInt("n")} of {GetInt("n")} vote yes, and hear the decision",
+            "p0" => "[crash|No database has voted], so each is free to abort",
+            "p5" => "[crash|The decision was sent] before the crash",
+            _ when HasSetting("replicated") => "[replicated|2 of 3 coordinators] are still up: a majority",
+            "p1" => "[peers|A peer] hasn't voted, so it's safe to abort",
+            _ => "[peers|A peer] heard the decision, and passes it on",
+        };
     }
 
     private string DescribeSuccess(string outcome) => Settings.Text("crash") switch
@@ -153,14 +178,17 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
             ? $"No database was in doubt for longer than {Prose.FormatTime(GetFact("blocked") / 1000)}."
             : "None of them was left in doubt.");
 
-    private string DescribePhase(RunEvent crash) => Events.Take(crash.Number) switch
+    private string DescribePhase(RunEvent crash)
     {
-        var past when past.Any(
-            runEvent => runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("sends \"commit\" to P")) =>
-            " after it starts sending out its decision",
-        var past when past.Any(runEvent => runEvent["log"] is not null) => " right after it logs its decision",
-        _ => " before it decides",
-    };
+        var past = Events.Take(crash.Number).ToList();
+        if (past.Exists(runEvent => runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("sends \"commit\" to P")))
+        {
+            return "after it starts sending out its decision";
+        }
+
+        var hasLoggedDecision = past.Exists(runEvent => runEvent["log"] is not null);
+        return hasLoggedDecision ? "right after it logs its decision" : "before it decides";
+    }
 
     private static string GetLabel(RunEvent sent)
     {

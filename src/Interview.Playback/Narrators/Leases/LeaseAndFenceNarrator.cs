@@ -130,42 +130,57 @@ internal sealed class LeaseAndFenceNarrator : Narrator
         [var shortest, .., var longest] => $"{shortest} to {longest} s",
     };
 
-    private Moment? NarrateEvent(RunEvent runEvent) => runEvent switch
+    private Moment? NarrateEvent(RunEvent runEvent)
     {
-        { Data: LeaseEvent.Check } => NarrateWithTime(
-            runEvent,
-            "A asks whether its token is still current.",
-            Story.GivesUp ? "It isn't, so A stops." : "It is, but that answer can go out of date."),
-        { Kind: TraceEventKind.Pause } => NarrateWithTime(
-            runEvent,
-            $"A pauses for {Prose.FormatTime(GetInt("pause"))}.",
-            HasSetting("renewal")
+        if (runEvent.Data is LeaseEvent.Check)
+        {
+            var reason = Story.GivesUp ? "It isn't, so A stops." : "It is, but that answer can go out of date.";
+            return NarrateWithTime(runEvent, "A asks whether its token is still current.", reason);
+        }
+
+        if (runEvent.Kind == TraceEventKind.Pause)
+        {
+            var reason = HasSetting("renewal")
                 ? "The thread that renews its lease pauses, too."
-                : "It can't tell that time is passing."),
-        _ when runEvent == Granted => NarrateWithTime(
-            runEvent,
-            "A's lease has expired, and B gets the lock.",
-            HasSetting("announce")
+                : "It can't tell that time is passing.";
+            return NarrateWithTime(runEvent, $"A pauses for {Prose.FormatTime(GetInt("pause"))}.", reason);
+        }
+
+        if (runEvent == Granted)
+        {
+            var reason = HasSetting("announce")
                 ? "B shows its token, 34, to storage before it reads."
-                : "B has token 34, and reads the file."),
-        _ when Writes.Contains(runEvent) => NarrateWrite(runEvent, runEvent.Cause!.Lane),
-        _ => null,
-    };
+                : "B has token 34, and reads the file.";
+            return NarrateWithTime(runEvent, "A's lease has expired, and B gets the lock.", reason);
+        }
+
+        return Writes.Contains(runEvent) ? NarrateWrite(runEvent, runEvent.Cause!.Lane) : null;
+    }
 
     private Moment NarrateWrite(RunEvent write, string worker)
     {
-        var (ending, reason) = worker switch
+        var isLastWrite = write == Writes[^1];
+        if (isLastWrite && !InvariantHolds)
         {
-            _ when write == Writes[^1] && !InvariantHolds => (
-                $", and {Story.Lost}'s data is gone",
-                $"{worker} never saw that write. A didn't know its lease had expired, and the lock couldn't stop it."),
-            "A" when !Story.StepOfA.Applied =>
-                (", and storage rejects it", "Its token is 33, and storage has seen 34."),
-            "A" when Lateness >= 0 => ("", "Its lease has expired, but storage accepts the write."),
-            "B" when write == Writes[^1] => ("", "It has seen every earlier write, so nothing is lost."),
-            _ => ("", "It holds the lock, so that's fine."),
+            return NarrateWithTime(
+                write,
+                $"{worker} writes, and {Story.Lost}'s data is gone.",
+                $"{worker} never saw that write. A didn't know its lease had expired, and the lock couldn't stop it.");
+        }
+
+        if (worker == "A" && !Story.StepOfA.Applied)
+        {
+            return NarrateWithTime(
+                write, "A writes, and storage rejects it.", "Its token is 33, and storage has seen 34.");
+        }
+
+        var reason = worker switch
+        {
+            "A" when Lateness >= 0 => "Its lease has expired, but storage accepts the write.",
+            "B" when isLastWrite => "It has seen every earlier write, so nothing is lost.",
+            _ => "It holds the lock, so that's fine.",
         };
-        return NarrateWithTime(write, $"{worker} writes{ending}.", reason);
+        return NarrateWithTime(write, $"{worker} writes.", reason);
     }
 
     private Moment NarrateWithTime(RunEvent runEvent, string action, string reason) =>

@@ -25,9 +25,7 @@ internal sealed class LeaseSceneBuilder(
 
     public LeaseScene Build()
     {
-        // A token that B shows first is part of its read's label, unless it's dropped and no read follows.
-        var requests = events.Where(runEvent => runEvent is { Lane: "storage", Cause.Data: LeaseEvent.Request request }
-            && (runEvent.Kind == TraceEventKind.Drop || request.Kind != StorageStepKind.Announce));
+        var requests = events.Where(IsDrawnRequest);
         return new LeaseScene(
             ["Lock service", $"{labels.Worker} A", labels.Store, $"{labels.Worker} B"],
             Duration,
@@ -39,6 +37,17 @@ internal sealed class LeaseSceneBuilder(
             Begin = -1,
             End = getTime(events.Count - 1),
         };
+    }
+
+    private static bool IsDrawnRequest(RunEvent arrival)
+    {
+        if (arrival.Lane != "storage" || arrival.Cause?.Data is not LeaseEvent.Request request)
+        {
+            return false;
+        }
+
+        // A token that B shows first is part of its read's label, unless it's dropped and no read follows.
+        return request.Kind != StorageStepKind.Announce || arrival.Kind == TraceEventKind.Drop;
     }
 
     private static int GetLane(RunEvent worker) => worker.Lane == "A" ? WorkerALane : WorkerBLane;
@@ -130,18 +139,36 @@ internal sealed class LeaseSceneBuilder(
 
     private Mark CreateRequest(RunEvent arrival)
     {
+        var (style, text) = DescribeRequest(arrival);
+        return new Mark(GetLane(arrival.Cause!), GetInstant(arrival), style, text);
+    }
+
+    private (Style Style, string Text) DescribeRequest(RunEvent arrival)
+    {
+        if (arrival.Kind == TraceEventKind.Drop)
+        {
+            return (Style.Dropped, "dropped");
+        }
+
         var request = arrival.Cause!;
         var data = (LeaseEvent.Request)request.Data!;
         var token = story.Fences ? $" ({data.Token})" : "";
-        var (style, text) = arrival switch
+        if (data.Kind == StorageStepKind.Read)
         {
-            { Kind: TraceEventKind.Drop } => (Style.Dropped, "dropped"),
-            _ when data.Kind == StorageStepKind.Read => (Style.Read, story.Announces ? $"read{token}" : "read"),
-            { Data: LeaseEvent.WriteResult { IsApplied: false } } => (Style.Rejected, $"rejected{token}"),
-            _ when request.Lane == "A" && arrival.Number > Expiry?.Number => (Style.Late, $"late write{token}"),
-            _ => (GetStyle(request.Lane), $"write{token}"),
-        };
-        return new Mark(GetLane(request), GetInstant(arrival), style, text);
+            return (Style.Read, story.Announces ? $"read{token}" : "read");
+        }
+
+        if (arrival.Data is LeaseEvent.WriteResult { IsApplied: false })
+        {
+            return (Style.Rejected, $"rejected{token}");
+        }
+
+        if (request.Lane == "A" && arrival.Number > Expiry?.Number)
+        {
+            return (Style.Late, $"late write{token}");
+        }
+
+        return (GetStyle(request.Lane), $"write{token}");
     }
 
     private Mark? CreateMark(RunEvent runEvent) => runEvent switch

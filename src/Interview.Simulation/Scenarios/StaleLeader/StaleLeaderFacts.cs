@@ -33,13 +33,7 @@ internal static class StaleLeaderFacts
 
     public static void AddFacts(StaleLeaderModel model, RunBuilder run)
     {
-        var step = new FormulaStep(
-            model.Why,
-            model.UsesLease
-                ? Text(
-                    $"{model.ReadAt} ms * {model.Rate} = {model.LocalTime:0.###} ms against {model.Lease} ms of lease")
-                : $"read at {ProseNumber.Of(model.ReadAt)} ms, new value from "
-                    + $"{ProseNumber.Of(model.CommittedAt)} ms on");
+        var step = new FormulaStep(model.Why, FormatReadFormula(model));
         run
             .Fact(Answer.Name, new WordValue(model.Answer), step)
             .Fact(IsStale.Name, new YesNoValue(model.IsStale), step)
@@ -51,6 +45,17 @@ internal static class StaleLeaderFacts
                     "The write needs a leader that can reach a majority.",
                     $"max({model.WriteAt}, {model.ElectedAt}) = {model.CommittedAt} ms"))
             .Fact(LeaseEnds.Name, EndOf(model), WhyLeaseEnds(model));
+    }
+
+    private static string FormatReadFormula(StaleLeaderModel model)
+    {
+        if (model.UsesLease)
+        {
+            return Text(
+                $"{model.ReadAt} ms * {model.Rate} = {model.LocalTime:0.###} ms against {model.Lease} ms of lease");
+        }
+
+        return $"read at {ProseNumber.Of(model.ReadAt)} ms, new value from {ProseNumber.Of(model.CommittedAt)} ms on";
     }
 
     private static FormulaStep WhyLeaseEnds(StaleLeaderModel model) => (model.UsesLease, model.LeaseEndsAt) switch

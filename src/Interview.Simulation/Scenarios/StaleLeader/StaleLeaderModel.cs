@@ -54,13 +54,23 @@ public sealed record StaleLeaderModel(
     public decimal? LeaseEndsAt => Rate == 0 ? null : Lease / Rate;
 
     /// <summary>The result of reading from the old leader: the old value, the new value, or no answer.</summary>
-    public string Answer => (IsHealed, Mode) switch
+    public string Answer
     {
-        (true, _) => NewIsCommitted ? NewValue : OldValue,
-        (_, StaleLeaderScenario.Local) => OldValue,
-        (_, StaleLeaderScenario.ReadIndex) => NoAnswer,
-        _ => LeaseLasts ? OldValue : NoAnswer,
-    };
+        get
+        {
+            if (IsHealed)
+            {
+                return NewIsCommitted ? NewValue : OldValue;
+            }
+
+            return Mode switch
+            {
+                StaleLeaderScenario.Local => OldValue,
+                StaleLeaderScenario.ReadIndex => NoAnswer,
+                _ => LeaseLasts ? OldValue : NoAnswer,
+            };
+        }
+    }
 
     /// <summary>Whether the read misses a write that was acknowledged before it.</summary>
     public bool IsStale => Answer == OldValue && NewIsCommitted;

@@ -42,7 +42,7 @@ internal sealed partial class StaleLeaderSystem
         int[] servers = model.HasFiveServers ? [Old, New, Third, Fourth, Fifth] : [Old, New, Third];
         foreach (var other in servers)
         {
-            var isCutOff = state.IsCut && other is Old or Fourth;
+            var isCutOff = state.IsCut && (other is Old or Fourth);
             if (other != leader && !isCutOff)
             {
                 writer.Exchange(

@@ -49,9 +49,9 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
 
     public override IEnumerable<StateChange> Shown(StaleLeaderState state, int lane) => lane switch
     {
-        Old => [new("role", LeadsAsOld(state) ? "leader of term 1" : "follower"), Value(Sees(state, state.IsStored))],
+        Old => [new("role", LeadsAsOld(state) ? "leader of term 1" : "follower"), Value(OldHasNewValue(state))],
         New => [new("role", state.NewLeads ? "leader of term 2" : "follower"), Value(state.IsStored)],
-        Fourth => [Value(Sees(state, state.IsStored))],
+        Fourth => [Value(OldHasNewValue(state))],
         Third or Fifth => [new("voted for", state.NewLeads ? "S2" : "S1"), Value(state.IsStored)],
         Writer => [new("write", state.IsAcknowledged ? "acknowledged" : "not acknowledged")],
         _ => [new("read", state.Answer ?? "nothing yet")],
@@ -86,7 +86,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
     private static bool LeadsAsOld(StaleLeaderState state) => state.IsCut || !state.NewLeads;
 
     /// <summary>Determines whether S1 has the new value, which requires that it isn't partitioned.</summary>
-    private static bool Sees(StaleLeaderState state, bool isStored) => isStored && !state.IsCut;
+    private static bool OldHasNewValue(StaleLeaderState state) => state.IsStored && !state.IsCut;
 
     private GuardedCommand<StaleLeaderState>[] Begin(StaleLeaderState now) =>
     [
@@ -96,34 +96,35 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
 
     private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now)
     {
-        if (now.IsCut)
+        if (!now.IsCut)
         {
-            return Can("S2 stands and asks S3 for its vote", now with { UnderWay = StaleLeaderMessage.VoteRequest }, writer =>
-            {
-                writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
-                writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
-            });
+            return Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
         }
 
-        return Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
+        var next = now with { UnderWay = StaleLeaderMessage.VoteRequest };
+        return Can("S2 stands and asks S3 for its vote", next, writer =>
+        {
+            writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
+            writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
+        });
     }
 
     private static GuardedCommand<StaleLeaderState> Heal(StaleLeaderState now)
     {
         const string Name = "S1 hears the others again";
-        if (now.IsCut)
+        if (!now.IsCut)
         {
-            return Can(Name, now with { IsCut = false }, writer =>
-            {
-                writer.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
-                if (now.NewLeads)
-                {
-                    writer.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
-                }
-            });
+            return Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
         }
 
-        return Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
+        return Can(Name, now with { IsCut = false }, writer =>
+        {
+            writer.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
+            if (now.NewLeads)
+            {
+                writer.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
+            }
+        });
     }
 
     private static GuardedCommand<StaleLeaderState> Write(StaleLeaderState now)
@@ -144,23 +145,29 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
             });
     }
 
+    private string GetReadAnswer(StaleLeaderState now)
+    {
+        if (!now.IsCut)
+        {
+            return now.IsStored ? StaleLeaderModel.NewValue : StaleLeaderModel.OldValue;
+        }
+
+        var needsMajority = model.Mode == StaleLeaderScenario.ReadIndex;
+        var hasLeaseExpired = model.UsesLease && !model.LeaseLasts;
+        return needsMajority || hasLeaseExpired ? StaleLeaderModel.NoAnswer : StaleLeaderModel.OldValue;
+    }
+
     private GuardedCommand<StaleLeaderState> Read(StaleLeaderState now)
     {
-        var isFresh = now.IsStored && !now.IsCut;
-        var answer = (now.IsCut, model.Mode) switch
-        {
-            (true, StaleLeaderScenario.ReadIndex) => StaleLeaderModel.NoAnswer,
-            (true, StaleLeaderScenario.Lease or StaleLeaderScenario.SlowLease) when !model.LeaseLasts =>
-                StaleLeaderModel.NoAnswer,
-            _ => isFresh ? StaleLeaderModel.NewValue : StaleLeaderModel.OldValue,
-        };
+        var answer = GetReadAnswer(now);
         var isStale = answer == StaleLeaderModel.OldValue && now.IsAcknowledged;
         return Can("the reader asks S1", now with { Answer = answer, IsStale = isStale }, writer =>
         {
             writer.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
-            writer.Exchange(Reader, Old, "The reader asks S1 for the value.", LeadsAsOld(now)
+            var reaction = LeadsAsOld(now)
                 ? "S1 believes that it leads."
-                : "S1 knows that it no longer leads, and asks S2.");
+                : "S1 knows that it no longer leads, and asks S2.";
+            writer.Exchange(Reader, Old, "The reader asks S1 for the value.", reaction);
             if (answer == StaleLeaderModel.NoAnswer)
             {
                 writer.AddEvent(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");

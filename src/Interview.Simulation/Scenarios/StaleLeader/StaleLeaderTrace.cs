@@ -25,7 +25,12 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
             new("S1", "old leader"), new("S2", "server"), new("S3", "server"),
             new("writer", "client"), new("reader", "client"),
         ];
-        return model.HasFiveServers ? [.. lanes, new("S4", "server"), new("S5", "server")] : lanes;
+        if (model.HasFiveServers)
+        {
+            return [.. lanes, new("S4", "server"), new("S5", "server")];
+        }
+
+        return lanes;
     }
 
     public static Trace Build(StaleLeaderModel model)
@@ -33,7 +38,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         var run = new StaleLeaderTrace(model);
 
         // At equal times recovery and commits come before reads.
-        ImmutableArray<(int At, Action Tell)> parts =
+        ImmutableArray<(int At, Action AddEvents)> parts =
         [
             (0, run.Isolate),
             (model.ElectedAt, run.Elect),
@@ -41,10 +46,10 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
             (model.CommittedAt, run.Write),
             (model.ReadAt, run.Read),
         ];
-        foreach (var (at, tell) in parts.OrderBy(part => part.At))
+        foreach (var (at, addEvents) in parts.OrderBy(part => part.At))
         {
             run._trace.AtMicroseconds = at * 1000L;
-            tell();
+            addEvents();
         }
 
         return run._trace.Build();
@@ -104,7 +109,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
     {
         _trace.Add(Reader, TraceEventKind.Invoke, "The reader reads.");
         var asked = _trace.Add(Reader, TraceEventKind.Send, "The reader asks S1 for the value.");
-        _trace.Receive(Old, asked, $"S1 gets the question. {Thought}");
+        _trace.Receive(Old, asked, $"S1 gets the question. {DescribeOldLeaderReaction()}");
         if (model.Answer == StaleLeaderModel.NoAnswer)
         {
             _trace.Add(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
@@ -136,16 +141,27 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         }
     }
 
-    private string Thought => (model.IsHealed, model.Mode) switch
+    private string DescribeOldLeaderReaction()
     {
-        (true, _) => "It knows that it no longer leads.",
-        (_, StaleLeaderScenario.Local) => "It believes that it leads and looks into its memory.",
-        (_, StaleLeaderScenario.ReadIndex) =>
-            $"It asks {model.MajoritySide} to confirm that it leads, and hears nothing.",
-        _ when model.LeaseLasts =>
-            Text($"By its clock {model.LocalTime:#,0.###} of {model.Lease} ms of its lease are over."),
-        _ => "Its lease is over.",
-    };
+        if (model.IsHealed)
+        {
+            return "It knows that it no longer leads.";
+        }
+
+        if (model.Mode == StaleLeaderScenario.Local)
+        {
+            return "It believes that it leads and looks into its memory.";
+        }
+
+        if (model.Mode == StaleLeaderScenario.ReadIndex)
+        {
+            return $"It asks {model.MajoritySide} to confirm that it leads, and hears nothing.";
+        }
+
+        return model.LeaseLasts
+            ? Text($"By its clock {model.LocalTime:#,0.###} of {model.Lease} ms of its lease are over.")
+            : "Its lease is over.";
+    }
 
     private void Exchange(int from, int to, string sends, string receives, string answers)
     {

@@ -23,23 +23,31 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     public override ExpiryState Initial { get; } = new(
         IsExpired: false, 0, 0, HasOthers: false, IsFresh: false);
 
-    public override ImmutableArray<Promise<ExpiryState>> Promises =>
-    [
-        new(
-            StampedeScenario.OneRecompute,
-            state => state.Computing <= 1,
-            state => $"The value is computed {ProseNumber.Of(state.Computing)} times for one expiry."),
-        .. IsEarly ? [] : (Promise<ExpiryState>[])
-        [
-            new(
+    public override ImmutableArray<Promise<ExpiryState>> Promises
+    {
+        get
+        {
+            var oneRecompute = new Promise<ExpiryState>(
+                StampedeScenario.OneRecompute,
+                state => state.Computing <= 1,
+                state => $"The value is computed {ProseNumber.Of(state.Computing)} times for one expiry.");
+            if (RefreshesEarly)
+            {
+                return [oneRecompute];
+            }
+
+            var storeSurvives = new Promise<ExpiryState>(
                 StampedeScenario.StoreSurvives,
                 state => Load(state) <= model.Store,
                 state => $"The store computes {ProseNumber.Of(Load(state))} values at the same time; it can "
-                + $"compute {ProseNumber.Of(model.Store)}."),
-        ],
-    ];
+                    + $"compute {ProseNumber.Of(model.Store)}.");
+            return [oneRecompute, storeSurvives];
+        }
+    }
 
-    private bool IsEarly => model.Policy == StampedeScenario.XFetch;
+    private bool RefreshesEarly => model.Policy == StampedeScenario.XFetch;
+
+    private bool AllowsConcurrentRecomputes => model.Policy is StampedeScenario.None or StampedeScenario.XFetch;
 
     private int MaxLoad => (int)Math.Min(int.MaxValue, Math.Ceiling(model.StoreLoad));
 
@@ -48,7 +56,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     public override IEnumerable<StateChange> Shown(ExpiryState state, int lane) => lane switch
     {
         Clients => [new("requests", ProseNumber.Of(state.Requests))],
-        Cache => [new("value", state.IsFresh ? "fresh" : state.IsExpired ? "expired" : "there")],
+        Cache => [new("value", DescribeCachedValue(state))],
         _ => [new("computing", state.IsFresh ? "0" : ProseNumber.Of(Load(state)))],
     };
 
@@ -59,15 +67,23 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
             return [];
         }
 
-        return
-        [
-            .. state.IsExpired ? [] : (GuardedCommand<ExpiryState>[])
-            [
-                Can("the value expires", state with { IsExpired = true }, Cache, TraceEventKind.Timer),
-            ],
-            .. Request(state),
-            Fill(state),
-        ];
+        if (state.IsExpired)
+        {
+            return [.. Request(state), Fill(state)];
+        }
+
+        var expire = Can("the value expires", state with { IsExpired = true }, Cache, TraceEventKind.Timer);
+        return [expire, .. Request(state), Fill(state)];
+    }
+
+    private static string DescribeCachedValue(ExpiryState state)
+    {
+        if (state.IsFresh)
+        {
+            return "fresh";
+        }
+
+        return state.IsExpired ? "expired" : "there";
     }
 
     /// <summary>Returns the store's concurrent computations, using the peak once the other keys arrive.</summary>
@@ -82,24 +98,26 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         {
             yield return Cannot("another request comes", state, "No more requests arrive before the value is cached.");
         }
-        else if (!state.IsExpired && !IsEarly)
+        else if (!state.IsExpired && !RefreshesEarly)
         {
             yield return Cannot($"{request} computes the value", state, "The value is in the cache.");
         }
         else
         {
-            if (state.Computing == 0 || model.Policy is StampedeScenario.None or StampedeScenario.XFetch)
+            if (state.Computing == 0 || AllowsConcurrentRecomputes)
             {
                 yield return Compute(state, request, after with { Computing = state.Computing + 1 });
             }
 
-            if (!state.IsExpired || (state.Computing > 0 && model.Policy != StampedeScenario.None && !IsEarly))
+            var sharesComputation = state.Computing > 0 && !AllowsConcurrentRecomputes;
+            if (!state.IsExpired || sharesComputation)
             {
                 yield return Serve(state, request, after);
             }
         }
 
-        if (state is { IsExpired: true, HasOthers: false } && !IsEarly && (state.Computing > 0 || state.Requests == 0))
+        var areOthersPending = state.IsExpired && !state.HasOthers && !RefreshesEarly;
+        if (areOthersPending && (state.Computing > 0 || state.Requests == 0))
         {
             yield return Others(state);
         }
@@ -107,7 +125,8 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     private static GuardedCommand<ExpiryState> Compute(ExpiryState state, string request, ExpiryState next)
     {
-        var name = $"{request} {(state.IsExpired ? "finds no value and computes it" : "refreshes the value early")}";
+        var action = state.IsExpired ? "finds no value and computes it" : "refreshes the value early";
+        var name = $"{request} {action}";
         return Can(name, next, writer => writer.Exchange(
             Clients, Store, Sentence(name), "The store begins to compute the value."));
     }

@@ -29,21 +29,22 @@ internal static class PeakOverlap
         var others = keys - 1;
         var chances = new List<double>();
         var min = (int)(others * chance);
-        var exactly = Binomial.Exactly(others, min, chance);
-        for (var count = min; count <= others && exactly > Negligible; count++)
+        var chanceOfCount = Binomial.Exactly(others, min, chance);
+        for (var count = min; count <= others && chanceOfCount > Negligible; count++)
         {
-            chances.Add(exactly);
-            exactly *= (others - count) * chance / ((count + 1) * (1 - chance));
+            chances.Add(chanceOfCount);
+            chanceOfCount *= (others - count) * chance / ((count + 1) * (1 - chance));
         }
 
-        var max = chances.Count;
-        var beyond = 0.0;
-        while (max > 0 && keys * (beyond + chances[max - 1]) <= TailProbability)
+        // Drop the largest counts for as long as their combined probability stays within the allowed tail.
+        var remaining = chances.Count;
+        var tailChance = 0.0;
+        while (remaining > 0 && keys * (tailChance + chances[remaining - 1]) <= TailProbability)
         {
-            max--;
-            beyond += chances[max];
+            remaining--;
+            tailChance += chances[remaining];
         }
 
-        return min + max;
+        return min + remaining;
     }
 }

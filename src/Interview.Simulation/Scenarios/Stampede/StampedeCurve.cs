@@ -18,6 +18,7 @@ public sealed record StampedeCurve(
     ImmutableArray<int> OneAtATime, ImmutableArray<int> Early)
 {
     private const int ComputeIntervals = 24;
+    private const double RoundingTolerance = 1e-9;
 
     /// <summary>A key can be refreshed 10,000 times per lifetime, but more chart points add nothing.</summary>
     private const int MaxRefreshesShown = 200;
@@ -31,20 +32,35 @@ public sealed record StampedeCurve(
     {
         var model = new StampedeModel(settings);
         var refreshes = model.DrawRefreshes(new Xoshiro256(seed)).Select(left => -left).Order().ToArray();
-        var delta = model.Refreshes.Rule.ComputeSeconds;
-        ImmutableArray<double> times =
-        [
-            .. Downsample(refreshes).Append(Math.Min(-delta, refreshes[0] - (delta / 4))).Append(1.5 * delta)
-                .Concat(Enumerable.Range(0, ComputeIntervals + 1)
-                    .Select(i => model.RecomputeMs * i / (1000.0 * ComputeIntervals)))
-                .Distinct().Order(),
-        ];
+        var times = ListChartTimes(model, refreshes);
         return new(
-            model.Refreshes.Rule, settings.Whole(StampedeScenario.Remaining) / 1000.0, times,
-            [.. times.Select(
-                time => time < 0 ? 0 : Math.Min(CountArrivals(model.Rate, time), (int)model.Misses.Value))],
-            [.. times.Select(time => time < 0 ? 0 : 1)],
-            [.. times.Select(time => CountUpTo(refreshes, time))]);
+            model.Refreshes.Rule,
+            RemainingSeconds: settings.Whole(StampedeScenario.Remaining) / 1000.0,
+            Seconds: times,
+            Unprotected: [.. times.Select(time => CountUnprotectedRecomputes(model, time))],
+            OneAtATime: [.. times.Select(time => time < 0 ? 0 : 1)],
+            Early: [.. times.Select(time => CountUpTo(refreshes, time))]);
+    }
+
+    private static ImmutableArray<double> ListChartTimes(StampedeModel model, double[] refreshes)
+    {
+        var computeSeconds = model.Refreshes.Rule.ComputeSeconds;
+        var start = Math.Min(-computeSeconds, refreshes[0] - (computeSeconds / 4));
+        var end = 1.5 * computeSeconds;
+        var duringRecompute = Enumerable.Range(0, ComputeIntervals + 1)
+            .Select(i => model.RecomputeMs * i / (1000.0 * ComputeIntervals));
+        double[] times = [.. Downsample(refreshes), start, end, .. duringRecompute];
+        return [.. times.Distinct().Order()];
+    }
+
+    private static int CountUnprotectedRecomputes(StampedeModel model, double seconds)
+    {
+        if (seconds < 0)
+        {
+            return 0;
+        }
+
+        return Math.Min(CountArrivals(model.Rate, seconds), (int)model.Misses.Value);
     }
 
     /// <summary>Downsamples the refreshes evenly, keeping the first and the last.</summary>
@@ -67,12 +83,20 @@ public sealed record StampedeCurve(
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = ascending[middle] <= limit ? (middle + 1, high) : (low, middle);
+            if (ascending[middle] <= limit)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return low;
     }
 
     /// <summary>Counts the requests that arrive by a given time after the expiry, including one at time 0.</summary>
-    private static int CountArrivals(int rate, double seconds) => (int)Math.Floor((rate * seconds) + 1e-9) + 1;
+    private static int CountArrivals(int rate, double seconds) =>
+        (int)Math.Floor((rate * seconds) + RoundingTolerance) + 1;
 }

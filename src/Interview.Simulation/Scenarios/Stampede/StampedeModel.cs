@@ -14,7 +14,7 @@ internal sealed class StampedeModel
     private const int Trials = 20_000;
     private const int MaxResamples = 50;
 
-    private readonly double _remaining;
+    private readonly double _remainingSeconds;
     private readonly ExpirySpread _spread;
     private readonly (double Mean, double EarlyShare) _early;
 
@@ -25,11 +25,11 @@ internal sealed class StampedeModel
         Policy = settings.Text(StampedeScenario.Policy);
         Store = settings.Whole(StampedeScenario.Store);
         Keys = settings.Whole(StampedeScenario.Keys);
-        _remaining = settings.Whole(StampedeScenario.Remaining) / 1000.0;
-        var life = settings.Whole(StampedeScenario.Ttl);
-        _spread = new ExpirySpread(Keys, life, settings.Whole(StampedeScenario.Jitter) / 100.0);
+        _remainingSeconds = settings.Whole(StampedeScenario.Remaining) / 1000.0;
+        var ttlSeconds = settings.Whole(StampedeScenario.Ttl);
+        _spread = new ExpirySpread(Keys, ttlSeconds, settings.Whole(StampedeScenario.Jitter) / 100.0);
         Refreshes = new EarlyRefreshes(
-            new EarlyRefresh(RecomputeMs / 1000.0, (double)settings.Number(StampedeScenario.Beta)), Rate, life);
+            new EarlyRefresh(RecomputeMs / 1000.0, (double)settings.Number(StampedeScenario.Beta)), Rate, ttlSeconds);
         _early = Refreshes.Expected;
         Misses = Missing.Misses(Rate, RecomputeMs);
     }
@@ -72,14 +72,14 @@ internal sealed class StampedeModel
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
-        var chance = Refreshes.Rule.Chance(_remaining);
+        var chance = Refreshes.Rule.Chance(_remainingSeconds);
         run.Fact(StampedeScenario.Recomputes, Number.ToFactValue(Recomputes, 2), RecomputeSteps());
         run.Fact(StampedeScenario.Waiting, Waiting(), WaitingSteps());
         run.Fact(
             StampedeScenario.RefreshChance,
             new DecimalValue(chance.Value, 4),
             chance.Steps,
-            Refreshes.Rule.SampleChance(_remaining, Trials, new Xoshiro256(seed)));
+            Refreshes.Rule.SampleChance(_remainingSeconds, Trials, new Xoshiro256(seed)));
         run.Fact(
             StampedeScenario.EarlyShare,
             new DecimalValue(_early.EarlyShare, 4),
@@ -100,8 +100,8 @@ internal sealed class StampedeModel
                     ? "All keys expire together, and each is recomputed this many times."
                     : "The p99 number of overlapping keys, times the recomputations per key.",
                 $"{Figure.Format(KeysAtOnce)} x {Figure.Format(Recomputes)} = {Figure.Format(StoreLoad)}"));
-        run.Verdict(StampedeScenario.OneRecompute, IsComputedOnce, OneReason());
-        run.Verdict(StampedeScenario.StoreSurvives, Survives, StoreReason());
+        run.Verdict(StampedeScenario.OneRecompute, IsComputedOnce, ExplainRecomputes());
+        run.Verdict(StampedeScenario.StoreSurvives, Survives, ExplainStoreLoad());
     }
 
     /// <summary>
@@ -157,7 +157,7 @@ internal sealed class StampedeModel
 
     private string Milliseconds => $"{ProseNumber.Of(RecomputeMs)} ms";
 
-    private string OneReason() => Policy switch
+    private string ExplainRecomputes() => Policy switch
     {
         StampedeScenario.None when !IsComputedOnce =>
             $"The value takes {Milliseconds} to compute, and all {MissesText} requests that come meanwhile compute "
@@ -174,17 +174,30 @@ internal sealed class StampedeModel
         _ => $"No second request comes in the {Milliseconds} that the value takes to compute.",
     };
 
-    private string StoreReason()
+    private string ExplainStoreLoad()
     {
-        var keys = Keys == 1 ? "1 key expires"
-            : _spread.PerSecond.Value is { } rate ? $"{ProseNumber.Of(Keys)} keys expire over "
-                + $"{ProseNumber.Rounded(_spread.Seconds.Value)} s, {ProseNumber.Rounded(rate)} each second"
-            : $"{ProseNumber.Of(Keys)} keys expire at the same moment";
+        var expiries = DescribeExpiries();
         var qualifier = _spread.Seconds.Value == 0 || Keys == 1 ? "" : "up to ";
         var each = ProseNumber.Count(IsComputedOnce ? "1" : FormatCount(Recomputes), "recomputation");
-        return $"{keys}, with {each} each: the store computes "
+        var comparison = Survives ? "not more" : "more";
+        return $"{expiries}, with {each} each: the store computes "
             + $"{qualifier}{ProseNumber.Count(FormatCount(StoreLoad), "value")} "
-            + $"at the same time, {(Survives ? "not more" : "more")} than the "
-            + $"{ProseNumber.Of(Store)} it can.";
+            + $"at the same time, {comparison} than the {ProseNumber.Of(Store)} it can.";
+    }
+
+    private string DescribeExpiries()
+    {
+        if (Keys == 1)
+        {
+            return "1 key expires";
+        }
+
+        if (_spread.PerSecond.Value is { } rate)
+        {
+            return $"{ProseNumber.Of(Keys)} keys expire over {ProseNumber.Rounded(_spread.Seconds.Value)} s, "
+                + $"{ProseNumber.Rounded(rate)} each second";
+        }
+
+        return $"{ProseNumber.Of(Keys)} keys expire at the same moment";
     }
 }

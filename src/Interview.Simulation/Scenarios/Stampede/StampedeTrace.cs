@@ -10,7 +10,7 @@ internal sealed class StampedeTrace
     private const int Clients = 0;
     private const int Cache = 1;
     private const int Store = 2;
-    private const int Shown = 5;
+    private const int MaxShown = 5;
     private const long Millisecond = 1000;
 
     private readonly StampedeModel _model;
@@ -50,13 +50,13 @@ internal sealed class StampedeTrace
     {
         var computing = _model.Policy == StampedeScenario.None ? _model.Misses.Value : 1;
         _trace.Add(Cache, TraceEventKind.Timer, "The value of the key expires.", new StateChange("value", "expired"));
-        for (var i = 0L; i < Math.Min(Shown, computing); i++)
+        for (var i = 0L; i < Math.Min(MaxShown, computing); i++)
         {
             _trace.AtMicroseconds = i * 1_000_000 / _model.Rate;
             Compute($"Request {i + 1}", "finds no value");
         }
 
-        Others(computing);
+        AddOtherRequests(computing);
         _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
         if (!_model.IsComputedOnce)
         {
@@ -68,9 +68,9 @@ internal sealed class StampedeTrace
         Fill();
     }
 
-    private void Others(long computing)
+    private void AddOtherRequests(long computing)
     {
-        var hidden = computing - Shown;
+        var hidden = computing - MaxShown;
         var others = _model.Misses.Value - computing;
         if (hidden > 0)
         {
@@ -95,7 +95,7 @@ internal sealed class StampedeTrace
     {
         var refreshes = _model.DrawRefreshes(random);
         var first = refreshes[0];
-        foreach (var left in refreshes.Take(Shown))
+        foreach (var left in refreshes.Take(MaxShown))
         {
             _trace.AtMicroseconds = (long)Math.Round((first - left) * 1_000_000);
             var why = left > 0
@@ -104,11 +104,12 @@ internal sealed class StampedeTrace
             Compute("A request", why);
         }
 
-        if (refreshes.Length > Shown)
+        var hidden = refreshes.Length - MaxShown;
+        if (hidden > 0)
         {
             _trace.Add(
                 Clients, TraceEventKind.Local,
-                $"The store computes it for {ProseNumber.Count(refreshes.Length - Shown, "more request")} meanwhile.");
+                $"The store computes it for {ProseNumber.Count(hidden, "more request")} meanwhile.");
         }
 
         _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;

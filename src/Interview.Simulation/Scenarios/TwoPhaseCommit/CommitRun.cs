@@ -16,7 +16,7 @@ internal sealed class CommitRun
     private const int Replicas = 3;
 
     private readonly string _point;
-    private readonly long _crashed;
+    private readonly long _crashedAt;
     private readonly Trace _trace;
     private readonly ImmutableArray<int> _waiting;
 
@@ -30,12 +30,18 @@ internal sealed class CommitRun
         {
         }
 
-        _crashed = run.Now;
+        _crashedAt = run.Now;
         Voted = run.States.ToArray().OfType<Participant>()
             .Count(participant => participant.IsInDoubt || !participant.HoldsLocks);
-        run = run.Fork(seed, HasCrash
-            ? [ScheduledFault.Crash(_crashed, 0), ScheduledFault.Restart(RecoveredAt, 0)]
-            : []);
+        if (HasCrash)
+        {
+            run = run.Fork(seed, [ScheduledFault.Crash(_crashedAt, 0), ScheduledFault.Restart(RecoveredAt, 0)]);
+        }
+        else
+        {
+            run = run.Fork(seed, []);
+        }
+
         (_waiting, BlockedMicroseconds) = Wait(run);
         run.RunUntil(RecoveredAt + DownMicroseconds);
         var participants = run.States.ToArray().OfType<Participant>().ToArray();
@@ -61,7 +67,9 @@ internal sealed class CommitRun
 
     public bool IsCommitted { get; }
 
-    private long RecoveredAt => _crashed + DownMicroseconds;
+    private long RecoveredAt => _crashedAt + DownMicroseconds;
+
+    private ulong AllVotesMask => (1UL << Options.Participants) - 1;
 
     public static CommitOptions ReadOptions(Settings settings) =>
         new(settings.Whole(TwoPhaseCommitScenario.Participants))
@@ -80,21 +88,20 @@ internal sealed class CommitRun
     /// </summary>
     public Trace Trace()
     {
-        int? asker = null;
-        long? asked = null;
-        return TraceExcerpt.Build(_trace, (happened, arrival) =>
+        TraceEvent? firstQuery = null;
+        return TraceExcerpt.Build(_trace, IsShown, FindViolation());
+
+        bool IsShown(TraceEvent happened, TraceEvent? arrival)
         {
-            if (happened.Kind == TraceEventKind.Send && arrival is null or { Changes.IsEmpty: true })
+            var changesReceiver = arrival is { Changes.IsEmpty: false };
+            if (happened.Kind == TraceEventKind.Send && !changesReceiver)
             {
-                asker ??= happened.Lane >= Options.Coordinators && HasCrash && happened.AtMicroseconds > _crashed
-                    ? happened.Lane
-                    : null;
-                asked ??= asker is null ? null : happened.AtMicroseconds;
-                // The next participant asks one step later, so what comes back before that is an answer.
-                return happened.AtMicroseconds < asked + StepMicroseconds
-                    && (happened.Lane == asker
-                        ? happened.AtMicroseconds == asked
-                        : happened.Lane >= Options.Coordinators && arrival?.Lane == asker);
+                if (firstQuery is null && IsParticipantEventAfterCrash(happened))
+                {
+                    firstQuery = happened;
+                }
+
+                return firstQuery is not null && IsInFirstQueryRound(happened, arrival, firstQuery);
             }
 
             return happened.Kind switch
@@ -103,7 +110,22 @@ internal sealed class CommitRun
                 TraceEventKind.Local => happened.AtMicroseconds > 0,
                 _ => true,
             };
-        }, FindViolation());
+        }
+    }
+
+    private bool IsParticipantEventAfterCrash(TraceEvent happened) =>
+        happened.Lane >= Options.Coordinators && HasCrash && happened.AtMicroseconds > _crashedAt;
+
+    private bool IsInFirstQueryRound(TraceEvent send, TraceEvent? arrival, TraceEvent firstQuery)
+    {
+        if (send.Lane == firstQuery.Lane)
+        {
+            return send.AtMicroseconds == firstQuery.AtMicroseconds;
+        }
+
+        // The next participant asks one step later, so what comes back before that is an answer.
+        var isBeforeNextQuery = send.AtMicroseconds < firstQuery.AtMicroseconds + StepMicroseconds;
+        return isBeforeNextQuery && send.Lane >= Options.Coordinators && arrival?.Lane == firstQuery.Lane;
     }
 
     private (long AtMicroseconds, int Lane, string Text)? FindViolation()
@@ -132,7 +154,7 @@ internal sealed class CommitRun
         {
             if (!waiting.IsEmpty)
             {
-                blocked = Math.Min(run.Now, RecoveredAt) - _crashed;
+                blocked = Math.Min(run.Now, RecoveredAt) - _crashedAt;
             }
 
             if (run.Now < RecoveredAt)
@@ -148,7 +170,7 @@ internal sealed class CommitRun
     {
         "p0" => true,
         "p1" => coordinator.Votes == 1,
-        "p2" => coordinator.Votes == (1UL << Options.Participants) - 1,
+        "p2" => coordinator.Votes == AllVotesMask,
         "p3" => coordinator.Outcome == CommitDecision.Commit,
         "p4" => coordinator.Told == 1,
         _ => coordinator.Told == Options.Participants,

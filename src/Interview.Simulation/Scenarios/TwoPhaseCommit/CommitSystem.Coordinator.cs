@@ -12,7 +12,7 @@ internal sealed partial class CommitSystem
         const string Name = "C decides to commit and logs it";
         if (state is { IsDown: false, Decision: CommitPart.Working })
         {
-            yield return state.Votes == All
+            yield return state.Votes == AllParticipantsMask
                 ? Can(Name, state with { Decision = CommitPart.Committed }, Coordinator, TraceEventKind.Local)
                 : Cannot(Name, state, "Not all votes have arrived.");
         }
@@ -31,9 +31,12 @@ internal sealed partial class CommitSystem
             return Can(Name, state with { IsDown = true, HasCrashed = true }, Coordinator, TraceEventKind.Crash);
         }
 
-        return Cannot(Name, state, _point == TwoPhaseCommitScenario.NoCrash
-            ? "With these settings, it never crashes."
-            : $"With these settings, it only crashes {PointInWords}.");
+        if (_point == TwoPhaseCommitScenario.NoCrash)
+        {
+            return Cannot(Name, state, "With these settings, it never crashes.");
+        }
+
+        return Cannot(Name, state, $"With these settings, it only crashes {PointInWords}.");
     }
 
     private string PointInWords => _point switch
@@ -50,30 +53,30 @@ internal sealed partial class CommitSystem
     {
         "p0" => state.Mail.All(mail => mail == CommitMail.None),
         "p1" => state.Mail.Count(mail => mail != CommitMail.None) == 1 && state.Votes != 0,
-        "p2" => state.Votes == All && state.Decision == CommitPart.Working,
+        "p2" => state.Votes == AllParticipantsMask && state.Decision == CommitPart.Working,
         "p3" => state is { Decision: CommitPart.Committed, Told: 0 },
         "p4" => BitOperations.PopCount((uint)state.Told) == 1,
-        "p5" => state.Told == All,
+        "p5" => state.Told == AllParticipantsMask,
         _ => false,
     };
 
     /// <summary>Recovers or replaces the coordinator, which aborts if its log has no decision.</summary>
-    private IEnumerable<GuardedCommand<CommitState>> Recover(CommitState state)
+    private GuardedCommand<CommitState> Recover(CommitState state)
     {
         var decision = state.Decision == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
         var notified = state.Parts.Index()
-            .Where(item => item.Item >= CommitPart.Committed || state.Mail[item.Index] == CommitMail.Decision)
-            .Sum(item => 1 << item.Index);
+            .Where(item => IsDecided(item.Item) || state.Mail[item.Index] == CommitMail.Decision)
+            .Sum(item => BitOf(item.Index));
         var next = state with { IsDown = false, Decision = decision, Told = notified };
         var who = _isReplicated ? "another coordinator takes over" : "C starts again";
         var log = state.Decision == CommitPart.Committed
             ? "finds the decision to commit"
             : "finds no decision and aborts";
-        yield return Can($"{who}, {log}", next, Coordinator, TraceEventKind.Restart);
+        return Can($"{who}, {log}", next, Coordinator, TraceEventKind.Restart);
     }
 
     private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
-        With(state, i, CommitMail.Decision) with { Told = state.Told | (1 << i) },
+        With(state, i, CommitMail.Decision) with { Told = state.Told | BitOf(i) },
         writer => writer.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));
 }

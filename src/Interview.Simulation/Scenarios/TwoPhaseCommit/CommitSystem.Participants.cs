@@ -41,7 +41,8 @@ internal sealed partial class CommitSystem
             yield return command;
         }
 
-        if (!state.IsDown && state.Decision != CommitPart.Working && (state.Told & (1 << i)) == 0)
+        var isNotified = (state.Told & BitOf(i)) != 0;
+        if (!state.IsDown && state.Decision != CommitPart.Working && !isNotified)
         {
             yield return SendDecision(state, i);
         }
@@ -58,7 +59,7 @@ internal sealed partial class CommitSystem
 
         return Can(
             $"C receives the vote of {name}",
-            With(state, i, CommitMail.Answered) with { Votes = state.Votes | (1 << i) },
+            With(state, i, CommitMail.Answered) with { Votes = state.Votes | BitOf(i) },
             writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
     }
 
@@ -89,23 +90,28 @@ internal sealed partial class CommitSystem
     private GuardedCommand<CommitState> AskPeers(CommitState state, int i)
     {
         var name = $"{Name(i)} asks the other participants";
-        var helper = Enumerable.Range(0, _count).Where(value => state.Parts[value] != CommitPart.InDoubt).ToArray();
-        if (!_peersTalk || helper.Length == 0)
+        if (!_peersTalk)
         {
-            return Cannot(name, state, _peersTalk
-                ? "All are in doubt, so no participant can help."
-                : "With these settings, participants can't contact each other.");
+            return Cannot(name, state, "With these settings, participants can't contact each other.");
         }
 
-        var peer = helper.MaxBy(value => state.Parts[value]);
-        var learnt = state.Parts[peer] == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
-        return Can(name, state with { Parts = state.Parts.With(i, learnt).With(peer, learnt) }, writer =>
+        var peers = Enumerable.Range(0, _count).Where(other => state.Parts[other] != CommitPart.InDoubt).ToArray();
+        if (peers.Length == 0)
         {
-            writer.Exchange(i + 1, peer + 1, $"{Name(i)} asks {Name(peer)}.", state.Parts[peer] == CommitPart.Working
+            return Cannot(name, state, "All are in doubt, so no participant can help.");
+        }
+
+        // The enum's order prefers a peer that has aborted or committed to one that hasn't voted.
+        var peer = peers.MaxBy(other => state.Parts[other]);
+        var outcome = state.Parts[peer] == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
+        return Can(name, state with { Parts = state.Parts.With(i, outcome).With(peer, outcome) }, writer =>
+        {
+            var reaction = state.Parts[peer] == CommitPart.Working
                 ? $"{Name(peer)} has not voted, and aborts."
-                : $"{Name(peer)} knows the decision.");
+                : $"{Name(peer)} knows the decision.";
+            writer.Exchange(i + 1, peer + 1, $"{Name(i)} asks {Name(peer)}.", reaction);
             writer.Exchange(
-                peer + 1, i + 1, $"{Name(peer)} answers: {Word(learnt)}.", $"{Name(i)} has {Word(learnt)} too.");
+                peer + 1, i + 1, $"{Name(peer)} answers: {Word(outcome)}.", $"{Name(i)} has {Word(outcome)} too.");
         });
     }
 }

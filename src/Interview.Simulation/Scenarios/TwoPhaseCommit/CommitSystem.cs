@@ -51,7 +51,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
                 + "abort, and the locks stay."),
     ];
 
-    private int All => (1 << _count) - 1;
+    private int AllParticipantsMask => (1 << _count) - 1;
 
     public override IEnumerable<StateChange> Shown(CommitState state, int lane)
     {
@@ -64,16 +64,20 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
             ];
         }
 
-        return [new("state", Word(state.Parts[lane - 1])),
-            new("locks", state.Parts[lane - 1] <= CommitPart.InDoubt ? "held" : "free")];
+        var part = state.Parts[lane - 1];
+        return [new("state", Word(part)), new("locks", IsDecided(part) ? "free" : "held")];
     }
 
     public override IEnumerable<GuardedCommand<CommitState>> Commands(CommitState state) =>
     [
         .. Enumerable.Range(0, _count).SelectMany(i => GetParticipantCommands(state, i)),
         .. Decide(state),
-        .. state.IsDown ? Recover(state) : [Crash(state)],
+        state.IsDown ? Recover(state) : Crash(state),
     ];
+
+    private static bool IsDecided(CommitPart part) => part is CommitPart.Committed or CommitPart.Aborted;
+
+    private static int BitOf(int participant) => 1 << participant;
 
     private static string Word(CommitPart part) => part switch
     {
@@ -89,10 +93,19 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         state.Parts.Index().Where(item => item.Item == CommitPart.InDoubt).Select(item => Name(item.Index));
 
     /// <summary>Determines whether a participant is blocked until the coordinator recovers.</summary>
-    private bool IsStuck(CommitState state) =>
-        state.IsDown
-        && !_isReplicated
-        && state.Parts.IndexOf(CommitPart.InDoubt) >= 0
-        && state.Mail.All(mail => mail is CommitMail.None or CommitMail.Answered)
-        && !(_peersTalk && state.Parts.Any(part => part != CommitPart.InDoubt));
+    private bool IsStuck(CommitState state)
+    {
+        var hasCoordinator = !state.IsDown || _isReplicated;
+        if (hasCoordinator || state.Parts.IndexOf(CommitPart.InDoubt) < 0)
+        {
+            return false;
+        }
+
+        return !HasMessageInFlight(state) && !CanPeerHelp(state);
+    }
+
+    private static bool HasMessageInFlight(CommitState state) =>
+        state.Mail.Any(mail => mail is not (CommitMail.None or CommitMail.Answered));
+
+    private bool CanPeerHelp(CommitState state) => _peersTalk && state.Parts.Any(part => part != CommitPart.InDoubt);
 }

@@ -39,12 +39,7 @@ internal static class ThreePhaseOutcome
             return "some commit and some abort";
         }
 
-        if (run.States[1].Phase == ThreePhase.Committed)
-        {
-            return "commit";
-        }
-
-        return "abort";
+        return run.States[1].Phase == ThreePhase.Committed ? "commit" : "abort";
     }
 
     private static bool IsAt(string point, ThreePhaseProcess coordinator, int participants) => point switch

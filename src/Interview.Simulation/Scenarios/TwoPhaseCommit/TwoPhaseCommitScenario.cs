@@ -110,7 +110,8 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var run = new CommitRun(settings, seed);
-        var blocked = run.BlockedMicroseconds / 1_000;
+        var blockedMs = run.BlockedMicroseconds / 1_000;
+        var outcome = run.IsCommitted ? "commit" : "abort";
         return new RunBuilder(this, settings, seed)
             .Fact(
                 "in-doubt",
@@ -118,25 +119,32 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
                 new FormulaStep(
                     "Participants that voted yes, minus those that learn the decision before the coordinator is back.",
                     FormattableString.Invariant($"{run.Voted} - {run.Voted - run.Waiting} = {run.Waiting}")))
-            .Fact("outcome", new WordValue(run.IsCommitted ? "commit" : "abort"))
+            .Fact("outcome", new WordValue(outcome))
             .Fact("voted", new WholeValue(run.Voted))
-            .Fact("blocked", new WholeValue((int)blocked))
+            .Fact("blocked", new WholeValue((int)blockedMs))
             .Fact("three-phase", new WordValue(ThreePhaseOutcome.RunCrash(settings)))
             .Fact("three-phase-cut", new WordValue(ThreePhaseOutcome.RunPartition(settings)))
             .Verdict(
                 "atomic",
                 run.Agrees,
-                FormattableString.Invariant(
-                    $"All {run.Options.Participants} {(run.IsCommitted ? "commit" : "abort")} in the end."))
-            .Verdict(
-                "nobody-waits",
-                run.Waiting == 0,
-                !run.HasCrash
-                    ? "The coordinator does not crash."
-                    : run.Waiting > 0
-                        ? $"{run.Waiting} of {run.Options.Participants} {(run.Waiting == 1 ? "waits" : "wait")} in "
-                            + "doubt for 5 s, until it is back."
-                        : $"{ProseNumber.Of(blocked)} ms after the crash, no participant is in doubt.")
+                FormattableString.Invariant($"All {run.Options.Participants} {outcome} in the end."))
+            .Verdict("nobody-waits", run.Waiting == 0, ExplainWaiting(run, blockedMs))
             .Build(run.Trace());
+    }
+
+    private static string ExplainWaiting(CommitRun run, long blockedMs)
+    {
+        if (!run.HasCrash)
+        {
+            return "The coordinator does not crash.";
+        }
+
+        if (run.Waiting > 0)
+        {
+            var verb = run.Waiting == 1 ? "waits" : "wait";
+            return $"{run.Waiting} of {run.Options.Participants} {verb} in doubt for 5 s, until it is back.";
+        }
+
+        return $"{ProseNumber.Of(blockedMs)} ms after the crash, no participant is in doubt.";
     }
 }

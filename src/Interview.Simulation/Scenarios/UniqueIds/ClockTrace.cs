@@ -16,11 +16,11 @@ internal sealed class ClockTrace(UniqueIdsModel model)
     public TraceBuilder Run()
     {
         var start = UniqueIdsModel.ChangeMs - _shownMs;
-        Create(start, start, isAgain: false);
+        Create(start, start, isRepeat: false);
         SetTime(UniqueIdsModel.ChangeMs);
         if (model.SetBackMs == 0)
         {
-            Create(UniqueIdsModel.ChangeMs, UniqueIdsModel.ChangeMs, isAgain: false);
+            Create(UniqueIdsModel.ChangeMs, UniqueIdsModel.ChangeMs, isRepeat: false);
             return _trace;
         }
 
@@ -30,7 +30,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
         _trace.Name("sets its clock back");
         if (model.Scheme == UniqueIdsScenario.Clock)
         {
-            Create(UniqueIdsModel.ChangeMs, start, isAgain: true);
+            Create(UniqueIdsModel.ChangeMs, start, isRepeat: true);
         }
         else
         {
@@ -40,24 +40,24 @@ internal sealed class ClockTrace(UniqueIdsModel model)
         return _trace;
     }
 
-    private static StateChange Clock(int showsMs) => new("clock", $"{UniqueIdsModel.Text(showsMs)} ms");
+    private static StateChange Clock(int clockMs) => new("clock", $"{UniqueIdsModel.Text(clockMs)} ms");
 
     private void SetTime(int milliseconds) => _trace.AtMicroseconds = milliseconds * 1000L;
 
     /// <summary>Adds the orders created in the displayed interval: the first alone, then the rest as a group.</summary>
     /// <param name="atMs">The real start time.</param>
-    /// <param name="showsMs">The clock's reading at the start.</param>
-    /// <param name="isAgain">Whether the clock is repeating earlier readings.</param>
-    private void Create(int atMs, int showsMs, bool isAgain)
+    /// <param name="clockMs">The clock's reading at the start.</param>
+    /// <param name="isRepeat">Whether the clock is repeating earlier readings.</param>
+    private void Create(int atMs, int clockMs, bool isRepeat)
     {
         SetTime(atMs);
         var count = _shownMs * model.Rate;
-        var last = showsMs + _shownMs - 1;
+        var last = clockMs + _shownMs - 1;
         var sent = _trace.Add(
-            Server, TraceEventKind.Send, $"The server saves an order with the ID {showsMs}-1-0.", Clock(showsMs));
+            Server, TraceEventKind.Send, $"The server saves an order with the ID {clockMs}-1-0.", Clock(clockMs));
         _trace.Receive(
-            Database, sent, isAgain ? "Another order already has this ID." : "The database stores it.",
-            Twice(isAgain ? 1 : 0));
+            Database, sent, isRepeat ? "Another order already has this ID." : "The database stores it.",
+            DuplicateCount(isRepeat ? 1 : 0));
         if (count > 1)
         {
             SetTime(atMs + _shownMs - 1);
@@ -66,8 +66,8 @@ internal sealed class ClockTrace(UniqueIdsModel model)
                 $"More orders follow, up to {last}-1-{model.Rate - 1}. In total, that's {UniqueIdsModel.Text(count)}.",
                 Clock(last));
             _trace.Receive(
-                Database, others, isAgain ? "Other orders already have these IDs." : "The database stores them.",
-                Twice(isAgain ? count : 0));
+                Database, others, isRepeat ? "Other orders already have these IDs." : "The database stores them.",
+                DuplicateCount(isRepeat ? count : 0));
         }
     }
 
@@ -80,8 +80,8 @@ internal sealed class ClockTrace(UniqueIdsModel model)
         var sent = _trace.Add(
             Server, TraceEventKind.Send, $"The server saves an order with the ID {UniqueIdsModel.ChangeMs}-1-0.",
             Clock(UniqueIdsModel.ChangeMs));
-        _trace.Receive(Database, sent, "The database stores it.", Twice(0));
+        _trace.Receive(Database, sent, "The database stores it.", DuplicateCount(0));
     }
 
-    private static StateChange Twice(int count) => new("created twice", UniqueIdsModel.Text(count));
+    private static StateChange DuplicateCount(int count) => new("created twice", UniqueIdsModel.Text(count));
 }

@@ -25,7 +25,7 @@ internal sealed class UniqueIdsModel
         Bits = settings.Whole(UniqueIdsScenario.Bits);
         Servers = settings.Whole(UniqueIdsScenario.Servers);
         Block = settings.Whole(UniqueIdsScenario.Block);
-        Odds = Scheme == UniqueIdsScenario.Random ? OddsOfEqualPair() : Duplicates > 0 ? 1 : 0;
+        Odds = ComputeOdds();
     }
 
     public string Scheme { get; }
@@ -132,6 +132,16 @@ internal sealed class UniqueIdsModel
         return $"{parts[0]} × 10{string.Concat(raised)}";
     }
 
+    private double ComputeOdds()
+    {
+        if (Scheme == UniqueIdsScenario.Random)
+        {
+            return OddsOfEqualPair();
+        }
+
+        return Duplicates > 0 ? 1 : 0;
+    }
+
     /// <summary>Returns the collision probability by summing each ID's chance of being the first duplicate.</summary>
     private double OddsOfEqualPair()
     {
@@ -148,10 +158,16 @@ internal sealed class UniqueIdsModel
     /// <summary>Counts out-of-order IDs: all but the first in each block, except a round's highest block.</summary>
     private int OutOfOrderInBlocks()
     {
-        var (rounds, rest) = Math.DivRem(Ids, Servers * Block);
-        var (turns, more) = Math.DivRem(rest, Servers);
-        var begun = turns == 0 ? 0 : ((turns - 1) * (Servers - 1)) + more;
-        return (rounds * (Servers - 1) * (Block - 1)) + begun;
+        var (fullRounds, idsInLastRound) = Math.DivRem(Ids, Servers * Block);
+        var inFullRounds = fullRounds * (Servers - 1) * (Block - 1);
+        var (fullTurns, idsInLastTurn) = Math.DivRem(idsInLastRound, Servers);
+        if (fullTurns == 0)
+        {
+            return inFullRounds;
+        }
+
+        var inLastRound = ((fullTurns - 1) * (Servers - 1)) + idsInLastTurn;
+        return inFullRounds + inLastRound;
     }
 
     private FormulaStep CreatedStep() => Scheme switch

@@ -81,9 +81,9 @@ internal static class UniqueIdsTrace
             }
 
             var isTaken = index > 0 && !isBlocks;
-            Save(
-                trace, First + index, $"{who} saves an order with the ID {UniqueIdsModel.Text(id)}.",
-                isTaken ? "Another order already has this ID." : "The database stores it.", isTaken ? index : 0);
+            var sending = $"{who} saves an order with the ID {UniqueIdsModel.Text(id)}.";
+            var receipt = isTaken ? "Another order already has this ID." : "The database stores it.";
+            Save(trace, First + index, sending, receipt, duplicates: isTaken ? index : 0);
         }
 
         if (model.Ids > model.Servers)
@@ -94,12 +94,14 @@ internal static class UniqueIdsTrace
         return trace;
     }
 
-    private static void TakeTurns(TraceBuilder trace, UniqueIdsModel model, bool isBlocks) => Save(
-        trace, First, $"They take turns until there are {UniqueIdsModel.Text(model.Ids)} orders.",
-        isBlocks
+    private static void TakeTurns(TraceBuilder trace, UniqueIdsModel model, bool isBlocks)
+    {
+        var sending = $"They take turns until there are {UniqueIdsModel.Text(model.Ids)} orders.";
+        var receipt = isBlocks
             ? $"{UniqueIdsModel.Text(model.OutOfOrder)} of them got a smaller ID than an earlier order."
-            : $"For {UniqueIdsModel.Text(model.Duplicates)} of them, another order already has the ID.",
-        model.Duplicates);
+            : $"For {UniqueIdsModel.Text(model.Duplicates)} of them, another order already has the ID.";
+        Save(trace, First, sending, receipt, model.Duplicates);
+    }
 
     private static void Grant(TraceBuilder trace, int lane, string who, int first, int block)
     {
@@ -110,7 +112,7 @@ internal static class UniqueIdsTrace
             $"{who} can create IDs without asking.", new StateChange("block", $"{from}–{to}"));
     }
 
-    private static void Save(TraceBuilder trace, int lane, string sending, string receipt, double twice) =>
+    private static void Save(TraceBuilder trace, int lane, string sending, string receipt, double duplicates) =>
         trace.Deliver(
-            lane, Database, sending, receipt, new StateChange("created twice", UniqueIdsModel.Text(twice)));
+            lane, Database, sending, receipt, new StateChange("created twice", UniqueIdsModel.Text(duplicates)));
 }

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Scenarios.VersionCheck;
 internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain)
 {
     /// <summary>The number of writers that succeed, at most one per round.</summary>
-    public int Successes => !ReadsAgain ? 1 : Math.Min(Writers, (Retries ?? Writers) + 1);
+    public int Successes => ReadsAgain ? Math.Min(Writers, (Retries ?? Writers) + 1) : 1;
 
     /// <summary>The derivation of <see cref="Successes"/>.</summary>
     public FormulaStep WhySuccesses => (ReadsAgain, Retries) switch
@@ -45,14 +45,10 @@ internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain
             var formula = perRound.Length <= 5
                 ? string.Join(" + ", perRound.Select(Text))
                 : $"{Text(perRound[0])} + {Text(perRound[1])} + ... + {Text(perRound[^1])}";
-            return new(sum,
-            [
-                new FormulaStep(
-                    ReadsAgain
-                        ? "In each round all unfinished writers try, and one succeeds."
-                        : "One succeeds in the first round; the others repeat an old version that never matches.",
-                    $"{formula} = {Text(sum)}"),
-            ]);
+            var explanation = ReadsAgain
+                ? "In each round all unfinished writers try, and one succeeds."
+                : "One succeeds in the first round; the others repeat an old version that never matches.";
+            return new(sum, [new FormulaStep(explanation, $"{formula} = {Text(sum)}")]);
         }
     }
 

@@ -46,25 +46,33 @@ internal static class VersionCheckFacts
                 ExplainCount(space, count));
         }
 
+        AddLockstepFacts(builder, rounds, thinkMs);
+    }
+
+    private static void AddLockstepFacts(RunBuilder builder, LockstepRounds rounds, int thinkMs)
+    {
+        var failed = rounds.Writers - rounds.Successes;
         builder
             .Fact(
                 "attempts",
                 rounds.Attempts is { } attempts ? new WholeValue(attempts.Value) : WithoutEnd,
                 rounds.Attempts?.Steps ?? [])
             .Fact("successes", new WholeValue(rounds.Successes), rounds.WhySuccesses)
-            .Fact("failed", new WholeValue(rounds.Writers - rounds.Successes), new FormulaStep(
+            .Fact("failed", new WholeValue(failed), new FormulaStep(
                 "The other writers.",
-                FormattableString.Invariant(
-                    $"{rounds.Writers} - {rounds.Successes} = {rounds.Writers - rounds.Successes}")))
-            .Fact("rounds", rounds.Rounds is { } all ? new WholeValue(all) : WithoutEnd)
-            .Fact(
-                "time",
-                rounds.Rounds is { } last ? new WholeValue(last * thinkMs) : WithoutEnd,
-                rounds.Rounds is { } number
-                    ? [new FormulaStep(
-                        "All writers have the same think time, so rounds run back to back.",
-                        FormattableString.Invariant($"{number} * {thinkMs} ms = {number * thinkMs} ms"))]
-                    : []);
+                FormattableString.Invariant($"{rounds.Writers} - {rounds.Successes} = {failed}")));
+        if (rounds.Rounds is not { } roundCount)
+        {
+            builder.Fact("rounds", WithoutEnd).Fact("time", WithoutEnd);
+            return;
+        }
+
+        var totalMs = roundCount * thinkMs;
+        builder
+            .Fact("rounds", new WholeValue(roundCount))
+            .Fact("time", new WholeValue(totalMs), new FormulaStep(
+                "All writers have the same think time, so rounds run back to back.",
+                FormattableString.Invariant($"{roundCount} * {thinkMs} ms = {totalMs} ms")));
     }
 
     private static FactValue Succeeding(ScheduleSpace? space, int count) => space is null

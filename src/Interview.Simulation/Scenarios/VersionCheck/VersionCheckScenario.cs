@@ -97,11 +97,10 @@ public sealed class VersionCheckScenario : IPlayableScenario
     /// </remarks>
     public IModel Model(Settings settings)
     {
-        var all = settings.Whole(Writers);
-        var rounds = new LockstepRounds(all, RetriesOf(settings), settings.Text(Resend) != Blind);
-        var writers = Math.Min(all, MaxScheduledWriters);
-        var system = BuildSystem(
-            writers, triesAgain: settings.Text(Arrival) == Lockstep && rounds.Successes == all);
+        var rounds = new LockstepRounds(settings.Whole(Writers), RetriesOf(settings), settings.Text(Resend) != Blind);
+        var writers = Math.Min(rounds.Writers, MaxScheduledWriters);
+        var triesAgain = settings.Text(Arrival) == Lockstep && rounds.Successes == rounds.Writers;
+        var system = BuildSystem(writers, triesAgain);
         return system.ToModel(
             system.InTheEnd("based-on-newest", state => state.Values[0] == state.Counters[0]),
             system.InTheEnd("all-stored", state => state.Counters[0] == writers));
@@ -163,8 +162,8 @@ public sealed class VersionCheckScenario : IPlayableScenario
     {
         if (space is null)
         {
-            return FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored between ")
-                + "its read and its write, and none retries.";
+            return FormattableString.Invariant($"Each of {writers} writers fails if another one's change is stored ")
+                + "between its read and its write, and none retries.";
         }
 
         return $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules some writer "

@@ -8,11 +8,11 @@ namespace Interview.Simulation.Scenarios.VersionCheck;
 /// </summary>
 internal static class VersionCheckTrace
 {
-    private const int Shown = 4;
+    private const int MaxShownWriters = 4;
 
     public static Trace Build(LockstepRounds rounds, int thinkMs)
     {
-        var shown = Math.Min(rounds.Writers, Shown);
+        var shown = Math.Min(rounds.Writers, MaxShownWriters);
         var store = shown;
         var trace = new TraceBuilder(
         [
@@ -27,20 +27,22 @@ internal static class VersionCheckTrace
                 Invariant($"{shown} of {rounds.Writers} writers are shown; the others try in the same rounds."));
         }
 
-        for (var round = 0; round < Math.Min(shown, rounds.Rounds ?? shown); round++)
+        var shownRounds = Math.Min(shown, rounds.Rounds ?? shown);
+        for (var round = 0; round < shownRounds; round++)
         {
             var first = Math.Min(round, rounds.Successes);
+            var readsVersion = rounds.ReadsAgain || round == 0;
             trace.AtMicroseconds = round * thinkMs * 1000L;
-            for (var writer = first; writer < shown && (rounds.ReadsAgain || round == 0); writer++)
+            for (var writer = first; readsVersion && writer < shown; writer++)
             {
                 Read(trace, writer, round);
             }
 
             trace.AtMicroseconds = (round + 1) * thinkMs * 1000L;
+            var version = rounds.ReadsAgain ? round : 0;
             for (var writer = first; writer < shown; writer++)
             {
-                var matches = writer == first && (rounds.ReadsAgain || round == 0);
-                Attempt(trace, store, writer, rounds.ReadsAgain ? round : 0, matches);
+                Attempt(trace, store, writer, version, matches: readsVersion && writer == first);
             }
         }
 
@@ -77,15 +79,10 @@ internal static class VersionCheckTrace
 
     private static void End(TraceBuilder trace, int store, LockstepRounds rounds)
     {
-        var left = rounds.Writers - rounds.Successes;
-        if (left > 0)
+        var failed = rounds.Writers - rounds.Successes;
+        if (failed > 0)
         {
-            var (resend, have) = left == 1 ? ("resends", "has") : ("resend", "have");
-            trace.Add(
-                store, TraceEventKind.Violation,
-                rounds.Rounds is null
-                    ? Invariant($"{left} of {rounds.Writers} writers {resend} a version that never comes back.")
-                    : Invariant($"{left} of {rounds.Writers} writers {have} given up without storing a change."));
+            trace.Add(store, TraceEventKind.Violation, DescribeFailures(rounds, failed));
         }
         else
         {
@@ -93,6 +90,18 @@ internal static class VersionCheckTrace
                 store, TraceEventKind.Local,
                 Invariant($"After {rounds.Rounds} rounds all {rounds.Writers} changes are stored."));
         }
+    }
+
+    private static string DescribeFailures(LockstepRounds rounds, int failed)
+    {
+        if (rounds.Rounds is null)
+        {
+            var resend = failed == 1 ? "resends" : "resend";
+            return Invariant($"{failed} of {rounds.Writers} writers {resend} a version that never comes back.");
+        }
+
+        var have = failed == 1 ? "has" : "have";
+        return Invariant($"{failed} of {rounds.Writers} writers {have} given up without storing a change.");
     }
 
     private static string GetWriterName(int number) => Invariant($"W{number}");

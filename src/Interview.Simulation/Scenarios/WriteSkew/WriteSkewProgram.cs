@@ -17,17 +17,18 @@ internal static class WriteSkewProgram
         var repair = settings.Text(WriteSkewScenario.Repair);
         var names = "abc"[..settings.Whole(WriteSkewScenario.Doctors)];
         var locks = repair == WriteSkewScenario.LockRows ? " for update" : string.Empty;
-        var count = string.Concat(names.Select(name => $"; read {name} -> {name}_seen{locks}"));
+        var reads = string.Concat(names.Select(name => $"; read {name} -> {name}_seen{locks}"));
         var seen = string.Join(" + ", names.Select(name => $"{name}_seen"));
         var conflict = repair == WriteSkewScenario.CounterRow
             ? "update on_call = on_call - 1 when on_call >= 2; "
             : string.Empty;
-        var program = ProgramText.Parse(
-            string.Concat(names.Select(name => $"shared {name} = 1\n"))
+        var declarations = string.Concat(names.Select(name => $"shared {name} = 1\n"))
             + string.Create(CultureInfo.InvariantCulture, $"shared on_call = {names.Length}\n")
-            + $"promise {string.Join(" + ", names.Select(name => $"{name}"))} >= 1",
+            + $"promise {string.Join(" + ", names.Select(name => $"{name}"))} >= 1";
+        var program = ProgramText.Parse(
+            declarations,
             names.Length,
-            doctor => $"begin {level}{count}\nrequire {seen} >= 2; {conflict}write {names[doctor]} = 0; commit");
+            doctor => $"begin {level}{reads}\nrequire {seen} >= 2; {conflict}write {names[doctor]} = 0; commit");
         return new ProgramSystem(
             program, broken: _ => "No doctor is on call, although each saw a colleague who was.");
     }

@@ -108,7 +108,6 @@ public sealed class WriteSkewScenario : IPlayableScenario
         var system = WriteSkewProgram.Build(settings);
         var space = ScheduleSpace.Of(system);
         var share = Fraction.Of(space.Wrong, space.Total);
-        var all = ProseNumber.Of((long)space.Total);
         var aborted = space.CountWhere(state => state.Threads.Any(thread => thread.End == ThreadEnd.Refused));
         var run = space.ShortestWrong() is { } wrong
             ? ProgramRun.Of(system, wrong.Turns)
@@ -127,15 +126,20 @@ public sealed class WriteSkewScenario : IPlayableScenario
                 space.Sample(Trials, new Xoshiro256(seed), state => !system.KeepsPromise(state)))
             .Fact("aborted", new WholeValue((int)aborted), ExplainCount("a refusal", $"{aborted}"))
             .Fact("waits", new WholeValue((int)space.CountRunsWith(HappeningKind.Waits)))
-            .Verdict(
-                "one-on-call",
-                space.Wrong.IsZero,
-                space.Wrong.IsZero
-                    ? $"In all {all} schedules a doctor stays; in {ProseNumber.Of((long)aborted)} a transaction is "
-                        + "refused."
-                    : $"In {ProseNumber.Of((long)space.Wrong)} of {all} schedules all leave: each counted before the "
-                        + "others left.")
+            .Verdict("one-on-call", space.Wrong.IsZero, ExplainVerdict(space, (long)aborted))
             .Build(run.Trace, run.Choices);
+    }
+
+    private static string ExplainVerdict(ScheduleSpace space, long aborted)
+    {
+        var total = ProseNumber.Of((long)space.Total);
+        if (space.Wrong.IsZero)
+        {
+            return $"In all {total} schedules a doctor stays; in {ProseNumber.Of(aborted)} a transaction is refused.";
+        }
+
+        return $"In {ProseNumber.Of((long)space.Wrong)} of {total} schedules all leave: each counted before the "
+            + "others left.";
     }
 
     private static FormulaStep ExplainCount(string what, string count) =>
