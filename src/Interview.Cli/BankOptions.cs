@@ -57,8 +57,12 @@ internal sealed class BankOptions(Defaults defaults)
     }
 
     /// <summary>Returns the content folder, followed by the <c>--extra</c> folder if there is one.</summary>
-    public string[] GetFolders(ParseResult arguments) =>
-        [arguments.GetRequiredValue(_content), .. arguments.GetValue(_extra) is { } extra ? new[] { extra } : []];
+    public string[] GetFolders(ParseResult arguments)
+    {
+        var content = arguments.GetRequiredValue(_content);
+        var extra = arguments.GetValue(_extra);
+        return extra is null ? [content] : [content, extra];
+    }
 
     /// <summary>Determines whether <c>--json</c> was specified.</summary>
     public bool WantsJson(ParseResult arguments) => arguments.GetValue(_json);

@@ -77,9 +77,10 @@ internal static class CheckCommand
     {
         var claims = AnswerProof.Prove(bank);
         var questions = bank.Questions.Concat(bank.ReservedQuestions);
+        var notes = asJson ? console.Error : console.Output;
         foreach (var question in questions.Where(HasUncheckedKey))
         {
-            (asJson ? console.Error : console.Output).WriteLine($"{question.Id}: the key isn't checked by a run.");
+            notes.WriteLine($"{question.Id}: the key isn't checked by a run.");
         }
 
         if (asJson)
@@ -101,8 +102,11 @@ internal static class CheckCommand
         return faults.IsEmpty && claims.All(claim => claim.Holds) ? 0 : 1;
     }
 
-    private static bool HasUncheckedKey(Question question) =>
-        question is not { Check: null, Run: null } && !Coverage.IsProved(question) && !KeyProof.IsRefuted(question);
+    private static bool HasUncheckedKey(Question question)
+    {
+        var hasRun = question.Check is not null || question.Run is not null;
+        return hasRun && !Coverage.IsProved(question) && !KeyProof.IsRefuted(question);
+    }
 
     private static void WriteJson(TextWriter output, IEnumerable<ProvedClaim> claims) =>
         BankOptions.WriteJson(output, claims.Select(claim => new
@@ -120,9 +124,10 @@ internal static class CheckCommand
         foreach (var claim in claims)
         {
             var verdict = claim.Holds ? "holds" : "REFUTED";
-            output.WriteLine($"{claim.Question}: {verdict}: {claim.Scenario}: " + (claim.IsDrill
+            var finding = claim.IsDrill
                 ? $"{claim.Fact}: {claim.Actual}; expected: {claim.Expected}"
-                : $"{claim.Fact} is {claim.Actual ?? "not computed"}, the file says {claim.Expected}"));
+                : $"{claim.Fact} is {claim.Actual ?? "not computed"}, the file says {claim.Expected}";
+            output.WriteLine($"{claim.Question}: {verdict}: {claim.Scenario}: {finding}");
             WriteTranscript(output, claim);
         }
 

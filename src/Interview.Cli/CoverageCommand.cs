@@ -10,28 +10,14 @@ internal static class CoverageCommand
     public static Command Create(Defaults defaults)
     {
         var options = new BankOptions(defaults);
-        return options.CreateCommand("coverage", "Counts what the bank covers and lists what it lacks.", (
-            bank, arguments) =>
+        const string Purpose = "Counts what the bank covers and lists what it lacks.";
+        return options.CreateCommand("coverage", Purpose, (bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
             var modules = Coverage.Of(bank);
             if (options.WantsJson(arguments))
             {
-                BankOptions.WriteJson(output, modules.Select(module => new
-                {
-                    Module = module.Module.Slug,
-                    Questions = module.Questions.Length,
-                    module.Kinds,
-                    Topics = module.Topics.Select(topic => new
-                    {
-                        Topic = topic.Topic.Slug,
-                        topic.HasGuide,
-                        Kinds = topic.Questions.CountBy(question => question.Kind).ToDictionary(StringComparer.Ordinal),
-                        Levels = topic.Questions.CountBy(question => question.Level).ToDictionary(),
-                    }),
-                    Unproved = module.Questions.Where(question => !Coverage.IsProved(question)).Select(item => item.Id),
-                    module.Gaps,
-                }));
+                WriteJson(output, modules);
             }
             else
             {
@@ -41,6 +27,23 @@ internal static class CoverageCommand
             return 0;
         });
     }
+
+    private static void WriteJson(TextWriter output, ImmutableArray<ModuleCoverage> modules) =>
+        BankOptions.WriteJson(output, modules.Select(module => new
+        {
+            Module = module.Module.Slug,
+            Questions = module.Questions.Length,
+            module.Kinds,
+            Topics = module.Topics.Select(topic => new
+            {
+                Topic = topic.Topic.Slug,
+                topic.HasGuide,
+                Kinds = topic.Questions.CountBy(question => question.Kind).ToDictionary(StringComparer.Ordinal),
+                Levels = topic.Questions.CountBy(question => question.Level).ToDictionary(),
+            }),
+            Unproved = module.Questions.Where(question => !Coverage.IsProved(question)).Select(item => item.Id),
+            module.Gaps,
+        }));
 
     private static void Write(TextWriter output, ImmutableArray<ModuleCoverage> modules)
     {

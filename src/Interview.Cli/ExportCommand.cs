@@ -55,10 +55,11 @@ internal static class ExportCommand
             topic is null || $"{question.Topic}/".StartsWith($"{topic}/", StringComparison.Ordinal))];
     }
 
-    private static byte[]? ReadPicture(string[] folders, string address) =>
-        folders.Select(folder => PictureFile.PathOf(folder, address)).LastOrDefault(File.Exists) is { } path
-            ? File.ReadAllBytes(path)
-            : null;
+    private static byte[]? ReadPicture(string[] folders, string address)
+    {
+        var path = folders.Select(folder => PictureFile.PathOf(folder, address)).LastOrDefault(File.Exists);
+        return path is null ? null : File.ReadAllBytes(path);
+    }
 
     private static void Report(TextWriter output, Export export, bool asJson)
     {

@@ -93,19 +93,23 @@ internal sealed class HistoryCommand
     /// <summary>Reads a file as strict UTF-8. Lenient decoding could make different names look the same.</summary>
     private static string ReadText(string path)
     {
+        const string NotUtf8 = "this is not UTF-8. Save the file as UTF-8.";
+        string text;
         try
         {
-            var text = File.ReadAllText(path, StrictUtf8);
-            if (!text.Contains('\0'))
-            {
-                return text;
-            }
+            text = File.ReadAllText(path, StrictUtf8);
         }
-        catch (DecoderFallbackException)
+        catch (DecoderFallbackException e)
         {
+            throw new FormatException(NotUtf8, e);
         }
 
-        throw new FormatException("this is not UTF-8. Save the file as UTF-8.");
+        if (text.Contains('\0'))
+        {
+            throw new FormatException(NotUtf8);
+        }
+
+        return text;
     }
 
     private static void Write(TextWriter output, string path, HistoryFile history, ConsistencyResult result)

@@ -123,9 +123,10 @@ internal sealed class ImportCommand
             return import;
         }
 
+        var notes = arguments.GetValue(_json) ? console.Error : console.Output;
         foreach (var line in SheetArguments.Describe(layout))
         {
-            (arguments.GetValue(_json) ? console.Error : console.Output).WriteLine(line);
+            notes.WriteLine(line);
         }
 
         return import with { Notes = [.. layout.Warnings.Select(warning => new Note(1, warning)), .. import.Notes] };

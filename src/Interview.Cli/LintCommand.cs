@@ -14,8 +14,8 @@ internal static class LintCommand
     {
         var options = new BankOptions(defaults);
         var strict = new Option<bool>("--strict") { Description = "Treat wording suggestions as errors." };
-        var command = options.CreateCommand("lint",
-            "Lists every error in the bank, including failed checks.", (bank, arguments) =>
+        const string Purpose = "Lists every error in the bank, including failed checks.";
+        var command = options.CreateCommand("lint", Purpose, (bank, arguments) =>
         {
             var output = arguments.InvocationConfiguration.Output;
             var advice = Wording.Advice(options.GetFolders(arguments)[^1]);
@@ -23,8 +23,12 @@ internal static class LintCommand
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
                 .AddRange(bank.Questions.SelectMany(ScenarioSlots.FindUnknown))
-                .AddRange(FigureSlots.FindFaults(bank))
-                .AddRange(isStrict ? advice : []);
+                .AddRange(FigureSlots.FindFaults(bank));
+            if (isStrict)
+            {
+                faults = faults.AddRange(advice);
+            }
+
             if (options.WantsJson(arguments))
             {
                 BankOptions.WriteJson(output, faults);
@@ -48,9 +52,9 @@ internal static class LintCommand
             output.WriteLine(fault);
         }
 
-        foreach (var words in advice)
+        foreach (var suggestion in advice)
         {
-            output.WriteLine($"advice: {words}");
+            output.WriteLine($"advice: {suggestion}");
         }
 
         var questions = bank.Questions.Length + bank.ReservedQuestions.Count();

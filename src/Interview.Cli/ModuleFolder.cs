@@ -19,9 +19,16 @@ internal sealed class ModuleFolder(string path)
     public static string GetPath(string module, ImportedFile file) => $"questions/{module}/{file.Name}.md";
 
     /// <summary>Reads the text of the existing questions, keyed by file name.</summary>
-    public Dictionary<string, string> ReadQuestions() =>
-        (Directory.Exists(_path) ? ContentFolders.ListVisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly) : [])
+    public Dictionary<string, string> ReadQuestions()
+    {
+        if (!Directory.Exists(_path))
+        {
+            return new(StringComparer.Ordinal);
+        }
+
+        return ContentFolders.ListVisibleFiles(_path, "*.md", SearchOption.TopDirectoryOnly)
             .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText, StringComparer.Ordinal);
+    }
 
     /// <summary>Verifies that the files can be written.</summary>
     /// <exception cref="IOException">
@@ -35,10 +42,10 @@ internal sealed class ModuleFolder(string path)
                 $"\"{_path}\" isn't a module folder. Specify one such as content/questions/replication.");
         }
 
-        if (!mayReplace && files.FirstOrDefault(file => File.Exists(GetTarget(GetName(file)))) is { } there)
+        if (!mayReplace && files.FirstOrDefault(file => File.Exists(GetTarget(GetName(file)))) is { } existing)
         {
             throw new IOException(
-                $"{GetPath(Module, there)} already exists. Replace it with --replace. Nothing was written.");
+                $"{GetPath(Module, existing)} already exists. Replace it with --replace. Nothing was written.");
         }
     }
 

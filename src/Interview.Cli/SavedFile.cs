@@ -32,11 +32,20 @@ internal static class SavedFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            var cause = Directory.Exists(path) ? "This is a folder. Specify a file."
-                : File.Exists(path) ? "The file can't be opened. Check that you're allowed to read it."
-                : "There is no such file.";
-            throw new FormatException($"{path}: {cause}", e);
+            throw new FormatException($"{path}: {ExplainFailureToOpen(path)}", e);
         }
+    }
+
+    private static string ExplainFailureToOpen(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return "This is a folder. Specify a file.";
+        }
+
+        return File.Exists(path)
+            ? "The file can't be opened. Check that you're allowed to read it."
+            : "There is no such file.";
     }
 
     /// <summary>Reads a file's bytes without querying its length, because a pipe has none.</summary>
@@ -45,11 +54,11 @@ internal static class SavedFile
         using var stream = File.OpenRead(path);
         var bytes = new byte[MaxBytes + 1];
         var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-        if (length <= MaxBytes)
+        if (length > MaxBytes)
         {
-            return bytes[..length];
+            throw new FormatException($"{path}: The file is larger than 1 MB. {limit}");
         }
 
-        throw new FormatException($"{path}: The file is larger than 1 MB. {limit}");
+        return bytes[..length];
     }
 }

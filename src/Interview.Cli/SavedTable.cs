@@ -13,20 +13,9 @@ internal static class SavedTable
     public static List<TableRow> Read(string path, TextWriter notes, params string[] columns)
     {
         var lines = SavedFile.Read(path, notes, "Split it.").Split('\n');
-        var (above, separator, names) = (
-            from line in lines.Index()
-            from character in Separators
-            let cells = line.Item.Split(character).Select(CsvDialect.NameOf).ToList()
-            where columns.All(cells.Contains)
-            select (line.Index + 1, character, cells)).FirstOrDefault();
-        if (names is null)
-        {
-            throw new FormatException(
-                $"{path}: No row names the columns {string.Join(", ", columns[..^1])}, and {columns[^1]}.");
-        }
-
+        var (headerLine, separator, names) = FindHeader(path, lines, columns);
         var rows = new List<TableRow>();
-        using var table = CsvCells.Open(string.Join('\n', lines[above..]), separator, comment: '#');
+        using var table = CsvCells.Open(string.Join('\n', lines[headerLine..]), separator, comment: '#');
         try
         {
             while (table.Read())
@@ -34,23 +23,44 @@ internal static class SavedTable
                 var cells = Enumerable.Range(0, table.FieldCount).Select(cell => table.GetString(cell).Trim()).ToList();
                 if (cells.Exists(cell => cell.Trim('`').Length > 0))
                 {
-                    var line = above + (int)table.LineNumber;
+                    var line = headerLine + (int)table.LineNumber;
                     rows.Add(new TableRow(line, SelectCells($"{path}:{line}", cells, names, columns)));
                 }
             }
         }
         catch (CsvFormatException e)
         {
-            throw new FormatException($"{path}:{above + table.LineNumber}: A quotation mark isn't closed.", e);
+            throw new FormatException($"{path}:{headerLine + table.LineNumber}: A quotation mark isn't closed.", e);
         }
 
         return rows;
     }
 
+    /// <summary>Finds the first line that names all columns, and the separator with which it does.</summary>
+    private static (int Line, char Separator, List<string> Names) FindHeader(
+        string path, string[] lines, string[] columns)
+    {
+        foreach (var (index, line) in lines.Index())
+        {
+            foreach (var separator in Separators)
+            {
+                var names = line.Split(separator).Select(CsvDialect.NameOf).ToList();
+                if (columns.All(names.Contains))
+                {
+                    return (index + 1, separator, names);
+                }
+            }
+        }
+
+        throw new FormatException(
+            $"{path}: No row names the columns {string.Join(", ", columns[..^1])}, and {columns[^1]}.");
+    }
+
     private static Dictionary<string, string> SelectCells(
         string location, List<string> cells, List<string> names, string[] columns)
     {
-        if (cells.Skip(names.FindLastIndex(name => name.Length > 0) + 1).Any(cell => cell.Length > 0))
+        var headerWidth = names.FindLastIndex(name => name.Length > 0) + 1;
+        if (cells.Skip(headerWidth).Any(cell => cell.Length > 0))
         {
             throw new FormatException(
                 $"{location}: This row has more cells than the header. Put its text in quotation marks.");
@@ -60,7 +70,8 @@ internal static class SavedTable
 
         string GetCell(string column)
         {
-            if (cells.ElementAtOrDefault(names.IndexOf(column)) is not { Length: > 0 } cell)
+            var cell = cells.ElementAtOrDefault(names.IndexOf(column));
+            if (string.IsNullOrEmpty(cell))
             {
                 throw new FormatException($"{location}: The column \"{column}\" is empty.");
             }

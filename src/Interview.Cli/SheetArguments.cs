@@ -20,9 +20,14 @@ internal sealed class SheetArguments
 
     public static IEnumerable<string> Describe(SheetLayout layout)
     {
-        yield return $"Read with --header {layout.Header?.Number ?? 0} "
-            + $"--columns {string.Join(',', layout.Roles).ToLowerInvariant()}"
-            + (layout.KeyStyle is { } style ? $" --key {style}" : "");
+        var roles = string.Join(',', layout.Roles).ToLowerInvariant();
+        var options = $"--header {layout.Header?.Number ?? 0} --columns {roles}";
+        if (layout.KeyStyle is { } style)
+        {
+            options += $" --key {style}";
+        }
+
+        yield return $"Read with {options}";
         foreach (var (role, columns) in layout.Summarize())
         {
             yield return $"  {role}: {columns}";

@@ -34,11 +34,15 @@ internal static class SiteCommand
     }
 
     /// <summary>Creates the account commands, such as <c>users</c> and <c>reset-password</c>.</summary>
-    public static IEnumerable<Command> CreateUserCommands() => UserCommand.All.Select(work =>
+    public static IEnumerable<Command> CreateUserCommands() => UserCommand.All.Select(userCommand =>
     {
-        var word = work.NeedsAddress ? Address : Word;
-        var command = Create(work.Name, work.Summary, arguments => AppLauncher.Run(
-            [work.Name, .. GetArguments(arguments, word)], SiteSettings.AddDefaults), word);
+        var word = userCommand.NeedsAddress ? Address : Word;
+        var command = Create(
+            userCommand.Name,
+            userCommand.Summary,
+            arguments =>
+                AppLauncher.Run([userCommand.Name, .. GetArguments(arguments, word)], SiteSettings.AddDefaults),
+            word);
         command.Add(word);
         return command;
     });
@@ -54,8 +58,13 @@ internal static class SiteCommand
 
     private static Task<int> RunSite(ParseResult arguments)
     {
-        string[] chosen = arguments.GetValue(Content) is { } folder ? [$"--Content:Path={folder}"] : [];
-        return AppLauncher.Run([.. arguments.UnmatchedTokens, .. chosen], settings =>
+        var words = arguments.UnmatchedTokens.ToList();
+        if (arguments.GetValue(Content) is { } folder)
+        {
+            words.Add($"--Content:Path={folder}");
+        }
+
+        return AppLauncher.Run([.. words], settings =>
         {
             SiteSettings.AddDefaults(settings);
             SiteSettings.Print(settings, arguments.InvocationConfiguration.Output);
@@ -69,15 +78,16 @@ internal static class SiteCommand
         command.SetAction(async (arguments, _) =>
         {
             var words = GetArguments(arguments, first);
-            var settings = words is [['-', ..], ..] ? words : arguments.UnmatchedTokens;
-            if (SiteSettings.FindUnknownArgument(settings) is not { } word)
+            var startsWithSetting = words.Length > 0 && words[0].StartsWith('-');
+            var settings = startsWithSetting ? words : arguments.UnmatchedTokens;
+            if (SiteSettings.FindUnknownArgument(settings) is { } unknown)
             {
-                return await run(arguments);
+                await arguments.InvocationConfiguration.Error.WriteLineAsync(
+                    $"\"{unknown}\" isn't a setting. Write settings as --urls http://localhost:5090.");
+                return 1;
             }
 
-            await arguments.InvocationConfiguration.Error.WriteLineAsync(
-                $"\"{word}\" isn't a setting. Write settings as --urls http://localhost:5090.");
-            return 1;
+            return await run(arguments);
         });
         return command;
     }

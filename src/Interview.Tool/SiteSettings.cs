@@ -17,17 +17,23 @@ internal static class SiteSettings
     /// <summary>Returns the first argument that's neither a setting's key nor its value, or null.</summary>
     public static string? FindUnknownArgument(IReadOnlyList<string> words)
     {
-        var isValue = false;
+        var expectsValue = false;
         foreach (var word in words)
         {
+            if (expectsValue)
+            {
+                expectsValue = false;
+                continue;
+            }
+
             var isKey = word.StartsWith("--", StringComparison.Ordinal);
             var hasValue = word.Contains('=', StringComparison.Ordinal);
-            if (!isValue && !isKey && !hasValue)
+            if (!isKey && !hasValue)
             {
                 return word;
             }
 
-            isValue = !isValue && isKey && !hasValue;
+            expectsValue = !hasValue;
         }
 
         return null;

@@ -15,8 +15,8 @@ internal static class AskCommand
         var options = new BankOptions(defaults);
         var file =
             new Argument<string>("FILE") { Description = "A table with the columns mock, question, and expected." };
-        var command = options.CreateCommand("ask",
-            "Asks the interviewer the questions in a file, and lists the misses.", Run);
+        var command = options.CreateCommand(
+            "ask", "Asks the interviewer the questions in a file, and lists the misses.", Run);
         command.Add(file);
         return command;
 
@@ -28,8 +28,15 @@ internal static class AskCommand
             {
                 var results = SavedTable.Read(path, console.Error, "mock", "question", "expected")
                     .ConvertAll(row => Ask(bank, ToQuestion(row), path, console.Error));
-                Action<TextWriter, string, List<Result>> write = options.WantsJson(arguments) ? WriteJson : Write;
-                write(console.Output, path, results);
+                if (options.WantsJson(arguments))
+                {
+                    WriteJson(console.Output, path, results);
+                }
+                else
+                {
+                    Write(console.Output, path, results);
+                }
+
                 return ExitCode.Done;
             }
             catch (FormatException e)
@@ -48,8 +55,9 @@ internal static class AskCommand
 
     private static Result Ask(QuestionBank bank, LabeledQuestion question, string path, TextWriter notes)
     {
-        var script = bank.Scripts.GetScript(bank.Mocks.FirstOrDefault(mock => mock.Slug == question.Mock)
-            ?? throw new FormatException($"{path}:{question.Line}: There is no mock \"{question.Mock}\"."));
+        var mock = bank.Mocks.FirstOrDefault(mock => mock.Slug == question.Mock)
+            ?? throw new FormatException($"{path}:{question.Line}: There is no mock \"{question.Mock}\".");
+        var script = bank.Scripts.GetScript(mock);
         foreach (var id in question.UnknownTo(script))
         {
             notes.WriteLine($"{path}:{question.Line}: The mock has no answer \"{id}\", so it can't give that one.");
@@ -66,8 +74,7 @@ internal static class AskCommand
     {
         foreach (var (question, outcome, answers, offers) in results.Where(result => result.Outcome != Outcome.Right))
         {
-            string[] got = [string.Join('+', answers), offers.Length > 0 ? $"\"{string.Join(" or ", offers)}?\"" : ""];
-            var reply = string.Join(", then ", got.Where(part => part.Length > 0).DefaultIfEmpty("no answer"));
+            var reply = DescribeReply(answers, offers);
             output.WriteLine(
                 $"{path}:{question.Line}: {GetName(outcome)}: {question.Question} "
                 + $"({question.Mock}: expected {question.Expected}, got {reply})");
@@ -80,6 +87,18 @@ internal static class AskCommand
             output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"{count,6} {share,5:0.0}% {Describe(outcome)}"));
         }
+    }
+
+    private static string DescribeReply(string[] answers, string[] offers)
+    {
+        var answer = string.Join('+', answers);
+        if (offers.Length == 0)
+        {
+            return answer.Length > 0 ? answer : "no answer";
+        }
+
+        var offer = $"\"{string.Join(" or ", offers)}?\"";
+        return answer.Length > 0 ? $"{answer}, then {offer}" : offer;
     }
 
     /// <summary>Writes one JSON line for each miss, and a final line with the counts.</summary>

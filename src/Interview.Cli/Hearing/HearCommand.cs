@@ -30,8 +30,15 @@ internal static class HearCommand
                     ? new ModelListener(settings, bank, console.Error).Review(passages).GetAwaiter().GetResult()
                     : passages.ConvertAll(passage => new DetectionResult(passage, IsHeard(bank, passage)));
                 var report = new DetectionReport(path, results);
-                Action<TextWriter> write = options.WantsJson(arguments) ? report.WriteJson : report.WriteText;
-                write(console.Output);
+                if (options.WantsJson(arguments))
+                {
+                    report.WriteJson(console.Output);
+                }
+                else
+                {
+                    report.WriteText(console.Output);
+                }
+
                 return ExitCode.Done;
             }
             catch (FormatException e)

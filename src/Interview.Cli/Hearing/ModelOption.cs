@@ -39,16 +39,22 @@ internal sealed class ModelOption(Defaults defaults)
 
     private static void RejectUnknownArguments(IReadOnlyList<string> tokens)
     {
-        var isValue = false;
+        var expectsValue = false;
         foreach (var token in tokens)
         {
-            if (!isValue && !token.StartsWith("--Interviewer:", StringComparison.OrdinalIgnoreCase))
+            if (expectsValue)
+            {
+                expectsValue = false;
+                continue;
+            }
+
+            if (!token.StartsWith("--Interviewer:", StringComparison.OrdinalIgnoreCase))
             {
                 // What follows an equals sign could be a key.
                 throw new FormatException($"Unrecognized argument \"{token.Split('=')[0]}\".");
             }
 
-            isValue = !isValue && !token.Contains('=', StringComparison.Ordinal);
+            expectsValue = !token.Contains('=', StringComparison.Ordinal);
         }
     }
 }

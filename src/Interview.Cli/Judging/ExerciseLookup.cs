@@ -16,9 +16,12 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
     /// <summary>Creates a lookup for the given content folder, or else the default and shipped folders.</summary>
     public static ExerciseLookup Create(string? content, Defaults defaults, TextWriter notes)
     {
-        string[] banks = content is not null ? [content]
-            : defaults.Shipped is { } shipped ? [defaults.Content, shipped]
-            : [defaults.Content];
+        if (content is not null)
+        {
+            return new ExerciseLookup([content], notes);
+        }
+
+        string[] banks = defaults.Shipped is { } shipped ? [defaults.Content, shipped] : [defaults.Content];
         return new ExerciseLookup(banks, notes);
     }
 
@@ -34,16 +37,27 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
 
         var isPath = exercise.EndsWith(".md", StringComparison.OrdinalIgnoreCase);
         var paths = isPath ? [exercise] : FindFiles(exercise);
-        return paths.Select(Read).OfType<CodeQuestion>().FirstOrDefault() ?? throw new FormatException(
-            paths.Count > 0 ? $"{paths[0]}: This question isn't a coding exercise: its kind has to be code."
-            : ListNames() is { Count: > 0 } names
-                ? $"There is no exercise \"{exercise}\". Choose from: {string.Join(", ", names)}."
-                : $"There is no exercise \"{exercise}\" in {banks[0]}. Specify the content folder with --content.");
+        if (paths.Count == 0)
+        {
+            throw new FormatException(DescribeMissing(exercise));
+        }
+
+        return paths.Select(Read).OfType<CodeQuestion>().FirstOrDefault()
+            ?? throw new FormatException(
+                $"{paths[0]}: This question isn't a coding exercise: its kind has to be code.");
     }
 
     private static IEnumerable<string> ListMarkdownFiles(string folder) => Directory.Exists(folder)
         ? ContentFolders.ListVisibleFiles(folder, "*.md", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
         : [];
+
+    private string DescribeMissing(string exercise)
+    {
+        var names = ListNames();
+        return names.Count > 0
+            ? $"There is no exercise \"{exercise}\". Choose from: {string.Join(", ", names)}."
+            : $"There is no exercise \"{exercise}\" in {banks[0]}. Specify the content folder with --content.";
+    }
 
     private List<string> FindFiles(string exercise) =>
     [

@@ -46,6 +46,17 @@ internal sealed class JudgeCommand(Defaults defaults)
         _ => 1,
     };
 
+    /// <summary>Whether the first argument is an unknown option, or the name of an exercise without a file.</summary>
+    private static bool IsMisused(string first, string? second)
+    {
+        if (first.StartsWith('-'))
+        {
+            return true;
+        }
+
+        return second is null && !Path.Exists(first) && !Path.HasExtension(first);
+    }
+
     private int Run(ParseResult arguments)
     {
         var console = arguments.InvocationConfiguration;
@@ -82,10 +93,8 @@ internal sealed class JudgeCommand(Defaults defaults)
 
     private (CodeQuestion? Exercise, string Code) Read(ParseResult arguments, string? first, string? second)
     {
-        if (first is null
-            || arguments.GetValue(_extraArguments) is [_, ..]
-            || first.StartsWith('-')
-            || (second is null && !Path.Exists(first) && !Path.HasExtension(first)))
+        var hasExtraArguments = arguments.GetValue(_extraArguments) is { Length: > 0 };
+        if (first is null || hasExtraArguments || IsMisused(first, second))
         {
             throw new FormatException(
                 "Name an exercise and your file, as in \"judge blocking-queue mine.py\", or one file with a check(). "

@@ -12,7 +12,18 @@ internal readonly ref struct Arguments(Value self, ReadOnlySpan<Value> values, R
     /// <summary>The number of positional arguments, including <c>self</c>.</summary>
     public int Count => _values.Length - Keywords.Length + (self.IsSet ? 1 : 0);
 
-    public Value this[int index] => !self.IsSet ? _values[index] : index == 0 ? self : _values[index - 1];
+    public Value this[int index]
+    {
+        get
+        {
+            if (!self.IsSet)
+            {
+                return _values[index];
+            }
+
+            return index == 0 ? self : _values[index - 1];
+        }
+    }
 
     /// <summary>Returns these arguments with a value prepended.</summary>
     public Arguments Prepend(Value first) => new(first, self.IsSet ? All() : _values, Keywords);

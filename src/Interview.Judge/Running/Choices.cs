@@ -20,14 +20,20 @@ internal sealed class Choices
 
     public int Choose(int count)
     {
-        _made.Add((_made.Count < _script.Length ? _script[_made.Count] % count : 0, count));
-        return _made[^1].Taken;
+        var taken = _made.Count < _script.Length ? _script[_made.Count] % count : 0;
+        _made.Add((taken, count));
+        return taken;
     }
 
     /// <summary>Returns the next combination of choices, or null if all have been tried.</summary>
     public int[]? NextScript()
     {
-        var last = _made.Count == 0 ? -1 : _made.FindLastIndex(choice => choice.Taken + 1 < choice.Count);
-        return last < 0 ? null : [.. Taken[..last], _made[last].Taken + 1];
+        var last = _made.FindLastIndex(choice => choice.Taken + 1 < choice.Count);
+        if (last < 0)
+        {
+            return null;
+        }
+
+        return [.. Taken[..last], _made[last].Taken + 1];
     }
 }

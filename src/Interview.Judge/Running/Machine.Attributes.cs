@@ -28,7 +28,12 @@ internal sealed partial class Machine
 
         if (this.GetFunctionAttribute(of, name) is { IsSet: true } attribute)
         {
-            return Reads(Value.Unset, name, attribute) && Push(attribute);
+            if (!Reads(Value.Unset, name, attribute))
+            {
+                return false;
+            }
+
+            return Push(attribute);
         }
 
         var self = Heap.GetKind(of) == Kind.Super ? Heap[of, 1] : of;
@@ -38,7 +43,15 @@ internal sealed partial class Machine
             RequirePublic(owner, this.ToText(name));
         }
 
+        return LoadOwnOrMember(of, self, owner, name);
+    }
+
+    /// <summary>Pushes an object's own attribute, or else a member of its class.</summary>
+    private bool LoadOwnOrMember(Value of, Value self, Class owner, Value name)
+    {
         var own = this.GetOwn(of, name);
+
+        // A lookup through super() starts after the class that it names.
         var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, 0]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
         if (!value.IsSet)
@@ -46,7 +59,8 @@ internal sealed partial class Machine
             value = this.GetBuiltInAttribute(of, name);
         }
 
-        if (!Reads(own.IsSet || !value.IsSet ? self : Value.Unset, name, value))
+        var isFromClass = value.IsSet && !own.IsSet;
+        if (!Reads(isFromClass ? Value.Unset : self, name, value))
         {
             return false;
         }
@@ -56,27 +70,35 @@ internal sealed partial class Machine
             return Push(own);
         }
 
-        return value.IsSet ? PushMember(value, self, owner) : Miss(of, owner, name);
+        return value.IsSet ? PushMember(value, self, owner) : LoadMissingAttribute(of, owner, name);
     }
 
     /// <summary>Pushes a class member, bound as appropriate to an instance or to the class.</summary>
-    private bool PushMember(Value member, Value self, Class owner) => Heap.GetKind(member) switch
+    private bool PushMember(Value member, Value self, Class owner)
     {
-        _ when member == self => Push(member),
-        Kind.StaticMethod => Push(Heap[member, 0]),
-        Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, 0], owner.Value)),
-        Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
-            Call(hook, new(member, [self == owner.Value ? Value.None : self, owner.Value]), ReturnAction.Push),
-        _ when self == owner.Value => Push(member),
-        Kind.Property => Call(Heap[member, 0], new(self, []), ReturnAction.Push),
-        _ => Push(BindsAsMethod(member) ? Heap.New(Kind.Method, member, self) : member),
-    };
+        if (member == self)
+        {
+            return Push(member);
+        }
+
+        var isOnClass = self == owner.Value;
+        return Heap.GetKind(member) switch
+        {
+            Kind.StaticMethod => Push(Heap[member, 0]),
+            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, 0], owner.Value)),
+            Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
+                Call(hook, new(member, [isOnClass ? Value.None : self, owner.Value]), ReturnAction.Push),
+            Kind.Property when !isOnClass => Call(Heap[member, 0], new(self, []), ReturnAction.Push),
+            _ when !isOnClass && BindsAsMethod(member) => Push(Heap.New(Kind.Method, member, self)),
+            _ => Push(member),
+        };
+    }
 
     private bool BindsAsMethod(Value member) => FindFunctionCode(member) is { } code
         ? code is not { Author: Author.Library, Name: "partial" }
         : Pool.FindDefinition(member) is Native { Owner: not null };
 
-    private bool Miss(Value of, Class owner, Value name)
+    private bool LoadMissingAttribute(Value of, Class owner, Value name)
     {
         var text = this.ToText(name);
         if (text == "__dict__" && owner.Author == Author.Learner && this.HasAttributes(of))
@@ -89,23 +111,39 @@ internal sealed partial class Machine
             return Call(hook, new(of, [name]), ReturnAction.Push);
         }
 
-        if (this.Unwrap(of) is var primitive && Find(this.GetClass(primitive), name) is { IsSet: true } method
-            && primitive != of)
+        var primitive = this.Unwrap(of);
+        var method = Find(this.GetClass(primitive), name);
+        if (method.IsSet && primitive != of)
         {
             return PushMember(method, primitive, this.GetClass(primitive));
         }
 
-        if (Heap.GetKind(of) == Kind.Super ? PythonNames.IsAttribute(owner, text) : this.Lacks(of, text))
+        var isUnsupported = Heap.GetKind(of) == Kind.Super
+            ? PythonNames.IsAttribute(owner, text)
+            : this.Lacks(of, text);
+        if (isUnsupported)
         {
             throw new UnsupportedException(UnsupportedMessages.Attribute(owner.Name, text));
         }
 
-        var hint = owner.Author == Author.Learner && GetAuthor() == Author.Check
-            ? $". The check expects `{owner.Name}` to have `{text}`, with exactly this name."
-            : "";
-        return Unwind(text == "__enter__"
-            ? this.NewError("TypeError", Pool.Text($"'{owner.Name}' object does not support `with`"))
-            : this.NewError("AttributeError", Pool.Text($"'{owner.Name}' object has no attribute '{text}'{hint}")));
+        return Unwind(NewMissingAttributeError(owner, text));
+    }
+
+    private Value NewMissingAttributeError(Class owner, string name)
+    {
+        var isExpectedByCheck = owner.Author == Author.Learner && GetAuthor() == Author.Check;
+        if (name == "__enter__")
+        {
+            return this.NewError("TypeError", Pool.Text($"'{owner.Name}' object does not support `with`"));
+        }
+
+        var message = $"'{owner.Name}' object has no attribute '{name}'";
+        if (isExpectedByCheck)
+        {
+            message += $". The check expects `{owner.Name}` to have `{name}`, with exactly this name.";
+        }
+
+        return this.NewError("AttributeError", Pool.Text(message));
     }
 
     private bool StoreAttribute(Value name, bool bypassesHook)
@@ -125,7 +163,7 @@ internal sealed partial class Machine
                 + "Use its methods, and keep your own data in your own objects.");
         }
 
-        if (of == owner.Value && (owner.Author != Author.Library || (IsLoading && GetAuthor() == Author.Library)))
+        if (of == owner.Value && CanChangeClass(owner))
         {
             return StoreMember(owner, name, value);
         }
@@ -147,6 +185,10 @@ internal sealed partial class Machine
 
         throw NoAttribute(owner, name);
     }
+
+    /// <summary>Only the library can change its own classes, and only while it loads.</summary>
+    private bool CanChangeClass(Class owner) =>
+        owner.Author != Author.Library || (IsLoading && GetAuthor() == Author.Library);
 
     private bool StoreOnDefinition(Value of, Value name, Value value)
     {
@@ -186,18 +228,33 @@ internal sealed partial class Machine
     private bool HasSlot(Class owner, string name)
     {
         var slots = GetMember(owner, Pool.Text("__slots__"));
-        return !slots.IsSet || (slots.Tag == Tag.Text ? [slots] : this.Materialize(slots)).Select(this.ToText)
+        if (!slots.IsSet)
+        {
+            return true;
+        }
+
+        var slotNames = slots.Tag == Tag.Text ? [slots] : this.Materialize(slots);
+        return slotNames.Select(this.ToText)
             .Any(slot => slot == name || slot == "__dict__" || $"_{owner.Name.TrimStart('_')}{slot}" == name);
     }
 
     private bool StoreOwn(Value of, Class owner, Value name, Value value, bool bypassesHook)
     {
         var hookName = value.IsSet ? Names.SetAttr : Pool.Text("__delattr__");
-        if (!bypassesHook && Find(owner, hookName) is var hook && hook != GetMember(Types.Object, hookName))
+        if (!bypassesHook)
         {
-            return Call(hook, new(of, value.IsSet ? [name, value] : [name]), ReturnAction.Drop);
+            var hook = Find(owner, hookName);
+            if (hook != GetMember(Types.Object, hookName))
+            {
+                return Call(hook, new(of, value.IsSet ? [name, value] : [name]), ReturnAction.Drop);
+            }
         }
 
+        return StoreWithoutHook(of, owner, name, value);
+    }
+
+    private bool StoreWithoutHook(Value of, Class owner, Value name, Value value)
+    {
         var own = this.GetOwn(of, name);
         var member = Find(owner, name);
         if (value.IsSet && Heap.GetKind(member) == Kind.Instance
@@ -226,14 +283,19 @@ internal sealed partial class Machine
             return false;
         }
 
-        this.SetOwn(of, name, value.IsSet || own.IsSet ? value : throw this.Error("AttributeError", this.ToText(name)));
+        if (!value.IsSet && !own.IsSet)
+        {
+            throw this.Error("AttributeError", this.ToText(name));
+        }
+
+        this.SetOwn(of, name, value);
         return HasWritten(of, value);
     }
 
     private void RequirePublic(Class owner, string name)
     {
-        if (name is ['_', ..] and not ("__class__" or "__name__" or "__enter__" or "__exit__")
-            && GetAuthor() == Author.Learner)
+        var isPrivate = name.StartsWith('_') && name is not ("__class__" or "__name__" or "__enter__" or "__exit__");
+        if (isPrivate && GetAuthor() == Author.Learner)
         {
             throw new RefusedException(
                 $"`{name}` is private to the `{owner.Name}` that you're given. Use what the task describes.");

@@ -22,9 +22,9 @@ internal sealed partial class Machine
     {
         foreach (var (code, index, frame) in GetCallStack())
         {
-            if (code.HandledErrors.Length > 0 && code.HandledErrors[index] is >= 0 and var variable)
+            if (code.HandledErrors.Length > 0 && code.HandledErrors[index] >= 0)
             {
-                return Heap[frame, Frame.Count + variable].Or(Value.None);
+                return Heap[frame, Frame.Count + code.HandledErrors[index]].Or(Value.None);
             }
         }
 
@@ -35,13 +35,14 @@ internal sealed partial class Machine
     public Value CallQuietly(Value function, params ReadOnlySpan<Value> arguments)
     {
         using var nested = Nest();
-        var floor = _stopDepth;
+        var outerStopDepth = _stopDepth;
         _stopDepth = _depth;
-        if (_atomic++ == 0)
+        if (_atomic == 0)
         {
             _atomicAuthor = Author.Library;
         }
 
+        _atomic++;
         try
         {
             Call(function, new(Value.Unset, arguments), ReturnAction.Hand);
@@ -49,8 +50,8 @@ internal sealed partial class Machine
         }
         finally
         {
-            _stopDepth = floor;
-            _atomic = _atomic - 1;
+            _stopDepth = outerStopDepth;
+            _atomic--;
         }
 
         var error = _uncaught;
@@ -72,9 +73,12 @@ internal sealed partial class Machine
     public Nested Nest()
     {
         Budget.Spend(4);
-        _nesting = _nesting < MaxNesting
-            ? _nesting + 1
-            : throw this.Error("RecursionError", "maximum recursion depth exceeded");
+        if (_nesting >= MaxNesting)
+        {
+            throw this.Error("RecursionError", "maximum recursion depth exceeded");
+        }
+
+        _nesting++;
         return new(this);
     }
 
@@ -98,10 +102,19 @@ internal sealed partial class Machine
             Class made => Instantiate(made, arguments, then),
             Unavailable when _code.Sites[_next - 1] is Call { IsDecorator: true } => Deliver(function, then),
             Unavailable missing => throw missing.Refusal,
-            _ => this.FindHook(function, "__call__") is { IsSet: true } hook
-                ? CallNested(hook, arguments.Prepend(function), then, result)
-                : throw this.TypeError($"'{this.GetClass(function).Name}' object is not callable"),
+            _ => CallObject(function, arguments, then, result),
         };
+    }
+
+    private bool CallObject(Value callable, in Arguments arguments, ReturnAction then, Value result)
+    {
+        var hook = this.FindHook(callable, "__call__");
+        if (!hook.IsSet)
+        {
+            throw this.TypeError($"'{this.GetClass(callable).Name}' object is not callable");
+        }
+
+        return CallNested(hook, arguments.Prepend(callable), then, result);
     }
 
     /// <summary>Forwards a call under the recursion limit, because forwarding can be circular.</summary>
@@ -127,9 +140,13 @@ internal sealed partial class Machine
         }
 
         var frame = NewFrame(function, code, arguments);
-        return code.IsGenerator
-            ? Deliver(result.Or(Heap.New(Kind.Generator, frame, Value.Unset)), then)
-            : Enter(frame, then, result);
+        if (code.IsGenerator)
+        {
+            var generator = Heap.New(Kind.Generator, frame, Value.Unset);
+            return Deliver(result.Or(generator), then);
+        }
+
+        return Enter(frame, then, result);
     }
 
     private Value NewFrame(Value function, Code code, in Arguments arguments)
@@ -144,9 +161,7 @@ internal sealed partial class Machine
         {
             if (!slots[i].IsSet)
             {
-                slots[i] = code.Defaults[i].IsSet ? code.Defaults[i]
-                    : code.Computed.IndexOf(i) is >= 0 and var at ? closure[at]
-                    : throw code.Signature.Missing(this, code.Name, i);
+                slots[i] = GetDefaultArgument(code, i, closure);
             }
         }
 
@@ -161,6 +176,22 @@ internal sealed partial class Machine
         }
 
         return frame;
+    }
+
+    private Value GetDefaultArgument(Code code, int parameter, ReadOnlySpan<Value> closure)
+    {
+        if (code.Defaults[parameter].IsSet)
+        {
+            return code.Defaults[parameter];
+        }
+
+        var at = code.Computed.IndexOf(parameter);
+        if (at < 0)
+        {
+            throw code.Signature.Missing(this, code.Name, parameter);
+        }
+
+        return closure[at];
     }
 
     private bool CallNative(Native native, in Arguments arguments, ReturnAction then, Value result)
@@ -218,9 +249,12 @@ internal sealed partial class Machine
                 made.Constructor, made.Body is null ? arguments : arguments.Prepend(made.Value), then, default);
         }
 
-        var instance = made.Layout != Kind.Immediate
-            ? this.New(made)
-            : throw this.TypeError($"cannot create '{made.Name}' instances");
+        if (made.Layout == Kind.Immediate)
+        {
+            throw this.TypeError($"cannot create '{made.Name}' instances");
+        }
+
+        var instance = this.New(made);
         if (made.IsError)
         {
             this.SetOwn(instance, Names.Args, this.NewTuple(arguments.All().AsSpan(0, arguments.Count)));

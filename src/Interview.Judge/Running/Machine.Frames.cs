@@ -60,9 +60,13 @@ internal sealed partial class Machine
 
     public IEnumerable<Position> GetCallStack(Value frame, int lag)
     {
-        for (; frame.IsSet; (frame, lag) = (Heap[frame, Frame.Caller], 1))
+        while (frame.IsSet)
         {
             yield return new(GetCode(frame), Math.Max(0, Heap[frame, Frame.Next].Payload - lag), frame);
+            frame = Heap[frame, Frame.Caller];
+
+            // A caller is still at its call, which is one instruction before its next one.
+            lag = 1;
         }
     }
 
@@ -74,7 +78,8 @@ internal sealed partial class Machine
         if (frame.IsSet)
         {
             _code = GetCode(frame);
-            (_instructions, _next) = (_code.Instructions, Heap[frame, Frame.Next].Payload);
+            _instructions = _code.Instructions;
+            _next = Heap[frame, Frame.Next].Payload;
             _variables = frame.Payload + 1 + Frame.Count;
             _top = _variables + _code.Variables.Length + Heap[frame, Frame.Operands].Payload;
         }
@@ -90,21 +95,24 @@ internal sealed partial class Machine
     private void Suspend()
     {
         Save();
-        for (var (frame, lag) = (_frame, 0); frame.IsSet; (frame, lag) = (Heap[frame, Frame.Caller], 1))
+        var lag = 0;
+        for (var frame = _frame; frame.IsSet; frame = Heap[frame, Frame.Caller])
         {
-            Tidy(frame, lag);
+            ClearDeadSlots(frame, lag);
+            lag = 1;
         }
     }
 
-    private void Tidy(Value frame, int lag)
+    private void ClearDeadSlots(Value frame, int lag)
     {
         var code = GetCode(frame);
         var slots = Heap.GetFields(frame)[Frame.Count..];
         var keepsLocals = Observer is not null && code.Author != Author.Check && Heap.Top < MaxHeapWithDeadLocals;
         var live = keepsLocals ? ulong.MaxValue : code.Live[Heap[frame, Frame.Next].Payload - lag];
-        for (var i = 0; i < code.Variables.Length && i < 64; i++)
+        for (var i = 0; i < code.Variables.Length && i < FlowAnalysis.MaxTrackedVariables; i++)
         {
-            if (((live >> i) & 1) == 0)
+            var isLive = (live & (1UL << i)) != 0;
+            if (!isLive)
             {
                 slots[i] = Value.Unset;
             }
@@ -126,7 +134,8 @@ internal sealed partial class Machine
             Save();
         }
 
-        (Heap[frame, Frame.Caller], Heap[frame, Frame.Then]) = (_frame, Value.Small((int)then));
+        Heap[frame, Frame.Caller] = _frame;
+        Heap[frame, Frame.Then] = Value.Small((int)then);
         Heap[frame, Frame.Result] = result;
         _depth++;
         Resume(frame);
@@ -140,9 +149,11 @@ internal sealed partial class Machine
             _atomic++;
         }
 
-        (then == ReturnAction.EndLoop
-            ? null
-            : Observer)?.OnEnter(_code, _cells.AsSpan(_variables, _code.Signature.Count));
+        if (then != ReturnAction.EndLoop)
+        {
+            Observer?.OnEnter(_code, _cells.AsSpan(_variables, _code.Signature.Count));
+        }
+
         return true;
     }
 
@@ -177,10 +188,21 @@ internal sealed partial class Machine
     private bool Deliver(Value result, ReturnAction then)
     {
         _handed = result;
-        _next = then == ReturnAction.Retry
-            ? _next - 1
-            : then == ReturnAction.EndLoop ? _instructions[_next - 1].Argument : _next;
-        return then is not (ReturnAction.Push or ReturnAction.Retry) || Push(result);
+        switch (then)
+        {
+            case ReturnAction.Push:
+                Push(result);
+                break;
+            case ReturnAction.Retry:
+                _next--;
+                Push(result);
+                break;
+            case ReturnAction.EndLoop:
+                _next = _instructions[_next - 1].Argument;
+                break;
+        }
+
+        return true;
     }
 
     private bool Yield(Value value)
@@ -189,7 +211,7 @@ internal sealed partial class Machine
         var caller = Heap[_frame, Frame.Caller];
         Push(Value.None);
         Save();
-        Tidy(frame, lag: 1);
+        ClearDeadSlots(frame, lag: 1);
         Heap[frame, Frame.Caller] = Value.Unset;
         _depth--;
         Resume(caller);
@@ -206,12 +228,19 @@ internal sealed partial class Machine
             return JumpTo(end);
         }
 
-        Enter(
-            Heap[frame, Frame.Caller].IsSet ? throw this.Error("ValueError", "generator already executing") : frame,
-            ReturnAction.EndLoop,
-            generator);
+        if (Heap[frame, Frame.Caller].IsSet)
+        {
+            throw this.Error("ValueError", "generator already executing");
+        }
+
+        Enter(frame, ReturnAction.EndLoop, generator);
         Heap[generator, 1] = Value.Unset;
-        return !error.IsSet || Unwind(error);
+        if (error.IsSet)
+        {
+            return Unwind(error);
+        }
+
+        return true;
     }
 
     private bool Raise(Value error)
@@ -238,7 +267,8 @@ internal sealed partial class Machine
 
         while (_depth > _stopDepth)
         {
-            if (_next > 0 && _instructions[_next - 1].Handler is >= 0 and var handler)
+            var handler = _next > 0 ? _instructions[_next - 1].Handler : -1;
+            if (handler >= 0)
             {
                 _next = handler;
                 _top = _variables + _code.Variables.Length;

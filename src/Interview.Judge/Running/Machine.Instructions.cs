@@ -32,7 +32,7 @@ internal sealed partial class Machine
             Budget.Spend(1);
             if (!Execute(in _instructions[_next++]))
             {
-                _next = _next - 1;
+                _next--;
                 _top = top;
                 _halt = Halt.Paused;
             }
@@ -42,11 +42,10 @@ internal sealed partial class Machine
     private bool Execute(in Instruction i) => i.Op switch
     {
         Op.Constant => Push(new(i.Argument)),
-        Op.Pop => --_top > 0,
+        Op.Pop => Discard(),
         Op.Copy => Push(_cells[_top - i.Argument]),
         Op.Sink => Sink(i.Argument),
-        Op.LoadLocal =>
-            Push(_cells[_variables + i.Argument] is { IsSet: true } value ? value : LoadUnbound(i.Argument)),
+        Op.LoadLocal => LoadLocal(i.Argument),
         Op.StoreLocal => StoreLocal(i.Argument),
         Op.LoadCell => LoadCell(i.Argument),
         Op.StoreCell => StoreCell(i.Argument),
@@ -64,15 +63,14 @@ internal sealed partial class Machine
         Op.JumpIfTrue or Op.JumpIfFalse => Branch(i),
         Op.Iterate => Iterate(Pop()),
         Op.Next => Next(Pop(), i.Argument),
-        Op.Call => Call(
-            Pop(i.Argument + 1)[0], new(default, Popped(1, i.Argument), _code.Keywords[i.Extra]), ReturnAction.Push),
+        Op.Call => CallOperand(i.Argument, _code.Keywords[i.Extra]),
         Op.Apply => Apply(),
         Op.MakeFunction => MakeFunction((Code)Pool[new(i.Argument)]),
         Op.MakeClass => MakeClass(),
         Op.Return => Return(Pop()),
         Op.Yield => Yield(Pop()),
         Op.Raise => Raise(Pop()),
-        Op.Matches => Push(this.IsSubclass(this.GetClass(Pop(2)[0]), Popped(1, 1)[0])),
+        Op.Matches => MatchException(),
         _ => Fail(Pop()),
     };
 
@@ -85,9 +83,31 @@ internal sealed partial class Machine
     private Value Pop() => _cells[--_top];
 
     /// <summary>Pops operands and returns them oldest first. The span is valid until the next push.</summary>
-    private Span<Value> Pop(int count) => _cells.AsSpan(_top -= count, count);
+    private Span<Value> Pop(int count)
+    {
+        _top -= count;
+        return _cells.AsSpan(_top, count);
+    }
 
-    private Span<Value> Popped(int skip, int count) => _cells.AsSpan(_top + skip, count);
+    private bool Discard()
+    {
+        _top--;
+        return true;
+    }
+
+    private bool CallOperand(int argumentCount, Value[] keywords)
+    {
+        var arguments = Pop(argumentCount);
+        var function = Pop();
+        return Call(function, new(Value.Unset, arguments, keywords), ReturnAction.Push);
+    }
+
+    private bool MatchException()
+    {
+        var classes = Pop();
+        var error = Pop();
+        return Push(this.IsSubclass(this.GetClass(error), classes));
+    }
 
     private bool Sink(int depth)
     {
@@ -114,10 +134,16 @@ internal sealed partial class Machine
         var truth = test == Value.True || (test != Value.False && this.IsTrue(test));
         if (instruction.Extra != (int)TestNarration.Silently)
         {
-            Observer?.OnTest(truth == (instruction.Extra == (int)TestNarration.AsItIs));
+            Observer?.OnTest(instruction.Extra == (int)TestNarration.AsItIs ? truth : !truth);
         }
 
-        return truth != (instruction.Op == Op.JumpIfTrue) || JumpTo(instruction.Argument);
+        var jumps = instruction.Op == Op.JumpIfTrue ? truth : !truth;
+        if (jumps)
+        {
+            JumpTo(instruction.Argument);
+        }
+
+        return true;
     }
 
     private bool Binary(Operator op, bool isAugmented)
@@ -126,7 +152,7 @@ internal sealed partial class Machine
         var left = Pop();
         if (op is Operator.Is or Operator.IsNot)
         {
-            return Push(left == right == (op == Operator.Is));
+            return Push(op == Operator.Is ? left == right : left != right);
         }
 
         if (op is Operator.In or Operator.NotIn && (this.IsLazy(right) || this.FindHook(right, "__contains__").IsSet))
@@ -134,8 +160,13 @@ internal sealed partial class Machine
             return CallLibrary("_contains", ReturnAction.Push, right, left, op == Operator.In);
         }
 
-        return (!(HoldsShared(left) || HoldsShared(right)) || Touch())
-            && Push(this.Operate(op, left, right, isAugmented));
+        var isShared = HoldsShared(left) || HoldsShared(right);
+        if (isShared && !Touch())
+        {
+            return false;
+        }
+
+        return Push(this.Operate(op, left, right, isAugmented));
     }
 
     private bool LoadItem()
@@ -156,12 +187,20 @@ internal sealed partial class Machine
 
         if (this.GetItem(of, key) is { IsSet: true } item)
         {
-            return (!isShared || HasRead(item)) && Push(item);
+            if (isShared)
+            {
+                Observer?.OnRead(item);
+            }
+
+            return Push(item);
         }
 
-        return this.FindHook(of, "__missing__") is { IsSet: true } missing
-            ? Call(missing, new(of, [key]), ReturnAction.Push)
-            : Unwind(this.NewError("KeyError", key));
+        if (this.FindHook(of, "__missing__") is { IsSet: true } missing)
+        {
+            return Call(missing, new(of, [key]), ReturnAction.Push);
+        }
+
+        return Unwind(this.NewError("KeyError", key));
     }
 
     private bool StoreItem()
@@ -198,8 +237,12 @@ internal sealed partial class Machine
         }
 
         var items = this.UnpackItems(source, targets, starred);
-        items.AsSpan().Reverse();
-        return Array.TrueForAll(items, Push);
+        for (var i = items.Length - 1; i >= 0; i--)
+        {
+            Push(items[i]);
+        }
+
+        return true;
     }
 
     private bool Iterate(Value source)
@@ -209,9 +252,17 @@ internal sealed partial class Machine
             return Push(source);
         }
 
-        return this.FindHook(source, "__iter__").IsSet
-            ? CallLibrary("_each", ReturnAction.Push, source)
-            : (Heap.GetKind(source) == Kind.List || !IsShared(source) || Touch()) && Push(this.NewIterator(source));
+        if (this.FindHook(source, "__iter__").IsSet)
+        {
+            return CallLibrary("_each", ReturnAction.Push, source);
+        }
+
+        if (Heap.GetKind(source) != Kind.List && IsShared(source) && !Touch())
+        {
+            return false;
+        }
+
+        return Push(this.NewIterator(source));
     }
 
     private bool Next(Value iterator, int end)
@@ -221,6 +272,16 @@ internal sealed partial class Machine
             return Continue(iterator, end);
         }
 
-        return (!IsShared(iterator) || Touch()) && (this.Advance(iterator, out var item) ? Push(item) : JumpTo(end));
+        if (IsShared(iterator) && !Touch())
+        {
+            return false;
+        }
+
+        if (this.Advance(iterator, out var item))
+        {
+            return Push(item);
+        }
+
+        return JumpTo(end);
     }
 }

@@ -61,8 +61,9 @@ internal sealed partial class Machine
     private bool IsShared(Value value) => Heap.GetKind(value) switch
     {
         Kind.List or Kind.Deque or Kind.Dict or Kind.Set => !IsPrivate(value),
-        Kind.View => IsShared(Heap[value, 0]),
-        Kind.Iterator => IsShared(Heap[value, 0]) || (Heap[value, 3].IsSet && !IsPrivate(value)),
+        Kind.View => IsShared(Heap[value, Fields.View.Dict]),
+        Kind.Iterator => IsShared(Heap[value, Fields.Iterator.Iterable])
+            || (Heap[value, Fields.Iterator.HasName].IsSet && !IsPrivate(value)),
         Kind.Instance => Array.Exists(
             this.GetClass(value).Order, static each => each is { HasOperators: true, Author: not Author.Library }),
         _ => false,
@@ -71,7 +72,12 @@ internal sealed partial class Machine
     /// <summary>Determines whether an operand is shared, or is a tuple that contains a shared item.</summary>
     private bool HoldsShared(Value value)
     {
-        foreach (var item in Heap.GetKind(value) == Kind.Tuple ? Heap.GetFields(value) : new Span<Value>(ref value))
+        if (Heap.GetKind(value) != Kind.Tuple)
+        {
+            return IsShared(value);
+        }
+
+        foreach (var item in Heap.GetFields(value))
         {
             if (IsShared(item))
             {
@@ -90,8 +96,9 @@ internal sealed partial class Machine
     {
         for (var i = 0; i < arguments.Length; i++)
         {
-            if ((i == rest ? HoldsShared(arguments[i]) : IsShared(arguments[i]))
-                || Heap.GetKind(arguments[i]) == Kind.Method || FindFunctionCode(arguments[i]) is not null)
+            var argument = arguments[i];
+            var isShared = i == rest ? HoldsShared(argument) : IsShared(argument);
+            if (isShared || Heap.GetKind(argument) == Kind.Method || FindFunctionCode(argument) is not null)
             {
                 return true;
             }
@@ -103,13 +110,21 @@ internal sealed partial class Machine
     /// <summary>Called before reading an attribute or variable that has the given value.</summary>
     private bool Reads(Value owner, Value name, Value value)
     {
-        if (_mergesSteps && (IsPrivate(owner) || (value.IsSet && !_reassigned.Contains(name.Bits))))
+        if (_mergesSteps && (IsPrivate(owner) || IsAssignedOnce(name, value)))
         {
             return true;
         }
 
-        return Touch() && HasRead(value);
+        if (!Touch())
+        {
+            return false;
+        }
+
+        Observer?.OnRead(value);
+        return true;
     }
+
+    private bool IsAssignedOnce(Value name, Value value) => value.IsSet && !IsReassigned(name);
 
     /// <summary>Called before writing an attribute or variable.</summary>
     private bool Writes(Value owner, Value name, bool isAgain)
@@ -120,23 +135,22 @@ internal sealed partial class Machine
         }
 
         RequireOwnStep();
-        if (isAgain && !IsLoading && _reassigned.Add(name.Bits))
+        if (isAgain && !IsLoading && !IsReassigned(name))
         {
+            _reassigned.Add(name.Bits);
             throw new RestartException();
         }
 
         return Touch();
     }
 
-    private bool HasRead(Value value)
-    {
-        Observer?.OnRead(value);
-        return true;
-    }
-
     private bool HasWritten(Value owner, Value value)
     {
-        (IsPrivate(owner) ? null : Observer)?.OnWrite(value);
+        if (!IsPrivate(owner))
+        {
+            Observer?.OnWrite(value);
+        }
+
         return true;
     }
 
@@ -145,7 +159,8 @@ internal sealed partial class Machine
     /// </summary>
     private void RequireOwnStep()
     {
-        if (_atomic > 0 && _atomicAuthor == Author.Library && _code.Author == Author.Learner && !IsLoading)
+        var isInsideBuiltIn = _atomic > 0 && _atomicAuthor == Author.Library;
+        if (isInsideBuiltIn && _code.Author == Author.Learner && !IsLoading)
         {
             throw new UnsupportedException(
                 "The judge runs a `key` function or a method like `__eq__` as one step, so it can't change shared "
@@ -155,9 +170,14 @@ internal sealed partial class Machine
 
     private bool JumpTo(int target)
     {
-        if (target < _next && _atomic == 0 && (++_turns > MaxIterationsPerStep || Heap.Top > Heap.Capacity / 2))
+        var repeatsLoop = target < _next;
+        if (repeatsLoop && _atomic == 0)
         {
-            _halt = Halt.Paused;
+            _turns++;
+            if (_turns > MaxIterationsPerStep || Heap.Top > Heap.Capacity / 2)
+            {
+                _halt = Halt.Paused;
+            }
         }
 
         _next = target;

@@ -10,13 +10,26 @@ namespace Interview.Judge.Running;
 // Locals, cells, globals, and the members of classes; and the statements that make functions and classes.
 internal sealed partial class Machine
 {
+    /// <summary>A member in a memory block takes three cells: its owner, its name, and its value.</summary>
+    private const int CellsPerMember = 3;
+
     private readonly Dictionary<(Definition Body, int Number, string Name), Class> _classes = [];
 
     /// <summary>A member of a module or a class, or unset.</summary>
-    public Value GetMember(Namespace owner, Value name) =>
-        owner.HasState && IndexIn(GetMemory(owner), owner, name) is >= 0 and var at
-            ? Heap[GetMemory(owner), at + 2]
-            : owner.Constants.GetValueOrDefault(name.Bits);
+    public Value GetMember(Namespace owner, Value name)
+    {
+        if (owner.HasState)
+        {
+            var memory = GetMemory(owner);
+            var at = IndexIn(memory, owner, name);
+            if (at >= 0)
+            {
+                return Heap[memory, at + 2];
+            }
+        }
+
+        return owner.Constants.GetValueOrDefault(name.Bits);
+    }
 
     /// <summary>A member of a class or of the first ancestor that has it, or unset.</summary>
     public Value Find(Class owner, Value name, int skip = 0)
@@ -42,7 +55,7 @@ internal sealed partial class Machine
         }
         else
         {
-            Heap.Splice(ref memory, Math.Max(at, 0), at < 0 ? 0 : 3, owner.Value, name, value);
+            Heap.Splice(ref memory, Math.Max(at, 0), at < 0 ? 0 : CellsPerMember, owner.Value, name, value);
             owner.HasState = true;
         }
 
@@ -59,9 +72,15 @@ internal sealed partial class Machine
         Budget.Spend(100 + (ancestors * ancestors * bases.Length));
         var header = $"{name} {string.Join(' ', bases.Select(each => each.Value.Bits))}";
         var key = (body, this.IncrementCounter(World.LastClass).Payload, header);
-        return _classes.TryGetValue(key, out var known) ? known : _classes[key] = Pool.Define(
-            Class.Derive(name, author, body, bases)
-            ?? throw this.TypeError("Cannot create a consistent method resolution order"));
+        if (_classes.TryGetValue(key, out var known))
+        {
+            return known;
+        }
+
+        var made = Class.Derive(name, author, body, bases)
+            ?? throw this.TypeError("Cannot create a consistent method resolution order");
+        _classes[key] = Pool.Define(made);
+        return made;
     }
 
     /// <summary>The block with owner, name, and value of each member that is part of the state.</summary>
@@ -72,7 +91,7 @@ internal sealed partial class Machine
     {
         var entries = Heap.GetFields(memory);
         Budget.Spend(entries.Length / 16);
-        for (var at = 0; at < entries.Length; at += 3)
+        for (var at = 0; at < entries.Length; at += CellsPerMember)
         {
             if (entries[at + 1] == name && entries[at] == owner.Value)
             {
@@ -81,6 +100,12 @@ internal sealed partial class Machine
         }
 
         return -1;
+    }
+
+    private bool LoadLocal(int variable)
+    {
+        var value = _cells[_variables + variable];
+        return Push(value.IsSet ? value : LoadUnbound(variable));
     }
 
     private bool StoreLocal(int variable)
@@ -99,22 +124,31 @@ internal sealed partial class Machine
             throw this.Error("UnboundLocalError", $"the local variable '{this.ToText(name)}' has no value yet");
         }
 
-        if (Modules.FindGlobal(_code.Module, name)
-            .Or(Modules.FindFallback(_code.Module, name)) is { IsSet: true } global)
+        var value = Modules.FindGlobal(_code.Module, name).Or(Modules.FindFallback(_code.Module, name));
+        if (!value.IsSet)
         {
-            return global;
+            throw Modules.Undefined(_code.Module, name);
         }
 
-        throw Modules.Undefined(_code.Module, name);
+        return value;
     }
 
     private bool LoadCell(int variable)
     {
         var cell = _cells[_variables + variable];
         var name = _code.Variables[variable];
-        return Reads(cell, name, Heap[cell, 0]) && Push(Heap[cell, 0].IsSet
-            ? Heap[cell, 0]
-            : throw this.Error("NameError", $"the variable '{this.ToText(name)}' has no value yet"));
+        var value = Heap[cell, 0];
+        if (!Reads(cell, name, value))
+        {
+            return false;
+        }
+
+        if (!value.IsSet)
+        {
+            throw this.Error("NameError", $"the variable '{this.ToText(name)}' has no value yet");
+        }
+
+        return Push(value);
     }
 
     private bool StoreCell(int variable)
@@ -139,8 +173,17 @@ internal sealed partial class Machine
             value = Modules.FindFallback(module, name);
         }
 
-        return (module.Author == Author.Library || Reads(Value.Unset, name, value))
-            && Push(value.IsSet ? value : throw Modules.Undefined(module, name));
+        if (module.Author != Author.Library && !Reads(Value.Unset, name, value))
+        {
+            return false;
+        }
+
+        if (!value.IsSet)
+        {
+            throw Modules.Undefined(module, name);
+        }
+
+        return Push(value);
     }
 
     private bool StoreMember(Namespace owner, Value name, Value value)
@@ -175,8 +218,7 @@ internal sealed partial class Machine
         foreach (var (variable, name) in _code.Variables.Index())
         {
             var value = _cells[_variables + variable];
-            if (value.IsSet && Heap.GetKind(value) != Kind.Cell && this.ToText(name)[0] != '.'
-                && !(Heap.GetKind(value) == Kind.Tuple && Heap.GetFields(value).IsEmpty && name == Names.Annotations))
+            if (BecomesMember(name, value))
             {
                 SetMember(made, name, value);
             }
@@ -189,5 +231,19 @@ internal sealed partial class Machine
 
         _private = Heap.Top;
         return Push(made.Value);
+    }
+
+    /// <summary>Whether a variable of a class body becomes a member of the class.</summary>
+    private bool BecomesMember(Value name, Value value)
+    {
+        var kind = Heap.GetKind(value);
+        if (!value.IsSet || kind == Kind.Cell)
+        {
+            return false;
+        }
+
+        var isGenerated = this.ToText(name)[0] == '.';
+        var isEmptyAnnotations = name == Names.Annotations && kind == Kind.Tuple && Heap.GetFields(value).IsEmpty;
+        return !isGenerated && !isEmptyAnnotations;
     }
 }

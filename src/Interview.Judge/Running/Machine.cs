@@ -141,7 +141,16 @@ internal sealed partial class Machine
 
         var memory = isProcess ? Heap.AppendSnapshot(Modules.InitialMemory) : Heap[Running, Thread.Memory];
         var thread = AddThread(number, threadObject, memory);
-        Heap[isProcess ? thread : Running, Thread.IsProcess] = isProcess ? Value.True : Value.Unset;
+        if (isProcess)
+        {
+            Heap[thread, Thread.IsProcess] = Value.True;
+        }
+        else
+        {
+            // The starter now shares its memory with the new thread.
+            Heap[Running, Thread.IsProcess] = Value.Unset;
+        }
+
         StartIn(thread, main, threadObject);
         ThreadGroups.Add(this, thread);
         _started.Add(thread);
@@ -168,7 +177,8 @@ internal sealed partial class Machine
     private Value AddThread(Value number, Value threadObject, Value memory)
     {
         var thread = Heap.Allocate(Kind.Record, Thread.Count);
-        (Heap[thread, Thread.Number], Heap[thread, Thread.Object]) = (number, threadObject);
+        Heap[thread, Thread.Number] = number;
+        Heap[thread, Thread.Object] = threadObject;
         Heap[thread, Thread.Memory] = memory;
         var before = Threads.ToArray().Count(other => Heap[other, Thread.Number].Payload < number.Payload);
         Heap.Splice(ref this[World.Threads], before, 0, thread);
@@ -179,7 +189,8 @@ internal sealed partial class Machine
     {
         var frame = NewFrame(function, FindFunctionCode(function)!, new(argument, []));
         Heap[frame, Frame.Then] = Value.Small((int)ReturnAction.Drop);
-        (Heap[thread, Thread.Frame], Heap[thread, Thread.Depth]) = (frame, Value.Small(1));
+        Heap[thread, Thread.Frame] = frame;
+        Heap[thread, Thread.Depth] = Value.Small(1);
     }
 
     private Halt Advance(Value thread, bool hasMoved)
@@ -213,7 +224,8 @@ internal sealed partial class Machine
         if (_halt == Halt.Paused)
         {
             Suspend();
-            (Heap[thread, Thread.Frame], Heap[thread, Thread.Depth]) = (_frame, Value.Small(_depth));
+            Heap[thread, Thread.Frame] = _frame;
+            Heap[thread, Thread.Depth] = Value.Small(_depth);
         }
 
         return _halt is Halt.None or Halt.Crashed ? End(thread) : _halt;
@@ -223,8 +235,8 @@ internal sealed partial class Machine
     private Halt End(Value thread)
     {
         var memory = Heap[thread, Thread.Memory];
-        var takesAll = _halt == Halt.Crashed && memory != Heap[Threads[0], Thread.Memory];
-        if (takesAll && !Heap[thread, Thread.IsProcess].IsSet)
+        var endsProcess = _halt == Halt.Crashed && memory != Heap[Threads[0], Thread.Memory];
+        if (endsProcess && !Heap[thread, Thread.IsProcess].IsSet)
         {
             // No step is independent of a crash that can stop its thread.
             Disable(Reductions.All);
@@ -232,7 +244,7 @@ internal sealed partial class Machine
 
         for (var i = Threads.Length - 1; i > 0; i--)
         {
-            if (Threads[i] == thread || (takesAll && Heap[Threads[i], Thread.Memory] == memory))
+            if (Threads[i] == thread || (endsProcess && Heap[Threads[i], Thread.Memory] == memory))
             {
                 Heap.Splice(ref this[World.Threads], i, 1);
             }

@@ -97,13 +97,14 @@ internal sealed class Modules
             return own;
         }
 
-        if (Builtins.Constants.TryGetValue(name.Bits, out var builtin)
-            && (module.Author == Author.Library || _machine.ToText(name) is not ['_', not '_', ..]))
+        if (!Builtins.Constants.TryGetValue(name.Bits, out var builtin))
         {
-            return builtin;
+            return Value.Unset;
         }
 
-        return Value.Unset;
+        // Only the library sees the built-ins whose names begin with a single underscore.
+        var isHidden = module.Author != Author.Library && _machine.ToText(name) is ['_', not '_', ..];
+        return isHidden ? Value.Unset : builtin;
     }
 
     /// <summary>Resolves a name that <see cref="FindGlobal"/> didn't find, or returns unset.</summary>
@@ -115,10 +116,10 @@ internal sealed class Modules
         }
 
         var text = _machine.ToText(name);
-        var word = module == Check || LearnerChecks ? _machine.GetMember(_library["interview"], name) : Value.Unset;
-        if (word.IsSet)
+        var canCheck = module == Check || LearnerChecks;
+        if (canCheck && _machine.GetMember(_library["interview"], name) is { IsSet: true } member)
         {
-            return word;
+            return member;
         }
 
         if (module == Check)
@@ -139,16 +140,20 @@ internal sealed class Modules
         return FindStarImport(text);
     }
 
-    public Exception Undefined(
-        Module module, Value name)
+    public Exception Undefined(Module module, Value name)
     {
         if (UnsupportedMessages.Builtin(_machine.ToText(name)) is { } reason)
         {
             return new UnsupportedException(reason);
         }
 
-        return _machine.Error("NameError", $"name '{_machine.ToText(name)}' is not defined"
-            + (module == Check ? ". The check expects your code to define it, with exactly this name." : ""));
+        var message = $"name '{_machine.ToText(name)}' is not defined";
+        if (module == Check)
+        {
+            message += ". The check expects your code to define it, with exactly this name.";
+        }
+
+        return _machine.Error("NameError", message);
     }
 
     public Value GetIntrinsic(Value name)
@@ -185,10 +190,10 @@ internal sealed class Modules
         }
 
         var value = Exports(home, name) ? _machine.GetMember(home, name) : MissingMember(module, member, error);
-        if (Without.FirstOrDefault(banned => Covers(banned, module, value)) is { } answer
-            && _machine.GetAuthor() == Author.Learner)
+        var bannedName = Without.FirstOrDefault(banned => Covers(banned, module, value));
+        if (bannedName is not null && _machine.GetAuthor() == Author.Learner)
         {
-            return Forbidden(answer);
+            return Forbidden(bannedName);
         }
 
         return value;
@@ -199,7 +204,12 @@ internal sealed class Modules
     {
         var into = _machine.GetCallStack().First().Code.Module;
         _starImports.Add(module);
-        var names = _machine.Pool[Import(module)] is Module home ? home.Constants.Keys.ToList() : [];
+        if (_machine.Pool[Import(module)] is not Module home)
+        {
+            return;
+        }
+
+        var names = home.Constants.Keys.ToList();
         foreach (var name in names.Select(bits => new Value(bits)).Where(name => Exports(_library[module], name)))
         {
             _machine.SetMember(into, name, Import(module, _machine.ToText(name)));
@@ -239,9 +249,12 @@ internal sealed class Modules
     }
 
     /// <summary>A name that an <c>import *</c> may have bound in Python, or unset.</summary>
-    private Value FindStarImport(string name) =>
-        _starImports.FirstOrDefault(module => !_library.ContainsKey(module) || PythonNames.IsMember(module, name))
-            is { } home ? Import(home, name) : Value.Unset;
+    private Value FindStarImport(string name)
+    {
+        var home = _starImports
+            .FirstOrDefault(module => !_library.ContainsKey(module) || PythonNames.IsMember(module, name));
+        return home is null ? Value.Unset : Import(home, name);
+    }
 
     private Value MissingModule(string name)
     {
@@ -259,9 +272,9 @@ internal sealed class Modules
             return Forbidden(name);
         }
 
-        return Missing(name, isStandard || PythonNames.IsPopularPackage(package)
-            ? new UnsupportedException(UnsupportedMessages.Import(name))
-            : new RefusedException(UnsupportedMessages.Import(name)));
+        var reason = UnsupportedMessages.Import(name);
+        var isKnown = isStandard || PythonNames.IsPopularPackage(package);
+        return Missing(name, isKnown ? new UnsupportedException(reason) : new RefusedException(reason));
     }
 
     private Value Forbidden(string name) =>
@@ -294,8 +307,14 @@ internal sealed class Modules
         var member = banned.StartsWith(module + ".", StringComparison.Ordinal)
             ? _machine.GetMember(_library[module], _machine.Pool.Text(banned[(module.Length + 1)..]))
             : Value.Unset;
-        return banned == module || member == value || (_machine.Pool.FindDefinition(member) is Class parent
-            && _machine.Pool.FindDefinition(value) is Class child && child.Is(parent));
+        if (banned == module || member == value)
+        {
+            return true;
+        }
+
+        return _machine.Pool.FindDefinition(member) is Class parent
+            && _machine.Pool.FindDefinition(value) is Class child
+            && child.Is(parent);
     }
 
     public Value Missing(string name, RefusedException refusal)
@@ -303,7 +322,8 @@ internal sealed class Modules
         var key = $"{name} {refusal.Line} {refusal.Message}";
         if (!_unavailable.TryGetValue(key, out var placeholder))
         {
-            placeholder = _unavailable[key] = _machine.Pool.Define(new Unavailable(name, refusal));
+            placeholder = _machine.Pool.Define(new Unavailable(name, refusal));
+            _unavailable[key] = placeholder;
         }
 
         return placeholder.Value;

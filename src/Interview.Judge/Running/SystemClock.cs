@@ -18,7 +18,8 @@ internal sealed class SystemClock(Machine machine)
     {
         WasRead = true;
         machine.Disable(Reductions.Sleeps | Reductions.BackoffCounters);
-        var elapsed = machine[World.Elapsed] = machine[World.Elapsed].Or(Value.Small(0));
+        var elapsed = machine[World.Elapsed].Or(Value.Small(0));
+        machine[World.Elapsed] = elapsed;
 
         // Each process counts its own readings, so two processes can get the same timestamp.
         var name = machine.Pool.Text(".readings");

@@ -71,6 +71,8 @@ internal static class ThreadGroups
     {
         var heap = machine.Heap;
         var frame = machine.CallerFrame;
+
+        // The call of join is the sixth instruction of the loop.
         var start = heap[frame, Frame.Next].Payload - 6;
         var instructions = ((Code)machine.Pool[heap[frame, Frame.Code]]).Instructions;
         if (start < 0 || instructions.AsSpan(start) is not
@@ -85,8 +87,12 @@ internal static class ThreadGroups
 
         var iterator = heap[frame, Frame.Count + loadIterator.Argument];
         var isJoinLoop = jump.Argument == start && storeItem.Argument == loadItem.Argument;
-        var isPrivate = isJoinLoop && heap.GetKind(iterator) == Kind.Iterator && !heap[iterator, 3].IsSet;
-        var items = isPrivate ? heap[iterator, 0] : Value.Unset;
+        if (!isJoinLoop || heap.GetKind(iterator) != Kind.Iterator || heap[iterator, Fields.Iterator.HasName].IsSet)
+        {
+            return [];
+        }
+
+        var items = heap[iterator, Fields.Iterator.Iterable];
         if (heap.GetKind(items) == Kind.List && heap[items, Fields.Items].IsSet)
         {
             heap.MarkConstant(heap[items, Fields.Items]);

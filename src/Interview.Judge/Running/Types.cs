@@ -11,12 +11,25 @@ internal sealed class Types
     {
         _pool = pool;
         Object = pool.Define(Class.BuiltIn("object", Kind.Instance, parent: null));
-        (Int, Float, Str, Tuple, Range) = (Add("int"), Add("float"), Add("str"), Add("tuple"), Add("range"));
+        Int = Add("int");
+        Float = Add("float");
+        Str = Add("str");
+        Tuple = Add("tuple");
+        Range = Add("range");
         Bool = pool.Define(Class.BuiltIn("bool", Kind.Immediate, Int));
-        (List, Deque, Dict) = (Add("list", Kind.List), Add("deque", Kind.Deque), Add("dict", Kind.Dict));
-        (Set, FrozenSet) = (Add("set", Kind.Set), Add("frozenset", Kind.Set));
-        (Type, None, Function, Module) = (Add("type"), Add("NoneType"), Add("function"), Add("module"));
-        (View, Iterator, Generator, Slice) = (Add("dict_view"), Add("iterator"), Add("generator"), Add("slice"));
+        List = Add("list", Kind.List);
+        Deque = Add("deque", Kind.Deque);
+        Dict = Add("dict", Kind.Dict);
+        Set = Add("set", Kind.Set);
+        FrozenSet = Add("frozenset", Kind.Set);
+        Type = Add("type");
+        None = Add("NoneType");
+        Function = Add("function");
+        Module = Add("module");
+        View = Add("dict_view");
+        Iterator = Add("iterator");
+        Generator = Add("generator");
+        Slice = Add("slice");
         Property = Add("property");
     }
 

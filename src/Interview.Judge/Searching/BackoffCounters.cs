@@ -23,7 +23,13 @@ internal sealed class BackoffCounters(Machine machine)
             return [];
         }
 
-        return _found.TryGetValue(code, out var counters) ? counters : _found[code] = Analyze(code);
+        if (!_found.TryGetValue(code, out var counters))
+        {
+            counters = Analyze(code);
+            _found[code] = counters;
+        }
+
+        return counters;
     }
 
     private static IEnumerable<Node> Flatten(IEnumerable<Node> block) => block.SelectMany(statement => statement switch
@@ -103,17 +109,30 @@ internal sealed class BackoffCounters(Machine machine)
             Binary(Operator.Add, var left, var right) => Bound(left) + Bound(right),
             Binary(Operator.Multiply, var left, var right) => Bound(left) * Bound(right),
             Binary(Operator.Power, var left, var right) => Bound(left) + Bound(right) + double.PositiveInfinity,
-            Call(var function, var arguments, []) => (GetLibraryName(candidate.Code, function), arguments) switch
-            {
-                ("min", [var left, var right]) => Math.Min(Bound(left), Bound(right)),
-                ("uniform", [var left, var right]) => Math.Max(Bound(left), Bound(right)),
-                ("random", []) => 1,
-                _ => double.NaN,
-            },
-            _ when Resolve(candidate.Code, expression) is { Tag: Tag.SmallInt or Tag.Float } constant
-                && machine.ToDouble(constant) >= 0 => machine.ToDouble(constant),
+            Call(var function, var arguments, []) => GetCallBound(function, arguments, candidate),
+            _ => GetConstantBound(candidate.Code, expression),
+        };
+    }
+
+    private double GetCallBound(Expression function, List<Expression> arguments, Candidate candidate) =>
+        (GetLibraryName(candidate.Code, function), arguments) switch
+        {
+            ("min", [var left, var right]) => Math.Min(GetBound(left, candidate), GetBound(right, candidate)),
+            ("uniform", [var left, var right]) => Math.Max(GetBound(left, candidate), GetBound(right, candidate)),
+            ("random", []) => 1,
             _ => double.NaN,
         };
+
+    private double GetConstantBound(Code code, Expression expression)
+    {
+        var constant = Resolve(code, expression);
+        if (constant.Tag is not (Tag.SmallInt or Tag.Float))
+        {
+            return double.NaN;
+        }
+
+        var number = machine.ToDouble(constant);
+        return number >= 0 ? number : double.NaN;
     }
 
     private string? GetLibraryName(Code code, Expression function) =>
@@ -127,10 +146,18 @@ internal sealed class BackoffCounters(Machine machine)
             return machine.GetMember(module, machine.Pool.Text(member.Name));
         }
 
-        var name = expression is Name(var id) ? machine.Pool.Text(id) : Value.Unset;
-        return name.IsSet && !code.Variables.Contains(name) && !machine.IsReassigned(name)
-            ? machine.Modules.FindGlobal(code.Module, name).Or(machine.Modules.FindFallback(code.Module, name))
-            : Value.Unset;
+        if (expression is not Name(var id))
+        {
+            return Value.Unset;
+        }
+
+        var name = machine.Pool.Text(id);
+        if (code.Variables.Contains(name) || machine.IsReassigned(name))
+        {
+            return Value.Unset;
+        }
+
+        return machine.Modules.FindGlobal(code.Module, name).Or(machine.Modules.FindFallback(code.Module, name));
     }
 
     private sealed record Candidate(Code Code, string Id, List<Name> Uses);

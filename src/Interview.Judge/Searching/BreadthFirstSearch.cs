@@ -7,7 +7,7 @@ namespace Interview.Judge.Searching;
 internal sealed class BreadthFirstSearch
 {
     /// <summary>The fraction of the budget at which to stop. The rest is reserved for sampling runs.</summary>
-    private const double Share = 0.85;
+    private const double MaxBudgetUsed = 0.85;
 
     private readonly Machine _machine;
     private readonly Limits _limits;
@@ -64,10 +64,16 @@ internal sealed class BreadthFirstSearch
         }
     }
 
-    private int? FindLivelock() =>
-        ReachedLimit is null && Graph.FindFinishing(Delay.Timeout).Contains(false)
-            ? StrongComponents.FindFirstTrapped(Graph)
-            : null;
+    private int? FindLivelock()
+    {
+        if (ReachedLimit is not null)
+        {
+            return null;
+        }
+
+        var canAlwaysFinish = !Graph.FindFinishing(Delay.Timeout).Contains(false);
+        return canAlwaysFinish ? null : StrongComponents.FindFirstTrapped(Graph);
+    }
 
     private void Expand(int state)
     {
@@ -123,6 +129,6 @@ internal sealed class BreadthFirstSearch
             return "memory";
         }
 
-        return _machine.Budget.Used > Share ? "work" : null;
+        return _machine.Budget.Used > MaxBudgetUsed ? "work" : null;
     }
 }

@@ -21,23 +21,24 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
     {
         var words = method.Code.Docstring.Split('|');
         var template = result == Value.False ? words[^1] : words[0];
-        if (template.Length == 0 && at.Syntax is With)
+        if (template.Length == 0)
         {
-            return null;
+            return at.Syntax is With ? null : (Importance.Decision, Describe(at, result), "");
         }
 
+        var phrase = template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
         var verb = template.Split(' ')[0];
-        var isRoutine = template is "takes {}" or "releases {}" or "sleeps" or "starts a thread" or "joins {}";
-        var phrase = template.Length == 0
-            ? Describe(at, result)
-            : template.Replace("{}", NamePrimitive(at, method), StringComparison.Ordinal);
-        var isOutlined = verb is not ("" or "releases" or "notifies" or "sleeps");
-        var weight = isRoutine ? Importance.Routine : template.Length == 0 ? Importance.Decision : Importance.Change;
-
-        // Which of several numbered locks a thread takes can decide the run.
-        var takesNumberedLock = template == "takes {}" && phrase.EndsWith(')');
-        return (takesNumberedLock ? Importance.Decision : weight, phrase, isOutlined ? verb : "");
+        var isOutlined = verb is not ("releases" or "notifies" or "sleeps");
+        return (Weigh(template, phrase), phrase, isOutlined ? verb : "");
     }
+
+    private static Importance Weigh(string template, string phrase) => template switch
+    {
+        // Which of several numbered locks a thread takes can decide the run.
+        "takes {}" when phrase.EndsWith(')') => Importance.Decision,
+        "takes {}" or "releases {}" or "sleeps" or "starts a thread" or "joins {}" => Importance.Routine,
+        _ => Importance.Change,
+    };
 
     /// <summary>Names a lock or the like, with its number unless it's simply an attribute of <c>self</c>.</summary>
     private string NamePrimitive(Position at, Position method)

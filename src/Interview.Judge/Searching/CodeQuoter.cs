@@ -16,8 +16,8 @@ internal sealed class CodeQuoter(string code)
     {
         var extent = subscript.Key.At;
         _keys.Remove((thread, extent.Start, extent.End));
-        if (value is { Length: <= MaxKeyLength } && subscript.Key is not (Literal or Display)
-            && extent.Start > subscript.At.Start && extent.End > extent.Start)
+        var isInSource = extent.Start > subscript.At.Start && extent.End > extent.Start;
+        if (isInSource && value is { Length: <= MaxKeyLength } && subscript.Key is not (Literal or Display))
         {
             _keys.Add((thread, extent.Start, extent.End), value);
         }

@@ -8,7 +8,7 @@ namespace Interview.Judge.Searching;
 
 /// <summary>Narrates a machine's execution, using names from the judged code.</summary>
 internal sealed class ExecutionNarrator(
-    Machine machine, Sources sources, StateDisplay scene, ValueFormatter values, Transcript transcript)
+    Machine machine, Sources sources, StateDisplay display, ValueFormatter values, Transcript transcript)
     : IObserver
 {
     private const int MaxPrints = 100;
@@ -31,32 +31,7 @@ internal sealed class ExecutionNarrator(
     public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
 
     /// <summary>False inside an atomic call, unless the check has put that call around the judged code.</summary>
-    private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck);
-
-    private bool IsInAtomicCheck =>
-        machine.GetCallStack().SkipWhile(call => !call.Code.IsAtomic)
-            .ToList() is [{ Code.Author: Author.Check }, ..] outer
-        && outer.TrueForAll(call => call.Code.Author != Author.Learner);
-
-    /// <summary>The running instruction, if it's the judged code's own.</summary>
-    private Position? Direct => IsNarrating
-        && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Learner } call ? call : null;
-
-    /// <summary>The judged code's running instruction, or its call into the library that's running.</summary>
-    private Position? Caller
-    {
-        get
-        {
-            if (IsNarrating
-                && machine.GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library)
-                    is { Code.Author: Author.Learner } call)
-            {
-                return call;
-            }
-
-            return null;
-        }
-    }
+    private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck());
 
     private CallPhrases Phrases => field ??= new(machine, _quoter, values, transcript);
 
@@ -64,7 +39,8 @@ internal sealed class ExecutionNarrator(
 
     public void OnRead(Value value)
     {
-        if (Direct is { } at && value.Tag != Tag.Definition && value.IsSet && !machine.HasAttributes(value))
+        var isPlainData = value.IsSet && value.Tag != Tag.Definition && !machine.HasAttributes(value);
+        if (FindLearnerInstruction() is { } at && isPlainData)
         {
             Add(at, Importance.Decision, $"reads {values.Quote(value)} from {Quote(at)}");
         }
@@ -72,28 +48,36 @@ internal sealed class ExecutionNarrator(
 
     public void OnWrite(Value value)
     {
-        if (Direct is { } at && !(value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell))
+        if (FindLearnerInstruction() is not { } at)
         {
-            var weight = at.Code.Name is "__init__" or "__post_init__" ? Importance.Routine : Importance.Change;
-            Add(at, weight, value.IsSet ? $"sets {Quote(at)} to {values.Quote(value)}" : $"deletes {Quote(at)}");
-            if (weight == Importance.Change)
-            {
-                _outline.AddChange(value.IsSet ? machine.Describe(value) : "del");
-            }
+            return;
+        }
+
+        if (value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell)
+        {
+            return;
+        }
+
+        var weight = at.Code.Name is "__init__" or "__post_init__" ? Importance.Routine : Importance.Change;
+        Add(at, weight, value.IsSet ? $"sets {Quote(at)} to {values.Quote(value)}" : $"deletes {Quote(at)}");
+        if (weight == Importance.Change)
+        {
+            _outline.AddChange(value.IsSet ? machine.Describe(value) : "del");
         }
     }
 
     public void OnLocalAssigned()
     {
-        if (Direct is { Code.Routine.Kind: RoutineKind.Function } at && transcript.FindOpenLine(at.Place) is { } line)
+        if (FindLearnerInstruction() is { Code.Routine.Kind: RoutineKind.Function } at
+            && transcript.FindOpenLine(at.Place) is { } line)
         {
-            line.Locals = scene.GetLocals(at);
+            line.Locals = display.GetLocals(at);
         }
     }
 
     public void OnIndex(Value key)
     {
-        if (Direct is { Syntax: Subscript subscript })
+        if (FindLearnerInstruction() is { Syntax: Subscript subscript })
         {
             var text = machine.Heap.GetKind(key) is Kind.Immediate or Kind.Tuple ? values.Format(key) : null;
             _quoter.RecordKey(transcript.CurrentThread, subscript, text);
@@ -108,7 +92,8 @@ internal sealed class ExecutionNarrator(
             return;
         }
 
-        var phrase = ++_prints > MaxPrints
+        _prints++;
+        var phrase = _prints > MaxPrints
             ? $"prints more, but a run shows only {MaxPrints} lines of output"
             : $"prints {values.QuoteOutput(items, separator)}";
         transcript.Add(at, Importance.Change, phrase).IsClosed = true;
@@ -117,19 +102,26 @@ internal sealed class ExecutionNarrator(
 
     public void OnTest(bool outcome)
     {
-        // A test that follows from a call on the same line would say it twice.
-        if (Direct is { } at && !(at.Syntax is Call or Not(Call)
-            && transcript.GetLine(at).Actions.Exists(action => action.Weight > Importance.Aside)))
+        if (FindLearnerInstruction() is not { } at)
         {
-            Add(at, Importance.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
+            return;
         }
+
+        // A test that follows from a call on the same line would say it twice.
+        var testsCall = at.Syntax is Call or Not(Call);
+        if (testsCall && transcript.GetLine(at).Actions.Exists(action => action.Weight > Importance.Aside))
+        {
+            return;
+        }
+
+        Add(at, Importance.Decision, $"finds {Quote(at)} {(outcome ? "true" : "false")}");
     }
 
-    public void OnUse(Value instance) => scene.Watch(instance);
+    public void OnUse(Value instance) => display.Watch(instance);
 
     public void OnCall(string method, Value result)
     {
-        if (Direct is { } at && method != "__init__")
+        if (FindLearnerInstruction() is { } at && method != "__init__")
         {
             var reads = method is "get" or "copy" or "count" or "index" or "join" or "format";
             Add(at, reads ? Importance.Decision : Importance.Change, Phrases.Describe(at, result));
@@ -161,24 +153,27 @@ internal sealed class ExecutionNarrator(
 
             _serviceCalls[transcript.CurrentThread] = (code.Name, transcript.Lines.Count);
         }
-        else if (Direct is not null && callers.All(call => call.Code.Author != Author.Learner))
+        else if (FindLearnerInstruction() is not null && callers.All(call => call.Code.Author != Author.Learner))
         {
-            var isPublic = code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
-            var target = arguments is [var first, ..] && code.Routine.Parameters[0].Name == "self"
-                && scene.FindLabel(values.Unwrap(first)) is { } label ? $" on {label}" : "";
-            transcript.CurrentCall = isPublic ? new(values.QuoteCall(code, arguments.ToArray()) + target) : null;
+            var label = FindReceiverLabel(code, arguments);
+            var target = label is null ? "" : $" on {label}";
+            transcript.CurrentCall =
+                IsPublicFunction(code) ? new(values.QuoteCall(code, arguments.ToArray()) + target) : null;
         }
 
-        if (Direct is not null && IsCalledByCheck(code, callers))
+        if (FindLearnerInstruction() is not null && IsCalledByCheck(code, callers))
         {
             _outline.SetMethod(transcript.CurrentThread, code.Name);
         }
     }
 
+    private static bool IsPublicFunction(Code code) =>
+        code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
+
     /// <summary>Whether the check called a public method of the solution, directly or through its decorators.</summary>
     private static bool IsCalledByCheck(Code code, IEnumerable<Position> callers)
     {
-        if (code.Author != Author.Learner || code.Routine.Kind != RoutineKind.Function || code.Name is ['_' or '<', ..])
+        if (code.Author != Author.Learner || !IsPublicFunction(code))
         {
             return false;
         }
@@ -191,7 +186,7 @@ internal sealed class ExecutionNarrator(
 
     public void OnReturn(Position from, Value result)
     {
-        if (from.Code is { Author: Author.Library, IsAtomic: true } && Caller is { } caller)
+        if (from.Code is { Author: Author.Library, IsAtomic: true } && FindLearnerCall() is { } caller)
         {
             if (Phrases.DescribePrimitive(caller, from, result) is { } step)
             {
@@ -199,7 +194,7 @@ internal sealed class ExecutionNarrator(
             }
         }
         else if (from.Code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true }
-            && Caller is { } at)
+            && FindLearnerCall() is { } at)
         {
             var phrase = Phrases.Describe(at, result, wasInterrupted: EndServiceCall(at));
             Add(at, Importance.Change, phrase, outline: from.Code.Name);
@@ -213,14 +208,14 @@ internal sealed class ExecutionNarrator(
             && ThreadRoster.FindSite(machine.GetCallStack()) is { } site)
         {
             // What a callback changes belongs to its step, and not to the next thread's.
-            transcript.FindOpenLine(site.Place)?.Fields = scene.GetFields();
+            transcript.FindOpenLine(site.Place)?.Fields = display.GetFields();
         }
     }
 
     public void OnRaise(Value error)
     {
         var name = machine.GetClass(error).Name;
-        var isInternal = name is "AttributeError" or "StopIteration" && Direct is null;
+        var isInternal = name is "AttributeError" or "StopIteration" && FindLearnerInstruction() is null;
         if (IsListening && !isInternal
             && ThreadRoster.FindSite(machine.GetCallStack()) is { Code.Author: Author.Learner } at)
         {
@@ -268,23 +263,62 @@ internal sealed class ExecutionNarrator(
         else if (at.Code.Author == Author.Learner)
         {
             var service = ServiceCall.Name;
-            Add(at, Importance.Failure, $"{(EndServiceCall(at) ? "is in" : "calls")} {Quote(at)}", outline: service);
+            var wasInterrupted = EndServiceCall(at);
+            var verb = wasInterrupted ? "is in" : "calls";
+            Add(at, Importance.Failure, $"{verb} {Quote(at)}", outline: service);
         }
 
         transcript.GetLine(at).Comments.Add(message);
     }
 
     /// <summary>Ends the story of a stuck run with what the threads wait for.</summary>
-    public void EndStuck(ThreadRoster cast, SortedDictionary<int, ThreadStanding> standings)
+    public void EndStuck(ThreadRoster roster, SortedDictionary<int, ThreadStanding> statuses)
     {
-        foreach (var (thread, standing) in standings.Where(entry => entry.Value.Place?.Source == Source.Code))
+        foreach (var (thread, status) in statuses.Where(entry => entry.Value.Place?.Source == Source.Code))
         {
-            var what = standing.WaitsFor == "a lock"
-                ? _quoter.QuoteReceiver(thread, cast.GetSite(thread))
-                : standing.WaitsFor;
+            var what = status.WaitsFor == "a lock"
+                ? _quoter.QuoteReceiver(thread, roster.GetSite(thread))
+                : status.WaitsFor;
             var phrase = what.Length > 0 ? $"waits forever for {what}" : "loops forever";
-            transcript.AddEndlessWait(thread, phrase, standings);
+            transcript.AddEndlessWait(thread, phrase, statuses);
         }
+    }
+
+    private bool IsInAtomicCheck()
+    {
+        var calls = machine.GetCallStack().SkipWhile(call => !call.Code.IsAtomic).ToList();
+        return calls is [{ Code.Author: Author.Check }, ..]
+            && calls.TrueForAll(call => call.Code.Author != Author.Learner);
+    }
+
+    /// <summary>The running instruction, if it's the judged code's own.</summary>
+    private Position? FindLearnerInstruction()
+    {
+        if (!IsNarrating)
+        {
+            return null;
+        }
+
+        var innermost = machine.GetCallStack().FirstOrDefault();
+        return innermost.Code?.Author == Author.Learner ? innermost : null;
+    }
+
+    /// <summary>The judged code's running instruction, or its call into the library that's running.</summary>
+    private Position? FindLearnerCall()
+    {
+        if (!IsNarrating)
+        {
+            return null;
+        }
+
+        var caller = machine.GetCallStack().FirstOrDefault(call => call.Code.Author != Author.Library);
+        return caller.Code?.Author == Author.Learner ? caller : null;
+    }
+
+    private string? FindReceiverLabel(Code code, ReadOnlySpan<Value> arguments)
+    {
+        var isMethod = arguments.Length > 0 && code.Routine.Parameters[0].Name == "self";
+        return isMethod ? display.FindLabel(values.Unwrap(arguments[0])) : null;
     }
 
     /// <summary>Merges a call's start into its end, or returns true if other steps came between them.</summary>

@@ -28,11 +28,13 @@ internal static class GrowthDetector
         }
 
         // A local can grow only because it refers to an object whose field does, so fields come first.
-        return samples.GroupBy(sample => (sample.Thread, sample.Variable.Name), sample => sample.Variable.Value)
+        var growing = samples.GroupBy(sample => (sample.Thread, sample.Variable.Name), sample => sample.Variable.Value)
             .Where(values => KeepsGrowing([.. values]))
-            .OrderBy(values => values.Key.Thread is not null)
-            .Select(values => values.Key.Name)
-            .FirstOrDefault();
+            .Select(values => values.Key)
+            .ToList();
+        var fields = growing.Where(variable => variable.Thread is null);
+        var locals = growing.Where(variable => variable.Thread is not null);
+        return fields.Concat(locals).Select(variable => variable.Name).FirstOrDefault();
     }
 
     private static bool KeepsGrowing(List<string> values)

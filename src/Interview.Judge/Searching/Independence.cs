@@ -27,7 +27,8 @@ internal sealed class Independence(Machine machine)
     {
         { Op: Op.Call } call => IsIndependentCall(thread, operands[^(call.Argument + 1)..]),
         { Op: Op.Iterate or Op.Unpack or Op.JumpIfTrue or Op.JumpIfFalse } => CanRead(thread, operands[^1]),
-        { Op: Op.Next } => IsLoopIterator(operands[^1]) && CanRead(thread, _heap[operands[^1], 0]),
+        { Op: Op.Next } =>
+            IsLoopIterator(operands[^1]) && CanRead(thread, _heap[operands[^1], Fields.Iterator.Iterable]),
         { Op: Op.LoadItem } => HasSimpleKeys(operands[^2], operands[^1]) && CanRead(thread, operands[^2]),
         { Op: Op.StoreItem } => HasSimpleKeys(operands[^2], operands[^1]) && CanWrite(thread, operands[^2]),
         _ => false,
@@ -47,10 +48,10 @@ internal sealed class Independence(Machine machine)
 
     private Definition? GetCallee(Value function, out Value receiver)
     {
-        var isMethod = _heap.GetKind(function) == Kind.Method;
-        receiver = isMethod ? _heap[function, 1] : Value.Unset;
-        if (isMethod)
+        receiver = Value.Unset;
+        if (_heap.GetKind(function) == Kind.Method)
         {
+            receiver = _heap[function, 1];
             function = _heap[function, 0];
         }
 
@@ -81,7 +82,8 @@ internal sealed class Independence(Machine machine)
         foreach (var value in values)
         {
             var isTuple = depth > 0 && _heap.GetKind(value) == Kind.Tuple;
-            if (isTuple ? !AreImmutable(_heap.GetFields(value), depth - 1) : value.Tag == Tag.Object)
+            var isImmutable = isTuple ? AreImmutable(_heap.GetFields(value), depth - 1) : value.Tag != Tag.Object;
+            if (!isImmutable)
             {
                 return false;
             }
@@ -90,10 +92,12 @@ internal sealed class Independence(Machine machine)
         return true;
     }
 
-    private bool IsLoopIterator(Value value) => _heap.GetKind(value) == Kind.Iterator && !_heap[value, 3].IsSet;
+    private bool IsLoopIterator(Value value) =>
+        _heap.GetKind(value) == Kind.Iterator && !_heap[value, Fields.Iterator.HasName].IsSet;
 
     private bool IsBuiltInContainer(Value value) =>
-        _heap.GetKind(value) is >= Kind.List and <= Kind.Set && machine.GetClass(value).Body is null;
+        _heap.GetKind(value) is Kind.List or Kind.Deque or Kind.Dict or Kind.Set
+        && machine.GetClass(value).Body is null;
 
     /// <summary>Whether a lookup runs no <c>__eq__</c>, which could read anything.</summary>
     private bool HasSimpleKeys(Value container, Value key)

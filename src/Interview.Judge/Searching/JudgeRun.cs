@@ -78,7 +78,8 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     private Value[] Load()
     {
         var modules = _machine.Modules;
-        (modules.Without, modules.LearnerChecks) = (exercise?.Without ?? [], exercise is null);
+        modules.Without = exercise?.Without ?? [];
+        modules.LearnerChecks = exercise is null;
         _machine.SeesThreadsEnd = !limits.MergesSteps || _sources.Mention("is_alive", "active_count", "enumerate()");
         _machine.SeesTasksBegin = !limits.MergesSteps || _sources.Mention("cancel", "running");
         modules.LoadLibrary(name => _sources.Mention(name));
@@ -99,12 +100,12 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     private Routine Parse(Source source, int maxBytes)
     {
         _reading = source;
-        if (Encoding.UTF8.GetByteCount(_sources[source]) <= maxBytes)
+        if (Encoding.UTF8.GetByteCount(_sources[source]) > maxBytes)
         {
-            return Parser.Parse(_sources[source]);
+            throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
         }
 
-        throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
+        return Parser.Parse(_sources[source]);
     }
 
     private Reductions GetReductions()
@@ -125,9 +126,13 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
 
         if (search.ReachedLimit is not null)
         {
-            return new Sampler(_machine, _system).FindBrokenRun() is { } moves
-                ? new Replay(_machine, _sources).Judge(_system.Initial, moves) with { RunIsShortest = false }
-                : Judgments.OutOfBudget(search, GetLatestPlace(), _machine.Clock.WasRead, FindGrowingName);
+            var moves = new Sampler(_machine, _system).FindBrokenRun();
+            if (moves is null)
+            {
+                return Judgments.OutOfBudget(search, GetLatestPlace(), _machine.Clock.WasRead, FindGrowingName);
+            }
+
+            return new Replay(_machine, _sources).Judge(_system.Initial, moves) with { RunIsShortest = false };
         }
 
         if (_machine.Possibilities.FirstOrDefault(each => !each.Value).Key is { } impossible)

@@ -41,11 +41,19 @@ internal static class Judgments
             return new(Verdict.Unknown, $"{seen} Does the loop around {FormatLine(place)} ever end?") { Place = place };
         }
 
-        var threads = search.MaxThreads > 4
-            ? $" With {search.MaxThreads} threads at once, each access to shared data multiplies the states, too."
-            : "";
-        var growth = findGrowingName() is { } name ? $" `{name}` keeps growing, so states never repeat." : "";
-        return new(Verdict.Unknown, $"{seen}{growth}{threads}");
+        var message = seen;
+        if (findGrowingName() is { } name)
+        {
+            message += $" `{name}` keeps growing, so states never repeat.";
+        }
+
+        if (search.MaxThreads > 4)
+        {
+            message +=
+                $" With {search.MaxThreads} threads at once, each access to shared data multiplies the states, too.";
+        }
+
+        return new(Verdict.Unknown, message);
     }
 
     /// <summary>Combines the judgment of code that holds with sorted sets with its judgment in another order.</summary>
@@ -61,15 +69,8 @@ internal static class Judgments
         },
     };
 
-    public static Judgment Broken(Failure failure)
-    {
-        var text = failure.Message.Length > MaxLength ? failure.Message[..MaxLength] + "…" : failure.Message;
-        var where = failure.Place is null ? "" : $" on {FormatLine(failure.Place)}";
-        var message = failure.Error.Length > 0 ? $"`{failure.Error}`{where}{(text.Length > 0 ? $": {text}" : ".")}"
-            : text.Length > 0 ? text
-            : $"The `assert`{where} fails.";
-        return new(Verdict.Broken, message) { Place = failure.Place };
-    }
+    public static Judgment Broken(Failure failure) =>
+        new(Verdict.Broken, DescribeFailure(failure)) { Place = failure.Place };
 
     /// <summary>Creates the judgment for a stuck run, describing what each thread is doing.</summary>
     public static Judgment Stuck(string explanation, List<(string Name, ThreadStanding Standing)> threads)
@@ -86,10 +87,24 @@ internal static class Judgments
     public static string Capitalize(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
+    private static string DescribeFailure(Failure failure)
+    {
+        var text = failure.Message.Length > MaxLength ? failure.Message[..MaxLength] + "…" : failure.Message;
+        var where = failure.Place is null ? "" : $" on {FormatLine(failure.Place)}";
+        var isAssert = failure.Error.Length == 0;
+        if (isAssert)
+        {
+            return text.Length > 0 ? text : $"The `assert`{where} fails.";
+        }
+
+        return text.Length > 0 ? $"`{failure.Error}`{where}: {text}" : $"`{failure.Error}`{where}.";
+    }
+
     private static string DescribeStuck(ThreadStanding standing, List<string> names)
     {
         var subject = names.Count > 2 ? $"{names[0]} and {names.Count - 1} other threads" : string.Join(" and ", names);
-        var (waits, loops) = names.Count == 1 ? ("waits", "loops") : ("wait", "loop");
+        var waits = names.Count == 1 ? "waits" : "wait";
+        var loops = names.Count == 1 ? "loops" : "loop";
         var action = standing.Status == ThreadStatus.Waiting ? $"{waits} for {standing.WaitsFor}" : $"{loops} forever";
         var line = standing.Place is { Source: Source.Code } place ? $" on line {place.Line}" : "";
         return $"{subject} {action}{line}.";

@@ -100,7 +100,12 @@ internal sealed class ProgramSystem(Machine machine, Value[] start, Limits limit
                 ?? throw new InvalidOperationException("A step that the search found is blocked.");
             state = move.Next;
             bytes += sizeof(int) * state.Heap.Length;
-            moves.Add(bytes <= limits.Bytes ? move : throw OverBudgetException.Memory);
+            if (bytes > limits.Bytes)
+            {
+                throw OverBudgetException.Memory;
+            }
+
+            moves.Add(move);
         }
 
         return moves;

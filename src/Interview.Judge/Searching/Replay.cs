@@ -14,7 +14,8 @@ internal sealed class Replay(Machine machine, Sources sources)
 
     public Judgment Judge(State start, IReadOnlyList<Move> moves)
     {
-        var failure = (moves is [.., var move] ? move.Next : start).Failure;
+        var end = moves.Count > 0 ? moves[^1].Next : start;
+        var failure = end.Failure;
         try
         {
             return Narrate(start, moves, failure);
@@ -26,66 +27,78 @@ internal sealed class Replay(Machine machine, Sources sources)
         }
     }
 
+    private static string OutlineEnding(Failure? failure, SortedDictionary<int, ThreadStanding> statuses)
+    {
+        if (failure is null)
+        {
+            return string.Join(' ', statuses.Select(each => $"{each.Key} {each.Value.WaitsFor}"));
+        }
+
+        return failure.Error.Length > 0 ? failure.Error : failure.Message;
+    }
+
     private Judgment Narrate(State start, IReadOnlyList<Move> moves, Failure? failure)
     {
         var values = new ValueFormatter(machine, _roster);
-        var scene = new StateDisplay(machine, sources, values);
-        var transcript = new Transcript(machine, _roster, scene);
-        var story = new ExecutionNarrator(machine, sources, scene, values, transcript);
+        var display = new StateDisplay(machine, sources, values);
+        var transcript = new Transcript(machine, _roster, display);
+        var narrator = new ExecutionNarrator(machine, sources, display, values, transcript);
         machine.Budget.Renew();
         machine.Load(start.Heap);
-        scene.WatchGlobalServices();
-        var end = RunMoves(machine.Snapshot(), moves, story, transcript);
+        display.WatchGlobalServices();
+        var end = RunMoves(machine.Snapshot(), moves, narrator, transcript);
 
         machine.Budget.Renew();
         var last = failure is null ? _roster.GetStatuses(end) : [];
-        story.EndStuck(_roster, last);
+        narrator.EndStuck(_roster, last);
         var judgment = failure is null
-            ? Judgments.Stuck(story.StuckMessage, [.. last.Select(each => (_roster[each.Key], each.Value))])
+            ? Judgments.Stuck(narrator.StuckMessage, [.. last.Select(each => (_roster[each.Key], each.Value))])
             : Judgments.Broken(failure);
         var lines = transcript.Lines.TakeLast(MaxNarratedSteps).ToList();
         List<int> threads = [.. lines.Select(line => line.Thread).Prepend(0).Distinct().Order()];
-        var ending = failure is null
-            ? string.Join(' ', last.Select(each => $"{each.Key} {each.Value.WaitsFor}"))
-            : failure.Error.Length > 0 ? failure.Error : failure.Message;
         return judgment with
         {
             Threads = [.. threads.Select(number => _roster[number])],
             Run = new StepBuilder(lines, threads, _roster).Build(),
-            Advice = story.Advice,
-            Outline = $"{story.Outline} {ending}",
+            Advice = narrator.Advice,
+            Outline = $"{narrator.Outline} {OutlineEnding(failure, last)}",
         };
     }
 
     /// <summary>Takes the steps, and returns the last state.</summary>
-    private Value[] RunMoves(Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator story, Transcript transcript)
+    private Value[] RunMoves(
+        Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator narrator, Transcript transcript)
     {
         var after = new List<(List<TranscriptStep> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
         {
             machine.Load(state);
             machine.Choices.Set(move.Choices);
-            (machine.Observer, story.IsListening) = (story, moves.Count - index <= MaxNarratedSteps);
+            machine.Observer = narrator;
+            narrator.IsListening = moves.Count - index <= MaxNarratedSteps;
             machine.Step(move.Thread);
             machine.Observer = null;
             if (move.Next.Failure is { } failure)
             {
-                story.Fail(failure);
+                narrator.Fail(failure);
             }
-
-            if (move.Next.Failure is null)
+            else
             {
                 state = TakeSnapshot();
             }
 
-            after.AddRange(transcript.TakeChanged() is [_, ..] lines ? [(lines, state)] : []);
+            var changed = transcript.TakeChanged();
+            if (changed.Count > 0)
+            {
+                after.Add((changed, state));
+            }
         }
 
         // Do this last, because even trying a step can make the machine end later steps sooner.
         foreach (var (lines, heap) in after)
         {
-            var standings = _roster.GetStatuses(heap);
-            lines.ForEach(line => line.Standings = standings);
+            var statuses = _roster.GetStatuses(heap);
+            lines.ForEach(line => line.Standings = statuses);
         }
 
         return state;
@@ -97,14 +110,14 @@ internal sealed class Replay(Machine machine, Sources sources)
         var before = CountGeneratorsWithCleanup();
         var state = machine.Snapshot();
         machine.Load(state);
-        if (machine.Halt == Halt.Crashed || CountGeneratorsWithCleanup() == before)
+        if (machine.Halt != Halt.Crashed && CountGeneratorsWithCleanup() != before)
         {
-            return state;
+            throw new UnsupportedException(
+                "Your code drops a generator that's paused inside `with` or `try`, and the judge doesn't clean it up. "
+                + "Call its `close()`, or return a list.");
         }
 
-        throw new UnsupportedException(
-            "Your code drops a generator that's paused inside `with` or `try`, and the judge doesn't clean it up. "
-            + "Call its `close()`, or return a list.");
+        return state;
     }
 
     private int CountGeneratorsWithCleanup() => machine.Heap.FindAll(Kind.Generator)

@@ -21,7 +21,10 @@ internal sealed class RunOutline
             _thread = thread;
         }
 
-        _turns.Append(action.Length > 0 ? " " : "").Append(action);
+        if (action.Length > 0)
+        {
+            _turns.Append(' ').Append(action);
+        }
     }
 
     /// <summary>Records a change to the code's data. Without turns, nothing else tells two bugs apart.</summary>

@@ -15,7 +15,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
     private const int MaxChoices = 8;
 
     /// <summary>The share of the budget at which to stop.</summary>
-    private const double Share = 0.97;
+    private const double MaxBudgetUsed = 0.97;
 
     private readonly Xoshiro256 _random = new(seed: 1);
 
@@ -25,7 +25,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
     /// <summary>The moves of a broken run, or null if none turned up.</summary>
     public List<Move>? FindBrokenRun()
     {
-        while (machine.Budget.Used < Share)
+        while (machine.Budget.Used < MaxBudgetUsed)
         {
             try
             {
@@ -48,9 +48,11 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
         var state = system.Initial;
         var moves = new List<Move>();
         var delayed = new List<int>();
-        while (state.Heap.Length > 0 && moves.Count < _maxSteps && machine.Budget.Used < Share)
+        while (state.Heap.Length > 0 && moves.Count < _maxSteps && machine.Budget.Used < MaxBudgetUsed)
         {
             machine.Load(state.Heap);
+
+            // Threads that were never delayed go first, and then the others in the order of their latest delays.
             var order = machine.Threads.ToArray()
                 .Select((thread, at) => (At: at, Number: machine.Heap[thread, Fields.Thread.Number].Payload))
                 .Reverse().OrderBy(thread => delayed.LastIndexOf(thread.Number)).ToList();
@@ -63,14 +65,21 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
                 break;
             }
 
-            delayed.AddRange(_random.Below(StepsPerDelay) == 0 ? [number] : []);
+            if (_random.Below(StepsPerDelay) == 0)
+            {
+                delayed.Add(number);
+            }
 
             // The replay recomputes the heaps, so a long run needs little memory.
             moves.Add(move with { Next = new([], move.Next.Failure) });
             state = move.Next;
         }
 
-        _maxSteps *= moves.Count == _maxSteps ? 2 : 1;
+        if (moves.Count == _maxSteps)
+        {
+            _maxSteps *= 2;
+        }
+
         return moves;
     }
 }

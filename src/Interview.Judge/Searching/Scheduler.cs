@@ -121,8 +121,7 @@ internal sealed class Scheduler(Machine machine)
     private Halt RunWhileIndependent(Value thread)
     {
         var halt = Step(machine.Threads.IndexOf(thread));
-        while (halt == Halt.Paused && HasRoom && machine.Threads.Contains(thread)
-            && _independence.IsIndependent(thread))
+        while (halt == Halt.Paused && HasRoom && HasIndependentStep(thread))
         {
             halt = Step(machine.Threads.IndexOf(thread));
             if (halt == Halt.Blocked)
@@ -133,6 +132,9 @@ internal sealed class Scheduler(Machine machine)
 
         return halt;
     }
+
+    private bool HasIndependentStep(Value thread) =>
+        machine.Threads.Contains(thread) && _independence.IsIndependent(thread);
 
     private Halt Step(int thread)
     {

@@ -19,7 +19,9 @@ internal sealed record Sources(string Code, string Check)
         var line = string.Join(' ', text.Split('\n', StringSplitOptions.TrimEntries));
         if (line.Length > maxLength)
         {
-            line = line[..(maxLength - (char.IsHighSurrogate(line[maxLength - 2]) ? 2 : 1))] + "…";
+            var splitsSurrogatePair = char.IsHighSurrogate(line[maxLength - 2]);
+            var length = splitsSurrogatePair ? maxLength - 2 : maxLength - 1;
+            line = line[..length] + "…";
         }
 
         return string.Concat(line.Select(character => char.IsControl(character) ? ' ' : character));

@@ -119,9 +119,12 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
         var instance = _watched[index];
         var type = machine.GetClass(instance);
         var peers = _objects.FindAll(other => machine.GetClass(_watched[other]) == type);
-        return peers.Count == 1
-            ? type.Name
-            : values.FindName(instance) ?? $"{type.Name} {peers.Count(other => other <= index)}";
+        if (peers.Count == 1)
+        {
+            return type.Name;
+        }
+
+        return values.FindName(instance) ?? $"{type.Name} {peers.Count(other => other <= index)}";
     }
 
     private IEnumerable<(string Name, Value Value)> GetShownAttributes(Value instance)

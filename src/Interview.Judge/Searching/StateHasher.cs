@@ -38,6 +38,7 @@ internal sealed class StateHasher(Machine machine)
         return hash;
     }
 
+    /// <summary>Adds a value to a hash. The two factors are primes of xxHash64.</summary>
     private static ulong Mix(ulong hash, ulong value) =>
         BitOperations.RotateLeft((hash ^ (value * 0xC2B2AE3D27D4EB4F)) * 0x9E3779B185EBCA87, 31) + 1;
 
@@ -75,9 +76,14 @@ internal sealed class StateHasher(Machine machine)
         var thread = machine.Threads[index];
         var count = _objects.Count;
         var group = _heap[thread, Thread.Group];
-        if (group.IsSet && ThreadGroups.GetSize(machine, group) == 1 && _objects.Add(group) < count)
+        if (group.IsSet && ThreadGroups.GetSize(machine, group) == 1)
         {
-            return (ulong)_objects.Add(group);
+            var groupNumber = _objects.Add(group);
+            var wasReachedBefore = groupNumber < count;
+            if (wasReachedBefore)
+            {
+                return (ulong)groupNumber;
+            }
         }
 
         Span<ulong> roles = stackalloc ulong[machine.Threads.Length];
@@ -184,7 +190,12 @@ internal sealed class StateHasher(Machine machine)
 
     private bool TryAddRole(Value number, ulong role)
     {
-        var threads = number.Tag == Tag.SmallInt ? machine.Threads : [];
+        if (number.Tag != Tag.SmallInt)
+        {
+            return false;
+        }
+
+        var threads = machine.Threads;
         for (var i = 0; i < threads.Length; i++)
         {
             if (_heap[threads[i], Thread.Number] == number)

@@ -7,6 +7,11 @@ internal sealed class StateQueue
 {
     private const int PageSize = 32 << 10;
 
+    // Each byte of a varint holds seven bits of the number, and its top bit says that another byte follows.
+    private const int BitsPerByte = 7;
+    private const int HasMore = 1 << BitsPerByte;
+    private const int DataMask = HasMore - 1;
+
     private readonly Queue<byte[]> _pages = [];
     private readonly Stack<byte[]> _sparePages = [];
     private readonly Value[] _state = new Value[Heap.MaxSnapshotCells];
@@ -50,9 +55,10 @@ internal sealed class StateQueue
             _pages.Enqueue(_writePage);
         }
 
-        for (; number >= 0x80; number >>= 7)
+        while (number >= HasMore)
         {
-            _writePage[_writeOffset++] = (byte)(number | 0x80);
+            _writePage[_writeOffset++] = (byte)(number | HasMore);
+            number >>= BitsPerByte;
         }
 
         _writePage[_writeOffset++] = (byte)number;
@@ -73,9 +79,10 @@ internal sealed class StateQueue
 
         var number = 0;
         var shift = 0;
-        for (; _readPage[_readOffset] >= 0x80; shift += 7)
+        while (_readPage[_readOffset] >= HasMore)
         {
-            number |= (_readPage[_readOffset++] & 0x7F) << shift;
+            number |= (_readPage[_readOffset++] & DataMask) << shift;
+            shift += BitsPerByte;
         }
 
         return number | (_readPage[_readOffset++] << shift);

@@ -14,11 +14,14 @@ internal static class StrongComponents
         {
             foreach (var edge in graph.GetIncoming(state))
             {
-                hasExit[~labels[edge.Source]] |= edge.Delay != Delay.Long && labels[edge.Source] != labels[state];
+                if (edge.Delay != Delay.Long && labels[edge.Source] != labels[state])
+                {
+                    hasExit[GetRepresentative(labels[edge.Source])] = true;
+                }
             }
         }
 
-        return Array.FindIndex(labels, StateGraph.Initial, label => !hasExit[~label]);
+        return Array.FindIndex(labels, StateGraph.Initial, label => !hasExit[GetRepresentative(label)]);
     }
 
     /// <summary>For each state, the bitwise complement of the state that represents its component.</summary>
@@ -62,4 +65,6 @@ internal static class StrongComponents
 
         return labels;
     }
+
+    private static int GetRepresentative(int label) => ~label;
 }

@@ -20,8 +20,7 @@ internal sealed class ThreadRoster(Machine machine)
         var entry = inward.FindIndex(call => call.Code.Author == Author.Learner);
         var start = entry >= 0 && !inward[entry].Code.IsAtomic ? entry : 0;
         var outside = inward.Skip(start).TakeWhile(call => !call.Code.IsAtomic).Reverse().ToList();
-        return outside.Where(call => call.Code.Author != Author.Library)
-            .OrderBy(call => call.Code.Author).Select(call => (Position?)call).FirstOrDefault();
+        return FindFirst(outside, Author.Learner) ?? FindFirst(outside, Author.Check);
     }
 
     /// <summary>Records a thread's name and returns its number.</summary>
@@ -36,27 +35,41 @@ internal sealed class ThreadRoster(Machine machine)
     /// <summary>Returns each thread's status and position. It tries a step of each to find the blocked ones.</summary>
     public SortedDictionary<int, ThreadStanding> GetStatuses(Value[] state)
     {
-        var standings = new SortedDictionary<int, ThreadStanding>();
+        var statuses = new SortedDictionary<int, ThreadStanding>();
         machine.Load(state);
         for (var i = 0; i < machine.Threads.Length; i++)
         {
             var number = Register(machine.Threads[i]);
-            var place = (_sites[number] = FindSite(machine.GetThreadStack(machine.Threads[i])))?.Place;
+            _sites[number] = FindSite(machine.GetThreadStack(machine.Threads[i]));
+            var place = _sites[number]?.Place;
 
             // How a callback or a service waits is the check's business.
             var isInCheck = place?.Source == Source.Code && machine.GetThreadStack(machine.Threads[i])
                 .First(call => call.Code.Author != Author.Library).Code.Author == Author.Check;
-            standings[number] = IsWaiting(i)
-                ? new(ThreadStatus.Waiting, place, isInCheck ? "a slow call" : machine.ToText(machine.WaitsFor))
-                : new(ThreadStatus.Ready, place, "");
+            if (IsWaiting(i))
+            {
+                var waitsFor = isInCheck ? "a slow call" : machine.ToText(machine.WaitsFor);
+                statuses[number] = new(ThreadStatus.Waiting, place, waitsFor);
+            }
+            else
+            {
+                statuses[number] = new(ThreadStatus.Ready, place, "");
+            }
+
             machine.Load(state);
         }
 
-        return standings;
+        return statuses;
     }
 
     /// <summary>Returns a thread's most recently computed position. The thread must have one.</summary>
     public Position GetSite(int thread) => _sites[thread]!.Value;
+
+    private static Position? FindFirst(List<Position> calls, Author author)
+    {
+        var index = calls.FindIndex(call => call.Code.Author == author);
+        return index >= 0 ? calls[index] : null;
+    }
 
     private bool IsWaiting(int thread)
     {

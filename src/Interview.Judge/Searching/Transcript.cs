@@ -3,7 +3,7 @@ using Interview.Judge.Running;
 namespace Interview.Judge.Searching;
 
 /// <summary>Collects the lines of a run in order, each with the data as it was at that moment.</summary>
-internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDisplay scene)
+internal sealed class Transcript(Machine machine, ThreadRoster roster, StateDisplay display)
 {
     private readonly List<TranscriptStep> _lines = [];
     private readonly List<TranscriptStep> _changed = [];
@@ -12,7 +12,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
 
     public IReadOnlyList<TranscriptStep> Lines => _lines;
 
-    public int CurrentThread => cast.Register(machine.Running);
+    public int CurrentThread => roster.Register(machine.Running);
 
     /// <summary>The running thread's call from the check into the judged code.</summary>
     public EntryCall? CurrentCall
@@ -22,8 +22,17 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
     }
 
     /// <summary>Gets the last line if the running thread is still on it.</summary>
-    public TranscriptStep? FindOpenLine(Place place) => _lines is [.., { IsClosed: false } last]
-        && last.Thread == CurrentThread && last.Place == place && last.Call == CurrentCall ? last : null;
+    public TranscriptStep? FindOpenLine(Place place)
+    {
+        var last = _lines.LastOrDefault();
+        if (last is null || last.IsClosed)
+        {
+            return null;
+        }
+
+        var isCurrent = last.Thread == CurrentThread && last.Place == place && last.Call == CurrentCall;
+        return isCurrent ? last : null;
+    }
 
     public TranscriptStep Add(Position position, Importance weight, string phrase)
     {
@@ -36,7 +45,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
     /// <summary>Gives each call of a service its own line when a loop repeats it.</summary>
     public void SeparateRepeatedCall(Position position)
     {
-        if (position == _lastServiceCall with { Frame = position.Frame })
+        if (position.Code == _lastServiceCall.Code && position.Index == _lastServiceCall.Index)
         {
             FindOpenLine(position.Place)?.IsClosed = true;
         }
@@ -85,7 +94,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
     public void AddUncaught(Place place, string message)
     {
         // On its way out, an exception only releases locks.
-        while (_lines is [_, .., { Matters: false }])
+        while (_lines.Count > 1 && !_lines[^1].Matters)
         {
             _lines.RemoveAt(_lines.Count - 1);
         }
@@ -94,16 +103,16 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
         line.Comments.Add(message);
     }
 
-    public void AddEndlessWait(int thread, string phrase, SortedDictionary<int, ThreadStanding> standings)
+    public void AddEndlessWait(int thread, string phrase, SortedDictionary<int, ThreadStanding> statuses)
     {
-        var position = cast.GetSite(thread);
+        var position = roster.GetSite(thread);
         var line = new TranscriptStep(thread, position.Place)
         {
             IsWait = true,
             Call = _calls.GetValueOrDefault(thread),
-            Standings = standings,
+            Standings = statuses,
             Fields = _lines is [.., var last] ? last.Fields : [],
-            Locals = scene.GetLocals(position),
+            Locals = display.GetLocals(position),
         };
         Announce(line);
         line.Actions.Add((Importance.Failure, phrase));
@@ -115,7 +124,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
     public TranscriptStep GetLine(Position position)
     {
         var line = GetLine(position.Place);
-        line.Locals = scene.GetLocals(position);
+        line.Locals = display.GetLocals(position);
         return line;
     }
 
@@ -151,16 +160,17 @@ internal sealed class Transcript(Machine machine, ThreadRoster cast, StateDispla
         }
 
         line.Call?.CanFold &= machine.Threads.Length == 1;
-        line.Fields = scene.GetFields();
+        line.Fields = display.GetFields();
         return line;
     }
 
     /// <summary>Highlights the steps in which a stuck thread acquired the locks that it still holds.</summary>
     private void ShowHeldLocks(int thread)
     {
-        var deeds = _lines.Where(line => line.Thread == thread)
+        var actions = _lines.Where(line => line.Thread == thread)
             .SelectMany(line => line.Actions.Select((action, at) => (line, at, Verb: action.Phrase.Split(" `")[0])));
-        foreach (var (line, at, verb) in deeds.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on")))
+        var sinceLastRelease = actions.Reverse().TakeWhile(each => each.Verb is not ("releases" or "waits on"));
+        foreach (var (line, at, verb) in sinceLastRelease)
         {
             if (verb == "takes")
             {

@@ -42,13 +42,29 @@ internal sealed class TranscriptStep(int thread, Place place)
         }
 
         var phrases = Actions.CountBy(action => action.Phrase).TakeLast(MaxActions)
-            .Select(each => each.Key + each.Value switch { 1 => "", 2 => " twice", var times => $" {times} times" })
+            .Select(each => AddRepetitions(each.Key, each.Value))
             .ToList();
-        var all = phrases.Count < 3
-            ? string.Join(phrases[0].Contains(" and ", StringComparison.Ordinal) ? ", then " : " and ", phrases)
-            : $"{string.Join(", ", phrases[..^1])}, and {phrases[^1]}";
         var mainPhrase = Enumerable.Reverse(Actions).MaxBy(action => action.Weight).Phrase;
-        return new(index, place, Judgments.Capitalize(mainPhrase), $"{subject} {all}.") { Said = [.. Comments] };
+        var sentence = $"{subject} {JoinPhrases(phrases)}.";
+        return new(index, place, Judgments.Capitalize(mainPhrase), sentence) { Said = [.. Comments] };
+    }
+
+    private static string AddRepetitions(string phrase, int times) => times switch
+    {
+        1 => phrase,
+        2 => $"{phrase} twice",
+        _ => $"{phrase} {times} times",
+    };
+
+    private static string JoinPhrases(List<string> phrases)
+    {
+        if (phrases.Count >= 3)
+        {
+            return $"{string.Join(", ", phrases[..^1])}, and {phrases[^1]}";
+        }
+
+        var conjunction = phrases[0].Contains(" and ", StringComparison.Ordinal) ? ", then " : " and ";
+        return string.Join(conjunction, phrases);
     }
 }
 

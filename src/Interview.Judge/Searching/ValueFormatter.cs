@@ -6,7 +6,7 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Searching;
 
 /// <summary>Formats values for a run, without running any Python. Locks and the like get a number.</summary>
-internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
+internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
 {
     private const int MaxLength = 200;
     private const int MaxAttributes = 6;
@@ -20,11 +20,22 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
     private readonly HashSet<Class> _namedServices = [];
 
     /// <summary>Whether a value is worth showing, unlike a function, a class, or a service of the check.</summary>
-    public bool IsData(Value value) => value is { IsSet: true, Tag: not Tag.Definition }
-        && machine.GetClass(value) != machine.Types.Function
-        && (machine.GetClass(value).Author != Author.Check
-            || !machine.Describe(value).EndsWith("()", StringComparison.Ordinal)
-            || _namedServices.Contains(machine.GetClass(value)));
+    public bool IsData(Value value)
+    {
+        if (!value.IsSet || value.Tag == Tag.Definition)
+        {
+            return false;
+        }
+
+        var type = machine.GetClass(value);
+        if (type == machine.Types.Function)
+        {
+            return false;
+        }
+
+        var isService = type.Author == Author.Check && machine.Describe(value).EndsWith("()", StringComparison.Ordinal);
+        return !isService || _namedServices.Contains(type);
+    }
 
     public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.GetAttributes(instance)
         .ToArray().Chunk(2)
@@ -57,10 +68,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
     {
         var texts = arguments.Zip(code.Routine.Parameters, (value, parameter) => (parameter.Name, Value: Unwrap(value)))
             .SkipWhile(argument => argument.Name == "self")
-            .Select(argument =>
-                IsData(argument.Value) && Format(argument.Value) is { Length: <= MaxArgumentLength } text
-                    ? text
-                    : argument.Name);
+            .Select(argument => FormatArgument(argument.Name, argument.Value));
         return Sources.Quote($"{code.Name}({string.Join(", ", texts)})", MaxLength);
     }
 
@@ -102,6 +110,17 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
         return name.Contains(className, StringComparison.OrdinalIgnoreCase) ? name : $"{className} {name}";
     }
 
+    private string FormatArgument(string name, Value value)
+    {
+        if (!IsData(value))
+        {
+            return name;
+        }
+
+        var text = Format(value);
+        return text.Length <= MaxArgumentLength ? text : name;
+    }
+
     private string? FormatPrimitive(Value value) =>
         FindLabel(value) is { } label ? $"{label} ({FindStatus(value)})" : null;
 
@@ -139,13 +158,13 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster cast)
         }
 
         var sleepers = machine.Heap.GetKind(Own("_sleepers")) == Kind.Tuple
-            ? Array.ConvertAll(machine.Materialize(Own("_sleepers")), number => cast[number.Payload])
+            ? Array.ConvertAll(machine.Materialize(Own("_sleepers")), number => roster[number.Payload])
             : [];
         var waiting = sleepers.Length == 0 ? "" : $"; waiting: {string.Join(", ", sleepers)}";
         var holder = Own("_guard").IsSet ? machine.GetOwn(Own("_guard"), machine.Pool.Text("_holder")) : Own("_holder");
         if (holder.IsSet)
         {
-            return (holder == Value.None ? "free" : $"held by {cast[holder.Payload]}") + waiting;
+            return (holder == Value.None ? "free" : $"held by {roster[holder.Payload]}") + waiting;
         }
 
         if (Own("_flag").IsSet)

@@ -21,6 +21,7 @@ internal sealed class WatchList(Machine machine)
             machine.Heap.Append(ref machine[World.Watched], instance);
         }
 
-        return Objects.IndexOf(instance) is >= 0 and var index ? index : null;
+        var index = Objects.IndexOf(instance);
+        return index >= 0 ? index : null;
     }
 }

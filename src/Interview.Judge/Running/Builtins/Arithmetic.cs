@@ -7,9 +7,12 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Arithmetic on Python's arbitrary-precision ints and floats.</summary>
 internal static class Arithmetic
 {
+    /// <summary>The number of bits that a double stores after its binary point.</summary>
+    private const int FractionBits = 52;
+
     public static Value Calculate(this Machine m, Operator op, Value left, Value right)
     {
-        if (left.Tag == Tag.SmallInt && right.Tag == Tag.SmallInt && op <= Operator.Subtract)
+        if (left.Tag == Tag.SmallInt && right.Tag == Tag.SmallInt && op is Operator.Add or Operator.Subtract)
         {
             return m.Pool.Int((long)left.Payload + (op == Operator.Add ? right.Payload : -right.Payload));
         }
@@ -20,33 +23,52 @@ internal static class Arithmetic
             throw m.Error("ZeroDivisionError", "division by zero");
         }
 
-        if (!left.IsInt || !right.IsInt || op == Operator.Divide || (op == Operator.Power && m.ToInteger(right) < 0))
+        var isBitwise = op is Operator.And or Operator.Or or Operator.Xor;
+        if (m.NeedsFloats(op, left, right))
         {
-            if (op <= Operator.Power)
+            if (isBitwise || op is Operator.ShiftLeft or Operator.ShiftRight)
             {
-                return m.Pool.Float(m.CalculateFloat(op, m.ToDouble(left), m.ToDouble(right)));
+                throw m.Unsupported(op, left, right);
             }
 
-            throw m.Unsupported(op, left, right);
+            return m.Pool.Float(m.CalculateFloat(op, m.ToDouble(left), m.ToDouble(right)));
         }
 
         var result = m.CalculateInt(op, m.ToInteger(left), m.ToInteger(right));
-        return op >= Operator.And && left.IsBool && right.IsBool ? !result.IsZero : m.Pool.Int(result);
+        if (isBitwise && left.IsBool && right.IsBool)
+        {
+            return !result.IsZero;
+        }
+
+        return m.Pool.Int(result);
     }
 
     /// <summary>Converts a float with no fractional part to a Python int.</summary>
-    public static Value FloatToInt(this Machine m, double whole) => m.Pool.Int(
-        double.IsFinite(whole) ? new BigInteger(whole)
-        : double.IsNaN(whole) ? throw m.ValueError("cannot convert float NaN to integer")
-        : throw m.Error("OverflowError", "cannot convert float infinity to integer"));
+    public static Value FloatToInt(this Machine m, double whole)
+    {
+        if (double.IsNaN(whole))
+        {
+            throw m.ValueError("cannot convert float NaN to integer");
+        }
+
+        if (double.IsInfinity(whole))
+        {
+            throw m.Error("OverflowError", "cannot convert float infinity to integer");
+        }
+
+        return m.Pool.Int(new BigInteger(whole));
+    }
 
     /// <summary>Multiplies a finite float by a power of ten and rounds exactly, with ties to even.</summary>
     public static BigInteger Scale(double number, int digits)
     {
-        var exponent = number == 0 ? 0 : Math.ILogB(number) - 52;
-        var numerator = (new BigInteger(Math.ScaleB(number, -exponent)) << Math.Max(exponent, 0))
-            * BigInteger.Pow(10, Math.Max(digits, 0));
-        return DivideRounded(numerator, BigInteger.Pow(10, Math.Max(-digits, 0)) << Math.Max(-exponent, 0));
+        var exponent = number == 0 ? 0 : Math.ILogB(number) - FractionBits;
+        var significand = new BigInteger(Math.ScaleB(number, -exponent));
+
+        // The result is significand × 2^exponent × 10^digits, and negative powers go into the denominator.
+        var numerator = (significand << Math.Max(exponent, 0)) * BigInteger.Pow(10, Math.Max(digits, 0));
+        var denominator = BigInteger.Pow(10, Math.Max(-digits, 0)) << Math.Max(-exponent, 0);
+        return DivideRounded(numerator, denominator);
     }
 
     public static Value Round(this Machine m, Value number, Value digits)
@@ -70,14 +92,26 @@ internal static class Arithmetic
             return number;
         }
 
-        return m.Pool.Float(Math.CopySign(double.Parse($"{Scale(real, places)}E{-places}", null), real));
+        var rounded = double.Parse($"{Scale(real, places)}E{-places}", null);
+        return m.Pool.Float(Math.CopySign(rounded, real));
+    }
+
+    private static bool NeedsFloats(this Machine m, Operator op, Value left, Value right)
+    {
+        if (!left.IsInt || !right.IsInt)
+        {
+            return true;
+        }
+
+        return op == Operator.Divide || (op == Operator.Power && m.ToInteger(right) < 0);
     }
 
     private static BigInteger DivideRounded(BigInteger numerator, BigInteger denominator)
     {
         var (quotient, remainder) = BigInteger.DivRem(BigInteger.Abs(numerator), denominator);
         var half = (2 * remainder).CompareTo(denominator);
-        return numerator.Sign * (half > 0 || (half == 0 && !quotient.IsEven) ? quotient + 1 : quotient);
+        var roundsUp = half > 0 || (half == 0 && !quotient.IsEven);
+        return numerator.Sign * (roundsUp ? quotient + 1 : quotient);
     }
 
     private static BigInteger CalculateInt(this Machine m, Operator op, BigInteger left, BigInteger right)
@@ -95,9 +129,7 @@ internal static class Arithmetic
             Operator.Multiply => left * right,
             Operator.FloorDivide => (left - Modulo(left, right)) / right,
             Operator.Modulo => Modulo(left, right),
-            Operator.Power when BigInteger.Abs(left) <= 1 => right.IsZero ? 1 : right.IsEven ? left * left : left,
-            Operator.Power when Pool.RequireBits((BigInteger.Abs(left).GetBitLength() - 1) * right) >= 0 =>
-                BigInteger.Pow(left, (int)right),
+            Operator.Power => Power(left, right),
             Operator.ShiftLeft => left << Pool.RequireBits(right),
             Operator.ShiftRight => left >> (int)BigInteger.Min(right, int.MaxValue),
             Operator.And => left & right,
@@ -106,8 +138,30 @@ internal static class Arithmetic
         };
     }
 
-    private static BigInteger Modulo(BigInteger left, BigInteger right) =>
-        left % right is var rest && rest.Sign * right.Sign < 0 ? rest + right : rest;
+    private static BigInteger Power(BigInteger number, BigInteger exponent)
+    {
+        if (BigInteger.Abs(number) > 1)
+        {
+            Pool.RequireBits((BigInteger.Abs(number).GetBitLength() - 1) * exponent);
+            return BigInteger.Pow(number, (int)exponent);
+        }
+
+        // The powers of -1, 0, and 1 stay small, even if the exponent doesn't fit in an int.
+        if (exponent.IsZero)
+        {
+            return 1;
+        }
+
+        return exponent.IsEven ? number * number : number;
+    }
+
+    /// <summary>Python's remainder, which has the sign of the divisor.</summary>
+    private static BigInteger Modulo(BigInteger left, BigInteger right)
+    {
+        var remainder = left % right;
+        var signsDiffer = remainder.Sign * right.Sign < 0;
+        return signsDiffer ? remainder + right : remainder;
+    }
 
     private static double CalculateFloat(this Machine m, Operator op, double left, double right) => op switch
     {
@@ -115,21 +169,47 @@ internal static class Arithmetic
         Operator.Subtract => left - right,
         Operator.Multiply => left * right,
         Operator.Divide => left / right,
-        Operator.FloorDivide => Math.Round((left - Modulo(left, right)) / right) is var floor && floor == 0
-            ? Math.CopySign(0, left / right)
-            : floor,
+        Operator.FloorDivide => FloorDivide(left, right),
         Operator.Modulo => Modulo(left, right),
-        _ when left == 0 && right < 0 => throw m.Error("ZeroDivisionError", "0.0 cannot be raised to a negative power"),
-        _ when left < 0 && !double.IsInteger(right) =>
-            throw new UnsupportedException("The judge doesn't support complex numbers."),
-        _ => Math.Pow(left, right) is var power && double.IsInfinity(power) && double.IsFinite(left + right)
-            ? throw m.Error("OverflowError", "Numerical result out of range")
-            : power,
+        _ => m.FloatPower(left, right),
     };
 
-    private static double Modulo(double left, double right) => (left % right) switch
+    private static double FloorDivide(double left, double right)
     {
-        0 => Math.CopySign(0, right),
-        var rest => rest < 0 != right < 0 ? rest + right : rest,
-    };
+        var floor = Math.Round((left - Modulo(left, right)) / right);
+        return floor == 0 ? Math.CopySign(0, left / right) : floor;
+    }
+
+    private static double FloatPower(this Machine m, double number, double exponent)
+    {
+        if (number == 0 && exponent < 0)
+        {
+            throw m.Error("ZeroDivisionError", "0.0 cannot be raised to a negative power");
+        }
+
+        if (number < 0 && !double.IsInteger(exponent))
+        {
+            throw new UnsupportedException("The judge doesn't support complex numbers.");
+        }
+
+        var power = Math.Pow(number, exponent);
+        if (double.IsInfinity(power) && double.IsFinite(number + exponent))
+        {
+            throw m.Error("OverflowError", "Numerical result out of range");
+        }
+
+        return power;
+    }
+
+    private static double Modulo(double left, double right)
+    {
+        var remainder = left % right;
+        if (remainder == 0)
+        {
+            return Math.CopySign(0, right);
+        }
+
+        var signsDiffer = (remainder < 0) != (right < 0);
+        return signsDiffer ? remainder + right : remainder;
+    }
 }

@@ -7,9 +7,20 @@ namespace Interview.Judge.Running.Builtins;
 internal static class Comparisons
 {
     /// <summary>For two different values, whether their tags alone show that they aren't equal.</summary>
-    public static bool DifferByTag(Value left, Value right) =>
-        (left.Tag == right.Tag && left.Tag is not (Tag.Object or Tag.Float))
-        || (left.Tag != Tag.Object && right.Tag != Tag.Object && !(left.IsNumber && right.IsNumber));
+    public static bool DifferByTag(Value left, Value right)
+    {
+        if (left.Tag == Tag.Object || right.Tag == Tag.Object)
+        {
+            return false;
+        }
+
+        if (left.Tag == right.Tag)
+        {
+            return left.Tag != Tag.Float;
+        }
+
+        return !left.IsNumber || !right.IsNumber;
+    }
 
     /// <summary>Whether containers count two items as the same: they're identical or equal.</summary>
     public static bool AreSame(this Machine m, Value left, Value right) => left == right || m.AreEqual(left, right);
@@ -30,19 +41,7 @@ internal static class Comparisons
             return m.IsTrue(answer);
         }
 
-        return (m.Heap.GetKind(left), m.Heap.GetKind(right)) switch
-        {
-            _ when left == right => true,
-            _ when m.IsSetLike(left) && m.IsSetLike(right) =>
-                m.GetLength(left) == m.GetLength(right) && m.IsSubset(left, right),
-            (Kind.Dict, Kind.Dict) => m.GetLength(left) == m.GetLength(right)
-                && m.GetItems(left).ToArray().Chunk(2).All(
-                entry => m.Get(right, entry[0]) is { IsSet: true } value && m.AreSame(entry[1], value)),
-            (Kind.Method, Kind.Method) => m.Heap.GetFields(left).SequenceEqual(m.Heap.GetFields(right)),
-            (Kind.List or Kind.Deque or Kind.Tuple or Kind.Range, var kind) when kind == m.Heap.GetKind(left) =>
-                m.GetLength(left) == m.GetLength(right) && m.FindFirstDifference(left, right) == m.GetLength(left),
-            _ => false,
-        };
+        return left == right || m.HaveEqualContents(left, right);
     }
 
     /// <summary>Compares two numbers or two strings. Returns null for other types and for NaN.</summary>
@@ -82,29 +81,35 @@ internal static class Comparisons
         }
 
         using var nested = m.Nest();
-        var mirrored = Operator.Less + ((op - Operator.Less) ^ 2);
         var kind = m.Heap.GetKind(left);
-        if (m.CallOverload(
-            left, Operators.GetMethodName(op), right, Operators.GetMethodName(mirrored)) is { IsSet: true } answer)
+        var answer = m.CallOverload(left, Operators.GetMethodName(op), right, Operators.GetMethodName(Mirror(op)));
+        if (answer.IsSet)
         {
             return m.IsTrue(answer);
         }
 
-        var lengths = m.HasLength(left) && m.HasLength(right) ? m.GetLength(left).CompareTo(m.GetLength(right)) : 0;
+        var lengthOrder = m.HasLength(left) && m.HasLength(right) ? m.GetLength(left).CompareTo(m.GetLength(right)) : 0;
         if (kind is Kind.List or Kind.Deque or Kind.Tuple && kind == m.Heap.GetKind(right))
         {
             var at = m.FindFirstDifference(left, right);
             return at < m.GetLength(left) && at < m.GetLength(right)
                 ? m.Compare(op, m.ItemAt(left, at), m.ItemAt(right, at))
-                : Holds(op, lengths);
+                : Holds(op, lengthOrder);
         }
 
         if (m.IsSetLike(left) && m.IsSetLike(right))
         {
-            return Holds(op, lengths) && (op < Operator.Greater ? m.IsSubset(left, right) : m.IsSubset(right, left));
+            var asksForSubset = op is Operator.Less or Operator.LessOrEqual;
+            return Holds(op, lengthOrder) && (asksForSubset ? m.IsSubset(left, right) : m.IsSubset(right, left));
         }
 
-        return !(left.IsNumber && right.IsNumber) && m.IsTrue(m.OperateUnwrapped(op, left, right));
+        // Two numbers only get this far if one is NaN, which has no order.
+        if (left.IsNumber && right.IsNumber)
+        {
+            return false;
+        }
+
+        return m.IsTrue(m.OperateUnwrapped(op, left, right));
     }
 
     public static bool Contains(this Machine m, Value container, Value item)
@@ -124,8 +129,12 @@ internal static class Comparisons
         }
     }
 
-    public static bool IsSetLike(this Machine m, Value value) =>
-        m.Heap.GetKind(value) == Kind.Set || (m.Heap.GetKind(value) == Kind.View && m.Heap[value, 1].Payload != 1);
+    public static bool IsSetLike(this Machine m, Value value) => m.Heap.GetKind(value) switch
+    {
+        Kind.Set => true,
+        Kind.View => m.Heap[value, Fields.View.Part].Payload != Fields.ViewPart.Values,
+        _ => false,
+    };
 
     public static bool IsSubset(this Machine m, Value part, Value whole) =>
         Array.TrueForAll(m.Materialize(part), item => m.Contains(whole, item));
@@ -136,6 +145,10 @@ internal static class Comparisons
         m.Budget.Spend(20 + (items.Length * 20));
         var isReversed = reverse.IsSet && m.IsTrue(reverse);
         var keys = key.IsGiven ? Array.ConvertAll(items, item => m.CallQuietly(key, item)) : items;
+        bool Precedes(int place, int other) => isReversed
+            ? m.Compare(Operator.Less, keys[other], keys[place])
+            : m.Compare(Operator.Less, keys[place], keys[other]);
+
         int[] Sort(int[] places)
         {
             if (places.Length < 2)
@@ -145,12 +158,18 @@ internal static class Comparisons
 
             var first = Sort(places[..(places.Length / 2)]);
             var second = Sort(places[(places.Length / 2)..]);
-            for (int i = 0, j = 0; i + j < places.Length;)
+            var i = 0;
+            var j = 0;
+            for (var at = 0; at < places.Length; at++)
             {
-                var takesSecond = i == first.Length || (j < second.Length && (isReversed
-                    ? m.Compare(Operator.Less, keys[first[i]], keys[second[j]])
-                    : m.Compare(Operator.Less, keys[second[j]], keys[first[i]])));
-                places[i + j] = takesSecond ? second[j++] : first[i++];
+                if (i == first.Length || (j < second.Length && Precedes(second[j], first[i])))
+                {
+                    places[at] = second[j++];
+                }
+                else
+                {
+                    places[at] = first[i++];
+                }
             }
 
             return places;
@@ -158,6 +177,42 @@ internal static class Comparisons
 
         return Array.ConvertAll(Sort([.. Enumerable.Range(0, items.Length)]), place => items[place]);
     }
+
+    private static bool HaveEqualContents(this Machine m, Value left, Value right)
+    {
+        if (m.IsSetLike(left) && m.IsSetLike(right))
+        {
+            return m.GetLength(left) == m.GetLength(right) && m.IsSubset(left, right);
+        }
+
+        var kind = m.Heap.GetKind(left);
+        if (kind != m.Heap.GetKind(right))
+        {
+            return false;
+        }
+
+        return kind switch
+        {
+            Kind.Dict => m.GetLength(left) == m.GetLength(right) && m.HasAllEntries(right, left),
+            Kind.Method => m.Heap.GetFields(left).SequenceEqual(m.Heap.GetFields(right)),
+            Kind.List or Kind.Deque or Kind.Tuple or Kind.Range =>
+                m.GetLength(left) == m.GetLength(right) && m.FindFirstDifference(left, right) == m.GetLength(left),
+            _ => false,
+        };
+    }
+
+    /// <summary>Whether a dict has each key of another one, with the same value.</summary>
+    private static bool HasAllEntries(this Machine m, Value dict, Value other) => m.GetItems(other).ToArray().Chunk(2)
+        .All(entry => m.Get(dict, entry[0]) is { IsSet: true } value && m.AreSame(entry[1], value));
+
+    /// <summary>The comparison that gives the same answer if the operands are swapped.</summary>
+    private static Operator Mirror(Operator op) => op switch
+    {
+        Operator.Less => Operator.Greater,
+        Operator.LessOrEqual => Operator.GreaterOrEqual,
+        Operator.Greater => Operator.Less,
+        _ => Operator.LessOrEqual,
+    };
 
     private static bool Holds(Operator op, int order) => op switch
     {

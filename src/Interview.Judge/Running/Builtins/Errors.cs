@@ -34,6 +34,8 @@ internal static class Errors
 
         var place = m.GetCurrentPlace() ?? default;
         m.Budget.Spend(30);
+
+        // The sign tells the files apart: the check's lines are negative.
         m.SetOwn(error, m.Names.Place, Value.Small(place.Source == Source.Check ? -place.Line : place.Line));
         return true;
     }
@@ -41,7 +43,8 @@ internal static class Errors
     public static Failure ToFailure(this Machine m, Value error)
     {
         var line = m.GetOwn(error, m.Names.Place).Payload;
-        Place? place = line == 0 ? null : new(line < 0 ? Source.Check : Source.Code, Math.Abs(line));
+        var source = line < 0 ? Source.Check : Source.Code;
+        Place? place = line == 0 ? null : new(source, Math.Abs(line));
         return new(m.GetClass(error).Name, m.GetMessage(error, Printing.Describe), place);
     }
 
@@ -49,7 +52,12 @@ internal static class Errors
     public static string GetMessage(this Machine m, Value error, Func<Machine, Value, string> write)
     {
         var args = m.GetOwn(error, m.Names.Args).Or(Value.None);
-        return (m.Heap.GetKind(args) == Kind.Tuple ? m.Materialize(args) : []) switch
+        if (m.Heap.GetKind(args) != Kind.Tuple)
+        {
+            return "";
+        }
+
+        return m.Materialize(args) switch
         {
             [] => "",
             [{ Tag: Tag.Text } text] when m.GetClass(error).Name != "KeyError" => m.ToText(text),

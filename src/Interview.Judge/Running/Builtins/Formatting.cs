@@ -9,6 +9,8 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Format specifications, and the three ways to use them: <c>format</c>, <c>str.format</c>, and %.</summary>
 internal static partial class Formatting
 {
+    private const int DefaultPrecision = 6;
+
     // These take linear time, and a time limit would make verdicts depend on the machine.
     [GeneratedRegex("""
         ^(?:(?<fill>.)?(?<align>[<>^=]))?(?<sign>[-+\ ])?(?<zero>0)?(?<width>[0-9]{1,9})?(?<group>[,_])?
@@ -42,31 +44,28 @@ internal static partial class Formatting
 
         m.Budget.Spend(200);
         value = m.Unwrap(value);
-        var match = Spec.Match(spec) is { Success: true } found
-            ? found
-            : throw new UnsupportedException($"The judge doesn't support the format `{spec}`. Use a simpler one.");
-        string Part(string name) => match.Groups[name].Value;
-        int? precision = Part("precision") is [_, ..] digits ? int.Parse(digits, null) : null;
-        var (sign, text) = value.IsNumber
-            ? m.FormatNumber(value, Part("type"), precision)
-            : ("", Part("type") is "" or "s" ? m.ToText(value) : throw m.BadCode(Part("type"), value));
-        if (sign.Length == 0 && value.IsNumber)
+        var match = Spec.Match(spec);
+        if (!match.Success)
         {
-            sign = Part("sign").Trim('-');
+            throw new UnsupportedException($"The judge doesn't support the format `{spec}`. Use a simpler one.");
         }
 
-        text = value.IsNumber
-            ? GroupDigits(text, Part("group"))
-            : text[..Math.Min(text.Length, precision ?? text.Length)];
-        var fill = (Part("fill") + Part("zero") + " ")[0];
-        var room = Budget.CheckLimit(int.Parse("0" + Part("width"), null) - sign.Length - text.Length);
-        return (Part("align") + (!value.IsNumber ? "<" : Part("zero").Length > 0 ? "=" : ">"))[0] switch
+        var parts = match.Groups;
+        var type = parts["type"].Value;
+        int? precision = parts["precision"].Success ? int.Parse(parts["precision"].Value, null) : null;
+        if (!value.IsNumber)
         {
-            '<' => sign + text + new string(fill, room),
-            '>' => new string(fill, room) + sign + text,
-            '=' => sign + new string(fill, room) + text,
-            _ => new string(fill, room / 2) + sign + text + new string(fill, room - (room / 2)),
-        };
+            return Pad("", m.FormatText(value, type, precision), parts, defaultAlign: '<');
+        }
+
+        var (sign, digits) = m.FormatNumber(value, type, precision);
+        if (sign.Length == 0)
+        {
+            sign = parts["sign"].Value.Trim('-');
+        }
+
+        var defaultAlign = parts["zero"].Success ? '=' : '>';
+        return Pad(sign, GroupDigits(digits, parts["group"].Value), parts, defaultAlign);
     }
 
     /// <summary>Implements <c>str.format</c>.</summary>
@@ -75,22 +74,32 @@ internal static partial class Formatting
         var next = 0;
         return m.ReplaceMatches(Field, template, match =>
         {
-            var field = match.Groups["field"].Value;
-            if (match.Value is "{{" or "}}" || field.AsSpan().ContainsAny('.', '['))
+            if (match.Value is "{{" or "}}")
             {
-                if (field.Length != 0)
-                {
-                    throw new UnsupportedException(
-                        "The judge's `format` can't look up attributes or items. Use an f-string.");
-                }
-
                 return match.Value[..1];
             }
 
-            var index = field.Length == 0 ? next++ : int.TryParse(field, NumberStyles.None, null, out var n) ? n : -1;
-            var value = index < 0 ? m.Required(named, field)
-                : index < positional.Length ? positional[index]
-                : throw m.Error("IndexError", $"Replacement index {index} out of range for positional args tuple");
+            var field = match.Groups["field"].Value;
+            if (field.AsSpan().ContainsAny('.', '['))
+            {
+                throw new UnsupportedException(
+                    "The judge's `format` can't look up attributes or items. Use an f-string.");
+            }
+
+            Value value;
+            if (field.Length == 0)
+            {
+                value = m.GetPositional(positional, next++);
+            }
+            else if (int.TryParse(field, NumberStyles.None, null, out var index))
+            {
+                value = m.GetPositional(positional, index);
+            }
+            else
+            {
+                value = m.GetNamed(named, field);
+            }
+
             return m.Format(m.ApplyConversion(value, match.Groups["conversion"].Value), match.Groups["spec"].Value);
         });
     }
@@ -98,35 +107,76 @@ internal static partial class Formatting
     /// <summary>Implements the <c>%</c> string formatting operator.</summary>
     public static string Interpolate(this Machine m, string template, Value arguments)
     {
-        var left = new Queue<Value>(m.Heap.GetKind(arguments) == Kind.Tuple ? m.Materialize(arguments) : [arguments]);
+        var unused = new Queue<Value>(m.Heap.GetKind(arguments) == Kind.Tuple ? m.Materialize(arguments) : [arguments]);
         var text = m.ReplaceMatches(Percent, template, match =>
         {
-            var key = match.Groups["key"].Value;
-            var flags = match.Groups["flags"].Value;
             var type = match.Groups["type"].Value;
             if (type == "%")
             {
                 return type;
             }
 
-            var value = key.Length > 0 && m.Heap.GetKind(arguments) == Kind.Dict ? m.Required(arguments, key)
-                : left.TryDequeue(out var next) ? next
-                : throw m.TypeError("not enough arguments for format string");
+            var value = m.TakeArgument(arguments, match.Groups["key"].Value, unused);
             value = type is "d" or "i" && !value.IsInt
                 ? m.FloatToInt(Math.Truncate(m.ToDouble(value)))
                 : m.ApplyConversion(value, type);
-            bool Has(char flag) => flags.Contains(flag, StringComparison.Ordinal);
-            var layout = (Has('-') ? "<" : Has('0') ? "" : ">") + (Has('+') ? "+" : "")
-                + (Has('0') && !Has('-') ? "0" : "");
-            var code = type == "r" ? "s" : type == "i" ? "d" : type;
-            return m.Format(value, layout + match.Groups["size"].Value + code);
+            return m.Format(value, ToSpec(match.Groups["flags"].Value, match.Groups["size"].Value, type));
         });
-        if (left.Count == 0 || m.Heap.GetKind(arguments) is Kind.Dict or Kind.List)
+        if (unused.Count > 0 && m.Heap.GetKind(arguments) is not (Kind.Dict or Kind.List))
         {
-            return text;
+            throw m.TypeError("not all arguments converted during string formatting");
         }
 
-        throw m.TypeError("not all arguments converted during string formatting");
+        return text;
+    }
+
+    private static Value TakeArgument(this Machine m, Value arguments, string key, Queue<Value> unused)
+    {
+        if (key.Length > 0 && m.Heap.GetKind(arguments) == Kind.Dict)
+        {
+            return m.GetNamed(arguments, key);
+        }
+
+        if (unused.Count == 0)
+        {
+            throw m.TypeError("not enough arguments for format string");
+        }
+
+        return unused.Dequeue();
+    }
+
+    /// <summary>Translates the parts of a % placeholder to a format specification.</summary>
+    private static string ToSpec(string flags, string size, string type)
+    {
+        var sign = flags.Contains('+', StringComparison.Ordinal) ? "+" : "";
+        var code = type switch
+        {
+            "r" => "s",
+            "i" => "d",
+            _ => type,
+        };
+        if (flags.Contains('-', StringComparison.Ordinal))
+        {
+            return $"<{sign}{size}{code}";
+        }
+
+        return flags.Contains('0', StringComparison.Ordinal) ? $"{sign}0{size}{code}" : $">{sign}{size}{code}";
+    }
+
+    private static string Pad(string sign, string text, GroupCollection parts, char defaultAlign)
+    {
+        var defaultFill = parts["zero"].Success ? '0' : ' ';
+        var fill = parts["fill"].Success ? parts["fill"].Value[0] : defaultFill;
+        var align = parts["align"].Success ? parts["align"].Value[0] : defaultAlign;
+        var width = parts["width"].Success ? int.Parse(parts["width"].Value, null) : 0;
+        var room = Budget.CheckLimit(width - sign.Length - text.Length);
+        return align switch
+        {
+            '<' => sign + text + new string(fill, room),
+            '>' => new string(fill, room) + sign + text,
+            '=' => sign + new string(fill, room) + text,
+            _ => new string(fill, room / 2) + sign + text + new string(fill, room - (room / 2)),
+        };
     }
 
     private static string ReplaceMatches(this Machine m, Regex pattern, string template, Func<Match, string> replace)
@@ -137,14 +187,26 @@ internal static partial class Formatting
         {
             var part = replace(match);
             m.Budget.Spend(100);
-            Budget.CheckLimit(length += part.Length);
+            length += part.Length;
+            Budget.CheckLimit(length);
             return part;
         });
     }
 
-    private static Value Required(this Machine m, Value dict, string key)
+    private static Value GetPositional(this Machine m, Value[] positional, int index)
     {
-        if (m.Get(dict, m.Pool.Text(key)) is not { IsSet: true } value)
+        if (index >= positional.Length)
+        {
+            throw m.Error("IndexError", $"Replacement index {index} out of range for positional args tuple");
+        }
+
+        return positional[index];
+    }
+
+    private static Value GetNamed(this Machine m, Value dict, string key)
+    {
+        var value = m.Get(dict, m.Pool.Text(key));
+        if (!value.IsSet)
         {
             throw m.KeyError(m.Pool.Text(key));
         }
@@ -152,18 +214,26 @@ internal static partial class Formatting
         return value;
     }
 
-    private static Value ApplyConversion(this Machine m, Value value, string conversion)
+    private static Value ApplyConversion(this Machine m, Value value, string conversion) => conversion switch
     {
-        if (conversion is "r" or "s")
-        {
-            return m.Pool.Text(conversion == "r" ? m.Repr(value) : m.Str(value));
-        }
-
-        return value;
-    }
+        "r" => m.Pool.Text(m.Repr(value)),
+        "s" => m.Pool.Text(m.Str(value)),
+        _ => value,
+    };
 
     private static PythonException BadCode(this Machine m, string type, Value value) =>
         m.ValueError($"Unknown format code '{type}' for object of type '{m.GetClass(value).Name}'");
+
+    private static string FormatText(this Machine m, Value value, string type, int? maxLength)
+    {
+        if (type is not ("" or "s"))
+        {
+            throw m.BadCode(type, value);
+        }
+
+        var text = m.ToText(value);
+        return text[..Math.Min(text.Length, maxLength ?? text.Length)];
+    }
 
     private static (string Sign, string Digits) FormatNumber(this Machine m, Value value, string type, int? precision)
     {
@@ -182,14 +252,30 @@ internal static partial class Formatting
         }
 
         var real = m.ToDouble(value) * (type == "%" ? 100 : 1);
-        return (double.IsNegative(real) && !double.IsNaN(real) ? "-" : "", type switch
+        if (type is not ("" or "e" or "f" or "g" or "%"))
         {
-            not ("" or "e" or "f" or "g" or "%") => throw m.BadCode(type, value),
-            _ when !double.IsFinite(real) || (type, precision) is ("", null) => Printing.FormatFloat(Math.Abs(real)),
-            "f" or "%" => FormatFixed(Math.Abs(real), precision ?? 6) + type.Trim('f'),
-            "e" => Math.Abs(real).ToString($"0.{new string('0', precision ?? 6)}e+00", CultureInfo.InvariantCulture),
-            _ => Math.Abs(real).ToString($"g{Math.Max(precision ?? 6, 1)}", CultureInfo.InvariantCulture),
-        });
+            throw m.BadCode(type, value);
+        }
+
+        var sign = double.IsNegative(real) && !double.IsNaN(real) ? "-" : "";
+        return (sign, FormatMagnitude(Math.Abs(real), type, precision));
+    }
+
+    private static string FormatMagnitude(double number, string type, int? precision)
+    {
+        if (!double.IsFinite(number) || (type.Length == 0 && precision is null))
+        {
+            return Printing.FormatFloat(number);
+        }
+
+        var places = precision ?? DefaultPrecision;
+        return type switch
+        {
+            "f" => FormatFixed(number, places),
+            "%" => FormatFixed(number, places) + "%",
+            "e" => number.ToString($"0.{new string('0', places)}e+00", CultureInfo.InvariantCulture),
+            _ => number.ToString($"g{Math.Max(places, 1)}", CultureInfo.InvariantCulture),
+        };
     }
 
     private static string FormatFixed(double number, int places)

@@ -9,6 +9,9 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>The built-in functions that run atomically. The others are in Library/builtins.py.</summary>
 internal static class Functions
 {
+    /// <summary>Keeps the top 24 bits of a fingerprint, so that a hash is a small int.</summary>
+    private const int HashShift = 40;
+
     public static void Define(Machine machine)
     {
         new Natives(machine, machine.Modules.Builtins)
@@ -21,23 +24,17 @@ internal static class Functions
             .Add("round(/, number, ndigits=)", (m, a) => m.Round(m.Unwrap(a[0]), a[1]), hook: "__round__")
             .Add("min([first], *rest, key=, default=)", (m, a) => FindExtreme(m, a, Operator.Less))
             .Add("max([first], *rest, key=, default=)", (m, a) => FindExtreme(m, a, Operator.Greater))
-            .Add("sum([items], /, start=)", (m, a) => m.Materialize(a[0])
-                .Aggregate(a[1].Or(Value.Small(0)), (sum, item) => m.Operate(Operator.Add, sum, item)))
+            .Add("sum([items], /, start=)", Sum)
             .Add(
                 "sorted([items], *, key=, reverse=)", (m, a) => m.NewList(m.MergeSort(m.Materialize(a[0]), a[1], a[2])))
             .Add("reversed([items])", Reversed, hook: "__reversed__")
-            .Add("chr(code)", (m, a) => m.ToIndex(a[0]) is >= 0 and <= 0x10FFFF and (< 0xD800 or > 0xDFFF) and var code
-                ? m.Pool.Text(char.ConvertFromUtf32((int)code))
-                : throw m.ValueError("chr() arg not in range"))
-            .Add("ord(character)", (m, a) => m.ToText(a[0]).EnumerateRunes().Take(2).ToList() is [var rune]
-                ? Value.Small(rune.Value)
-                : throw m.TypeError("ord() expected a character"))
+            .Add("chr(code)", ToCharacter)
+            .Add("ord(character)", ToCodePoint)
             .Add("hash(value)", (m, a) => m.Pool.Int(Hash(m, a[0])), hook: "__hash__")
             .AddOpaque("id(value)", (m, a) => m.Pool.Int(GetIdentity(m, a[0])))
             .AddOpaque("isinstance(value, classes)", (m, a) => m.IsSubclass(m.GetClass(a[0]), a[1]))
             .AddOpaque("issubclass(child, classes)", (m, a) => m.IsSubclass(m.AsClass(a[0]), a[1]))
-            .AddOpaque("callable(value)", (m, a) => m.GetClass(a[0]) is var of
-                && (of == m.Types.Function || of == m.Types.Type || m.FindHook(a[0], "__call__").IsSet))
+            .AddOpaque("callable(value)", (m, a) => IsCallable(m, a[0]))
             .AddOpaque("staticmethod(function)", (m, a) => m.Heap.New(Kind.StaticMethod, a))
             .AddOpaque("classmethod(function)", (m, a) => m.Heap.New(Kind.ClassMethod, a))
             .AddOpaque("super(owner, instance)", (m, a) => m.Heap.New(Kind.Super, m.AsClass(a[0]).Value, a[1]));
@@ -63,6 +60,46 @@ internal static class Functions
             throw m.Error("OverflowError", "math range error"),
         var result => m.Pool.Float(result),
     };
+
+    private static Value Sum(Machine m, Value[] a)
+    {
+        var sum = a[1].Or(Value.Small(0));
+        foreach (var item in m.Materialize(a[0]))
+        {
+            sum = m.Operate(Operator.Add, sum, item);
+        }
+
+        return sum;
+    }
+
+    private static Value ToCharacter(Machine m, Value[] a)
+    {
+        var code = m.ToIndex(a[0]);
+        var isSurrogate = code is >= 0xD800 and <= 0xDFFF;
+        if (code is < 0 or > 0x10FFFF || isSurrogate)
+        {
+            throw m.ValueError("chr() arg not in range");
+        }
+
+        return m.Pool.Text(char.ConvertFromUtf32((int)code));
+    }
+
+    private static Value ToCodePoint(Machine m, Value[] a)
+    {
+        var runes = m.ToText(a[0]).EnumerateRunes().Take(2).ToList();
+        if (runes.Count != 1)
+        {
+            throw m.TypeError("ord() expected a character");
+        }
+
+        return Value.Small(runes[0].Value);
+    }
+
+    private static bool IsCallable(Machine m, Value value)
+    {
+        var type = m.GetClass(value);
+        return type == m.Types.Function || type == m.Types.Type || m.FindHook(value, "__call__").IsSet;
+    }
 
     private static Value Reversed(Machine m, Value[] a)
     {
@@ -97,10 +134,15 @@ internal static class Functions
         foreach (var item in items)
         {
             var key = a[2].IsGiven ? m.CallQuietly(a[2], item) : item;
-            (best, bestKey) = !best.IsSet || m.Compare(beats, key, bestKey) ? (item, key) : (best, bestKey);
+            if (!best.IsSet || m.Compare(beats, key, bestKey))
+            {
+                best = item;
+                bestKey = key;
+            }
         }
 
-        if (best.Or(a[3]) is not { IsSet: true } found)
+        var found = best.Or(a[3]);
+        if (!found.IsSet)
         {
             throw m.ValueError($"{(beats == Operator.Less ? "min" : "max")}() arg is an empty sequence");
         }
@@ -113,6 +155,7 @@ internal static class Functions
     {
         if (value.Tag != Tag.Object)
         {
+            // The offset keeps these IDs apart from the counted IDs of objects.
             return (1L << 40) + value.Bits;
         }
 
@@ -133,10 +176,9 @@ internal static class Functions
     {
         using var nested = m.Nest();
         m.RequireHashable(value);
-        m.Budget.Spend(value.Tag == Tag.Text ? m.ToText(value).Length : 0);
         if (m.GetClass(value) == m.Types.FrozenSet)
         {
-            return m.Materialize(value).Aggregate(0L, (all, item) => all ^ Hash(m, item));
+            return HashUnordered(m, m.Materialize(value));
         }
 
         if (value.IsInt)
@@ -151,7 +193,9 @@ internal static class Functions
 
         if (value.Tag == Tag.Text)
         {
-            return (long)(Fingerprint.Of(m.ToText(value) + GetHashSalt(m)) >> 40);
+            var text = m.ToText(value);
+            m.Budget.Spend(text.Length);
+            return (long)(Fingerprint.Of(text + GetHashSalt(m)) >> HashShift);
         }
 
         if (m.FindHook(value, "__hash__") is { IsSet: true } hook)
@@ -159,13 +203,29 @@ internal static class Functions
             return m.ToIndex(m.CallQuietly(hook, value));
         }
 
-        if (m.HasLength(value))
+        return m.HasLength(value) ? HashOrdered(m, m.Materialize(value)) : GetIdentity(m, value);
+    }
+
+    private static long HashUnordered(Machine m, Value[] items)
+    {
+        var hash = 0L;
+        foreach (var item in items)
         {
-            return (long)(m.Materialize(value)
-                .Aggregate(new Fingerprint(), (all, item) => all.Add(Hash(m, item))).Value >> 40);
+            hash ^= Hash(m, item);
         }
 
-        return GetIdentity(m, value);
+        return hash;
+    }
+
+    private static long HashOrdered(Machine m, Value[] items)
+    {
+        var fingerprint = new Fingerprint();
+        foreach (var item in items)
+        {
+            fingerprint = fingerprint.Add(Hash(m, item));
+        }
+
+        return (long)(fingerprint.Value >> HashShift);
     }
 
     /// <summary>As in CPython, a string's hash differs between processes.</summary>

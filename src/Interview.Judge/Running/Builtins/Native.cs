@@ -31,14 +31,7 @@ internal sealed class Native : Definition
         _parameters = Array.FindAll(written, each => each is not ("/" or "*"));
         Iterable = Array.FindIndex(_parameters, each => each[0] == '[');
         Rest = Array.FindIndex(_parameters, each => each is ['*', not '*', ..]);
-        var marker = Array.FindIndex(written, each => each[0] is '/' or '*');
-        _signature = new([.. _parameters.Select((each, at) => new Parameter(each.Trim('[', ']', '*', '='), each switch
-        {
-            ['*', '*', ..] => ParameterKind.Keywords,
-            ['*', ..] => ParameterKind.Rest,
-            _ when marker >= 0 && at >= marker && written[marker] != "/" => ParameterKind.KeywordOnly,
-            _ => ParameterKind.Positional,
-        }) { IsPositionalOnly = marker < 0 || at < marker })]);
+        _signature = new(ParseParameters(written, _parameters));
     }
 
     public NativeBody Body { get; }
@@ -77,6 +70,28 @@ internal sealed class Native : Definition
         }
 
         throw machine.TypeError($"{Name}() needs a '{Owner.Name}' object");
+    }
+
+    /// <summary>Parses the parameters. Only the written list still has the "/" and "*" markers.</summary>
+    private static List<Parameter> ParseParameters(string[] written, string[] parameters)
+    {
+        var marker = Array.FindIndex(written, each => each[0] is '/' or '*');
+        var parsed = new List<Parameter>();
+        foreach (var (at, text) in parameters.Index())
+        {
+            var followsMarker = marker >= 0 && at >= marker;
+            var isKeywordOnly = followsMarker && written[marker] != "/";
+            var kind = text switch
+            {
+                ['*', '*', ..] => ParameterKind.Keywords,
+                ['*', ..] => ParameterKind.Rest,
+                _ when isKeywordOnly => ParameterKind.KeywordOnly,
+                _ => ParameterKind.Positional,
+            };
+            parsed.Add(new Parameter(text.Trim('[', ']', '*', '='), kind) { IsPositionalOnly = !followsMarker });
+        }
+
+        return parsed;
     }
 }
 

@@ -32,7 +32,11 @@ internal sealed class Natives(Machine machine, params Namespace[] homes)
 
     public Natives AddConstant(string name, Value value)
     {
-        Array.ForEach(homes, home => home.Constants[machine.Pool.Text(name).Bits] = value);
+        foreach (var home in homes)
+        {
+            home.Constants[machine.Pool.Text(name).Bits] = value;
+        }
+
         return this;
     }
 

@@ -14,24 +14,8 @@ internal static class Objects
         Tag.Text => m.Types.Str,
         Tag.Float => m.Types.Float,
         Tag.Special => value.IsBool ? m.Types.Bool : m.Types.None,
-        Tag.Definition => m.Pool[value] switch
-        {
-            Class => m.Types.Type,
-            Code or Native => m.Types.Function,
-            _ => m.Types.Module,
-        },
-        _ => m.Heap.GetKind(value) switch
-        {
-            <= Kind.Set => (Class)m.Pool[m.Heap[value, Fields.Type]],
-            Kind.Tuple => m.Types.Tuple,
-            Kind.Range => m.Types.Range,
-            Kind.Slice => m.Types.Slice,
-            Kind.View => m.Types.View,
-            Kind.Iterator => m.Types.Iterator,
-            Kind.Generator => m.Types.Generator,
-            Kind.Property => m.Types.Property,
-            _ => m.Types.Function,
-        },
+        Tag.Definition => m.GetDefinitionClass(value),
+        _ => m.GetObjectClass(value),
     };
 
     /// <summary>Returns the class to look up members on: the value itself if it's a class, or else its class.</summary>
@@ -39,7 +23,7 @@ internal static class Objects
         m.Pool.FindDefinition(value) as Class ?? m.GetClass(value);
 
     public static bool HasAttributes(this Machine m, Value value) =>
-        m.Heap.GetKind(value) is >= Kind.Instance and <= Kind.Set;
+        m.Heap.GetKind(value) is Kind.Instance or Kind.List or Kind.Deque or Kind.Dict or Kind.Set;
 
     /// <summary>Creates an instance with no attributes or items.</summary>
     public static Value New(this Machine m, Class of) => of.Layout == Kind.Instance
@@ -51,18 +35,25 @@ internal static class Objects
         m.HasAttributes(of) ? m.Heap.GetFields(m.Heap[of, Fields.Attributes]) : [];
 
     /// <summary>An attribute of the object itself, or unset.</summary>
-    public static Value GetOwn(this Machine m, Value of, Value name) =>
-        m.IndexOfOwn(of, name) is >= 0 and var at ? m.GetAttributes(of)[at + 1] : Value.Unset;
+    public static Value GetOwn(this Machine m, Value of, Value name)
+    {
+        var at = m.IndexOfOwn(of, name);
+        return at >= 0 ? m.GetAttributes(of)[at + 1] : Value.Unset;
+    }
 
     /// <summary>Sets an attribute of the object itself; an unset value deletes it.</summary>
     public static void SetOwn(this Machine m, Value of, Value name, Value value)
     {
         var at = m.IndexOfOwn(of, name);
-        m.Heap.Splice(
-            ref m.Heap[of, Fields.Attributes],
-            at < 0 ? m.GetAttributes(of).Length : at,
-            at < 0 ? 0 : 2,
-            value.IsSet ? [name, value] : []);
+        ReadOnlySpan<Value> entry = value.IsSet ? [name, value] : [];
+        if (at < 0)
+        {
+            m.Heap.Append(ref m.Heap[of, Fields.Attributes], entry);
+        }
+        else
+        {
+            m.Heap.Splice(ref m.Heap[of, Fields.Attributes], at, 2, entry);
+        }
     }
 
     /// <summary>An attribute that no class stores, such as <c>__name__</c>, or unset.</summary>
@@ -75,7 +66,7 @@ internal static class Objects
             "__class__" => m.GetClass(of).Value,
             "__name__" or "__qualname__" when definition is not null => m.Pool.Text(definition.Name),
             "__call__" when m.GetClass(of) == m.Types.Function => of,
-            "__doc__" => definition is Code { Docstring: [_, ..] text } ? m.Pool.Text(text) : Value.None,
+            "__doc__" => definition is Code { Docstring.Length: > 0 } code ? m.Pool.Text(code.Docstring) : Value.None,
             _ => Value.Unset,
         };
     }
@@ -85,10 +76,7 @@ internal static class Objects
     public static Value FindHook(this Machine m, Value of, string name)
     {
         m.RequireAvailable(of);
-        var hook = m.HasAttributes(of) && m.GetClass(of) is { Body: not null } owner ? m.Find(owner, m.Pool.Text(name))
-            : m.Pool.FindDefinition(of) is Class { Body: not null } itself ? m.Find(
-                itself, m.Pool.Text("_class" + name))
-            : Value.Unset;
+        var hook = m.FindSpecialMethod(of, name);
         return hook == Value.None || m.Pool.FindDefinition(hook) is Native ? Value.Unset : hook;
     }
 
@@ -131,9 +119,7 @@ internal static class Objects
         Tag.Special => value == Value.True || value == Value.NotImplemented,
         Tag.SmallInt => value.Payload != 0,
         Tag.Float => m.ToDouble(value) != 0,
-        _ => m.FindHook(value, "__bool__").Or(m.FindHook(value, "__len__")) is { IsSet: true } hook
-            ? m.CallQuietly(hook, value) is var truth && truth != Value.False && truth != Value.Small(0)
-            : !m.HasLength(value) || m.GetLength(value) > 0,
+        _ => m.IsObjectTrue(value),
     };
 
     /// <summary>Determines whether a class is a subclass of another class, or of any in a tuple.</summary>
@@ -145,17 +131,31 @@ internal static class Objects
             return m.Materialize(parent).Any(each => m.IsSubclass(child, each));
         }
 
-        return child.Is(m.AsClass(parent))
-            || (child.Body is not null && m.Find(child, m.Pool.Text("_primitive_type")) == parent)
-            || (m.FindHook(parent, "__subclasscheck__") is { IsSet: true } hook
-                && m.IsTrue(m.CallQuietly(hook, parent, child.Value)));
+        if (child.Is(m.AsClass(parent)))
+        {
+            return true;
+        }
+
+        if (child.Body is not null && m.Find(child, m.Pool.Text("_primitive_type")) == parent)
+        {
+            return true;
+        }
+
+        var hook = m.FindHook(parent, "__subclasscheck__");
+        return hook.IsSet && m.IsTrue(m.CallQuietly(hook, parent, child.Value));
     }
 
     /// <summary>Converts a value to a class, and verifies that it can be subclassed.</summary>
-    public static Class AsBaseClass(this Machine m, Value value) => m.AsClass(value) is var parent
-        && parent.Layout != Kind.Immediate
-        ? parent
-        : throw new UnsupportedException(UnsupportedMessages.Subclass(parent.Name));
+    public static Class AsBaseClass(this Machine m, Value value)
+    {
+        var parent = m.AsClass(value);
+        if (parent.Layout == Kind.Immediate)
+        {
+            throw new UnsupportedException(UnsupportedMessages.Subclass(parent.Name));
+        }
+
+        return parent;
+    }
 
     public static Class AsClass(this Machine m, Value value) => m.Pool.FindDefinition(value) switch
     {
@@ -167,12 +167,16 @@ internal static class Objects
     };
 
     /// <summary>Increments a global counter and returns its new value.</summary>
-    public static Value IncrementCounter(this Machine m, int counter) =>
+    public static Value IncrementCounter(this Machine m, int counter)
+    {
         m[counter] = Value.Small(m[counter].Payload + 1);
+        return m[counter];
+    }
 
     public static string ToText(this Machine m, Value value)
     {
-        if ((value.Tag == Tag.Text ? value : m.Unwrap(value)) is not { Tag: Tag.Text } text)
+        var text = value.Tag == Tag.Text ? value : m.Unwrap(value);
+        if (text.Tag != Tag.Text)
         {
             throw m.TypeError($"must be str, not {m.GetClass(value).Name}");
         }
@@ -184,9 +188,8 @@ internal static class Objects
     {
         Tag.SmallInt => value.Payload,
         Tag.BigInt => (BigInteger)m.Pool[value],
-        _ when value.IsBool => value == Value.True ? 1 : 0,
-        _ when m.Convert(m.Unwrap(value), "__index__") is { IsInt: true } index => m.ToInteger(index),
-        _ => throw m.TypeError($"'{m.GetClass(value).Name}' object cannot be interpreted as an integer"),
+        Tag.Special when value.IsBool => value == Value.True ? 1 : 0,
+        _ => m.CoerceToInteger(value),
     };
 
     /// <summary>Converts an int to an index or count, clamping values too large for any container.</summary>
@@ -196,13 +199,89 @@ internal static class Objects
     public static double ToDouble(this Machine m, Value value) => value.Tag switch
     {
         Tag.Float => (double)m.Pool[value],
-        Tag.BigInt => double.Parse(m.ToInteger(value).ToString(null, null), null) is var real && double.IsFinite(real)
-            ? real
-            : throw m.Error("OverflowError", "int too large to convert to float"),
-        _ when value.IsInt => m.ToIndex(value),
-        _ when m.Convert(m.Unwrap(value), "__float__") is { IsNumber: true } number => m.ToDouble(number),
-        _ => throw m.TypeError($"must be a number, not {m.GetClass(value).Name}"),
+        Tag.BigInt => m.BigIntToDouble(value),
+        _ => value.IsInt ? m.ToIndex(value) : m.CoerceToDouble(value),
     };
+
+    private static Class GetDefinitionClass(this Machine m, Value value) => m.Pool[value] switch
+    {
+        Class => m.Types.Type,
+        Code or Native => m.Types.Function,
+        _ => m.Types.Module,
+    };
+
+    private static Class GetObjectClass(this Machine m, Value value) => m.Heap.GetKind(value) switch
+    {
+        Kind.Instance or Kind.List or Kind.Deque or Kind.Dict or Kind.Set => (Class)m.Pool[m.Heap[value, Fields.Type]],
+        Kind.Tuple => m.Types.Tuple,
+        Kind.Range => m.Types.Range,
+        Kind.Slice => m.Types.Slice,
+        Kind.View => m.Types.View,
+        Kind.Iterator => m.Types.Iterator,
+        Kind.Generator => m.Types.Generator,
+        Kind.Property => m.Types.Property,
+        _ => m.Types.Function,
+    };
+
+    private static Value FindSpecialMethod(this Machine m, Value of, string name)
+    {
+        if (m.HasAttributes(of) && m.GetClass(of) is { Body: not null } owner)
+        {
+            return m.Find(owner, m.Pool.Text(name));
+        }
+
+        if (m.Pool.FindDefinition(of) is Class { Body: not null } itself)
+        {
+            return m.Find(itself, m.Pool.Text("_class" + name));
+        }
+
+        return Value.Unset;
+    }
+
+    private static bool IsObjectTrue(this Machine m, Value value)
+    {
+        var hook = m.FindHook(value, "__bool__").Or(m.FindHook(value, "__len__"));
+        if (!hook.IsSet)
+        {
+            return !m.HasLength(value) || m.GetLength(value) > 0;
+        }
+
+        var result = m.CallQuietly(hook, value);
+        return result != Value.False && result != Value.Small(0);
+    }
+
+    private static BigInteger CoerceToInteger(this Machine m, Value value)
+    {
+        var index = m.Convert(m.Unwrap(value), "__index__");
+        if (!index.IsInt)
+        {
+            throw m.TypeError($"'{m.GetClass(value).Name}' object cannot be interpreted as an integer");
+        }
+
+        return m.ToInteger(index);
+    }
+
+    private static double CoerceToDouble(this Machine m, Value value)
+    {
+        var number = m.Convert(m.Unwrap(value), "__float__");
+        if (!number.IsNumber)
+        {
+            throw m.TypeError($"must be a number, not {m.GetClass(value).Name}");
+        }
+
+        return m.ToDouble(number);
+    }
+
+    private static double BigIntToDouble(this Machine m, Value value)
+    {
+        var real = double.Parse(m.ToInteger(value).ToString(null, null), null);
+        if (!double.IsFinite(real))
+        {
+            throw m.Error("OverflowError", "int too large to convert to float");
+        }
+
+        return real;
+    }
 
     private static Value Convert(this Machine m, Value value, string method) =>
         m.FindHook(value, method) is { IsSet: true } hook ? m.CallQuietly(hook, value) : value;

@@ -7,22 +7,25 @@ namespace Interview.Judge.Running.Builtins;
 internal static class Operators
 {
     // Both in the order of the enum.
-    private static readonly string[] Symbols = "+ - * / // % ** << >> & | ^ < <= > >=".Split(' ');
+    private static readonly string[] Symbols =
+        ["+", "-", "*", "/", "//", "%", "**", "<<", ">>", "&", "|", "^", "<", "<=", ">", ">="];
 
     private static readonly string[] Methods =
-        [.. "add sub mul truediv floordiv mod pow lshift rshift and or xor lt le gt ge".Split(' ')
-            .Select(n => $"__{n}__")];
+    [
+        "__add__", "__sub__", "__mul__", "__truediv__", "__floordiv__", "__mod__", "__pow__", "__lshift__",
+        "__rshift__", "__and__", "__or__", "__xor__", "__lt__", "__le__", "__gt__", "__ge__",
+    ];
 
     public static string GetMethodName(Operator op) => Methods[(int)op];
 
     public static Value Operate(this Machine m, Operator op, Value left, Value right, bool inPlace = false) => op switch
     {
         Operator.Equal => m.AreEqual(left, right),
-        Operator.NotEqual => m.CallOverload(left, "__ne__", right, "__ne__") is { IsSet: true } answer
-            ? answer
-            : !m.AreEqual(left, right),
-        Operator.In or Operator.NotIn => m.Contains(right, left) == (op == Operator.In),
-        >= Operator.Less => m.Compare(op, left, right),
+        Operator.NotEqual => m.EvaluateNotEqual(left, right),
+        Operator.In => m.Contains(right, left),
+        Operator.NotIn => !m.Contains(right, left),
+        Operator.Less or Operator.LessOrEqual or Operator.Greater or Operator.GreaterOrEqual =>
+            m.Compare(op, left, right),
         _ when left.IsNumber && right.IsNumber => m.Calculate(op, left, right),
         _ => m.Combine(op, left, right, inPlace),
     };
@@ -31,7 +34,7 @@ internal static class Operators
     /// Calls the left operand's special method, or else the right's reflected one. Returns unset if neither applies.
     /// </summary>
     public static Value CallOverload(this Machine m, Value left, string method, Value right, string reflected) =>
-        m.Ask(left, method, right) is { IsSet: true } answer ? answer : m.Ask(right, reflected, left);
+        m.CallMethod(left, method, right) is { IsSet: true } answer ? answer : m.CallMethod(right, reflected, left);
 
     public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right)
     {
@@ -56,11 +59,19 @@ internal static class Operators
     public static Value[] ApplySetOperator(this Machine m, Operator op, Value left, Value right)
     {
         var other = m.NewSet(m.Types.Set, m.Materialize(right));
-        var kept = m.Materialize(left).Where(item => op == Operator.Or || m.Has(other, item) == (op == Operator.And));
-        var added = op is Operator.Or or Operator.Xor
-            ? m.Materialize(other).Where(item => !m.Contains(left, item))
-            : [];
-        return [.. kept, .. added];
+        var fromLeft = m.Materialize(left).Where(item => op switch
+        {
+            Operator.Or => true,
+            Operator.And => m.Has(other, item),
+            _ => !m.Has(other, item),
+        });
+        if (op is not (Operator.Or or Operator.Xor))
+        {
+            return [.. fromLeft];
+        }
+
+        var fromRight = m.Materialize(other).Where(item => !m.Contains(left, item));
+        return [.. fromLeft, .. fromRight];
     }
 
     public static Value Refill(this Machine m, Value set, Value[] items)
@@ -70,49 +81,80 @@ internal static class Operators
         return set;
     }
 
-    private static Value Ask(this Machine m, Value of, string method, Value other) =>
-        m.FindHook(of, method) is { IsSet: true } hook && m.CallQuietly(hook, of, other) is var answer
-        && answer != Value.NotImplemented ? answer : Value.Unset;
+    private static Value EvaluateNotEqual(this Machine m, Value left, Value right)
+    {
+        var answer = m.CallOverload(left, "__ne__", right, "__ne__");
+        return answer.IsSet ? answer : !m.AreEqual(left, right);
+    }
+
+    /// <summary>Calls an operand's special method. Returns unset if it's missing or not implemented.</summary>
+    private static Value CallMethod(this Machine m, Value of, string method, Value other)
+    {
+        var hook = m.FindHook(of, method);
+        if (!hook.IsSet)
+        {
+            return Value.Unset;
+        }
+
+        var answer = m.CallQuietly(hook, of, other);
+        return answer == Value.NotImplemented ? Value.Unset : answer;
+    }
 
     private static Value Combine(this Machine m, Operator op, Value left, Value right, bool inPlace)
     {
-        var kind = m.Heap.GetKind(left);
-        var method = GetMethodName(op);
         if (m.HasAttributes(left) || m.HasAttributes(right))
         {
-            var answer = inPlace ? m.Ask(left, "__i" + method[2..], right) : Value.Unset;
-            if ((answer.IsSet
-                ? answer
-                : m.CallOverload(left, method, right, "__r" + method[2..])) is { IsSet: true } own)
+            var method = GetMethodName(op);
+            if (inPlace && m.CallMethod(left, "__i" + method[2..], right) is { IsSet: true } changed)
             {
-                return own;
+                return changed;
+            }
+
+            if (m.CallOverload(left, method, right, "__r" + method[2..]) is { IsSet: true } answer)
+            {
+                return answer;
             }
         }
 
-        var changes = inPlace && kind is >= Kind.List and <= Kind.Set && !m.GetClass(left).Is(m.Types.FrozenSet);
+        return m.CombineBuiltIns(op, left, right, inPlace);
+    }
+
+    private static Value CombineBuiltIns(this Machine m, Operator op, Value left, Value right, bool inPlace)
+    {
+        var kind = m.Heap.GetKind(left);
+        var changes = inPlace && m.IsMutableContainer(left);
         return op switch
         {
             Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.ToText(left), m.Unwrap(right))),
             Operator.Add when left.Tag == Tag.Text && right.Tag == Tag.Text =>
                 m.Pool.Text(m.ToText(left) + m.ToText(right)),
-            Operator.Add when changes && kind <= Kind.Deque => m.Extend(left, m.Materialize(right)),
+            Operator.Add when changes && kind is Kind.List or Kind.Deque => m.Extend(left, m.Materialize(right)),
             Operator.Add when m.IsSequence(left) && kind == m.Heap.GetKind(right) && right.Tag == Tag.Object =>
                 m.NewSequence(m.GetClass(left), [.. m.GetItems(left), .. m.GetItems(right)]),
             Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, changes),
             Operator.Multiply when left.IsInt && m.IsSequence(right) => m.Repeat(right, left, inPlace: false),
-            Operator.Subtract or (>= Operator.And and <= Operator.Xor)
+            Operator.Subtract or Operator.And or Operator.Or or Operator.Xor
                 when m.IsSetLike(left) && (kind == Kind.View || m.IsSetLike(right)) =>
                 m.Refill(changes ? left : m.NewSet(m.GetClass(left), []), m.ApplySetOperator(op, left, right)),
             Operator.Or when kind == Kind.Dict && (changes || m.Heap.GetKind(right) == Kind.Dict) =>
                 m.Merge(changes ? left : m.NewDict(m.GetItems(left).ToArray()), right),
-
-            // A union of types, as in isinstance(x, int | None).
-            Operator.Or when m.Pool.FindDefinition(left) is Class || m.Pool.FindDefinition(right) is Class
-                || (kind == Kind.Tuple && right == Value.None) =>
-                m.NewTuple([.. new[] { left, right }.Select(each => each == Value.None ? m.Types.None.Value : each)]),
+            Operator.Or when m.IsTypeUnion(left, right) => m.NewTuple(m.NoneToClass(left), m.NoneToClass(right)),
             _ => m.OperateUnwrapped(op, left, right),
         };
     }
+
+    private static bool IsMutableContainer(this Machine m, Value value) =>
+        m.Heap.GetKind(value) is Kind.List or Kind.Deque or Kind.Dict or Kind.Set
+        && !m.GetClass(value).Is(m.Types.FrozenSet);
+
+    /// <summary>Whether a <c>|</c> makes a union of types, as in <c>isinstance(x, int | None)</c>.</summary>
+    private static bool IsTypeUnion(this Machine m, Value left, Value right)
+    {
+        var hasClass = m.Pool.FindDefinition(left) is Class || m.Pool.FindDefinition(right) is Class;
+        return hasClass || (m.Heap.GetKind(left) == Kind.Tuple && right == Value.None);
+    }
+
+    private static Value NoneToClass(this Machine m, Value value) => value == Value.None ? m.Types.None.Value : value;
 
     private static bool IsSequence(this Machine m, Value value) =>
         value.Tag == Tag.Text || m.Heap.GetKind(value) is Kind.List or Kind.Deque or Kind.Tuple;

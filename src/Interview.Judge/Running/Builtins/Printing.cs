@@ -7,6 +7,9 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Implements <c>str</c> and <c>repr</c>.</summary>
 internal static class Printing
 {
+    private const int MaxDescriptionDepth = 3;
+    private const int MaxDescriptionLength = 200;
+
     private static readonly string[] Views = ["keys", "values", "items"];
 
     public static string Str(this Machine m, Value value)
@@ -39,25 +42,36 @@ internal static class Printing
 
     public static string FormatFloat(double number)
     {
-        if (!double.IsFinite(number))
+        if (double.IsNaN(number))
         {
-            if (double.IsNaN(number))
-            {
-                return "nan";
-            }
+            return "nan";
+        }
 
-            return number > 0 ? "inf" : "-inf";
+        var sign = double.IsNegative(number) ? "-" : "";
+        return sign + FormatMagnitude(Math.Abs(number));
+    }
+
+    private static string FormatMagnitude(double number)
+    {
+        if (double.IsInfinity(number))
+        {
+            return "inf";
+        }
+
+        if (number == 0)
+        {
+            return "0.0";
         }
 
         // .NET finds the same shortest digits as Python, and only places the point differently.
-        var parts = Math.Abs(number).ToString("R", CultureInfo.InvariantCulture).Split('E');
+        var parts = number.ToString("R", CultureInfo.InvariantCulture).Split('E');
+        var exponent = parts.Length == 2 ? int.Parse(parts[1], null) : 0;
         var all = parts[0].Replace(".", "", StringComparison.Ordinal);
-        var point = parts[0].Split('.')[0].Length + (parts is [_, var power] ? int.Parse(power, null) : 0)
-            - (all.Length - all.TrimStart('0').Length);
+        var leadingZeros = all.Length - all.TrimStart('0').Length;
+        var point = parts[0].Split('.')[0].Length + exponent - leadingZeros;
         var digits = all.Trim('0');
-        return (double.IsNegative(number) ? "-" : "") + point switch
+        return point switch
         {
-            _ when number == 0 => "0.0",
             < -3 or > 16 => $"{digits.Insert(1, ".").TrimEnd('.')}e{point - 1:+00;-00}",
             <= 0 => $"0.{new string('0', -point)}{digits}",
             _ => point < digits.Length ? digits.Insert(point, ".") : digits.PadRight(point, '0') + ".0",
@@ -85,12 +99,26 @@ internal static class Printing
 
     private static string Describe(this Machine m, Value value, Func<Value, string?> own, int depth)
     {
-        var text = depth > 3 ? "…"
-            : own(value) is { } better ? better
-            : m.Heap.GetKind(value) == Kind.Instance && !m.GetClass(value).IsError ? m.DescribeInstance(value)
-            : m.FormatValue(value, item => m.Describe(item, own, depth + 1), maxItems: 10);
-        return text.Length > 200 ? text[..199] + "…" : text;
+        if (depth > MaxDescriptionDepth)
+        {
+            return "…";
+        }
+
+        if (own(value) is { } custom)
+        {
+            return Truncate(custom);
+        }
+
+        if (m.Heap.GetKind(value) == Kind.Instance && !m.GetClass(value).IsError)
+        {
+            return Truncate(m.DescribeInstance(value));
+        }
+
+        return Truncate(m.FormatValue(value, item => m.Describe(item, own, depth + 1), maxItems: 10));
     }
+
+    private static string Truncate(string text) =>
+        text.Length > MaxDescriptionLength ? text[..(MaxDescriptionLength - 1)] + "…" : text;
 
     /// <summary>
     /// Describes an object by its name or ID, as for a thread or enum member, or else by a few attributes.
@@ -107,45 +135,71 @@ internal static class Printing
             return m.ToText(name);
         }
 
-        return $"{owner.Name}({string.Join(", ", attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
-            .Select(each => $"{each.Name}={m.Describe(each.Value)}"))})";
+        var shown = attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
+            .Select(each => $"{each.Name}={m.Describe(each.Value)}");
+        return $"{owner.Name}({string.Join(", ", shown)})";
+    }
+
+    private static string JoinItems(IEnumerable<string> items, int maxItems)
+    {
+        var text = new StringBuilder();
+        foreach (var (index, item) in items.Take(maxItems + 1).Index())
+        {
+            if (index > 0)
+            {
+                text.Append(", ");
+            }
+
+            text.Append(index < maxItems ? item : "…");
+            Budget.CheckLimit(text.Length);
+        }
+
+        return text.ToString();
     }
 
     private static string FormatValue(this Machine m, Value value, Func<Value, string> write, int maxItems)
     {
-        string Listed(IEnumerable<string> parts)
-        {
-            var text = new StringBuilder();
-            foreach (var (index, part) in parts.Take(maxItems + 1).Index())
-            {
-                Budget.CheckLimit(text.Append(index > 0 ? ", " : "").Append(index < maxItems ? part : "…").Length);
-            }
-
-            return text.ToString();
-        }
-
         string Items(Value of) =>
-            Listed(Enumerable.Range(0, (int)m.GetLength(of)).Select(at => write(m.ItemAt(of, at))));
+            JoinItems(Enumerable.Range(0, (int)m.GetLength(of)).Select(at => write(m.ItemAt(of, at))), maxItems);
+        string Entries() => JoinItems(
+            m.GetItems(value).ToArray().Chunk(2).Select(entry => $"{write(entry[0])}: {write(entry[1])}"), maxItems);
+
         var owner = m.GetClass(value);
         return m.Heap.GetKind(value) switch
         {
             Kind.Immediate => m.FormatImmediate(value),
             Kind.List => $"[{Items(value)}]",
             Kind.Tuple => $"({Items(value)}{(m.GetLength(value) == 1 ? "," : "")})",
-            Kind.Dict =>
-                $"{{{Listed(m.GetItems(value).ToArray().Chunk(2).Select(e => $"{write(e[0])}: {write(e[1])}"))}}}",
+            Kind.Dict => $"{{{Entries()}}}",
             Kind.Set when m.GetLength(value) == 0 => $"{owner.Name}()",
             Kind.Set => owner == m.Types.Set ? $"{{{Items(value)}}}" : $"{owner.Name}({{{Items(value)}}})",
             Kind.Deque when m.GetOwn(value, m.Names.MaxLen) is { IsGiven: true } limit =>
                 $"deque([{Items(value)}], maxlen={write(limit)})",
             Kind.Deque => $"deque([{Items(value)}])",
-            Kind.View => $"dict_{Views[m.Heap[value, 1].Payload]}([{Items(value)}])",
-            Kind.Range => $"range({write(m.Heap[value, 0])}, {write(m.Heap[value, 1])}"
-                + (m.Heap[value, 2] == Value.Small(1) ? ")" : $", {write(m.Heap[value, 2])})"),
-            _ when owner.IsError && m.GetOwn(value, m.Names.Args) is var args && m.Heap.GetKind(args) == Kind.Tuple =>
-                $"{owner.Name}({Items(args)})",
+            Kind.View => $"dict_{Views[m.Heap[value, Fields.View.Part].Payload]}([{Items(value)}])",
+            Kind.Range => m.FormatRange(value, write),
+            _ when m.FindErrorArguments(value) is { IsSet: true } args => $"{owner.Name}({Items(args)})",
             _ => m.FindFunctionCode(value) is { } code ? $"<function {code.Name}>" : $"<{owner.Name} object>",
         };
+    }
+
+    private static string FormatRange(this Machine m, Value range, Func<Value, string> write)
+    {
+        var bounds = $"{write(m.Heap[range, 0])}, {write(m.Heap[range, 1])}";
+        var step = m.Heap[range, 2];
+        return step == Value.Small(1) ? $"range({bounds})" : $"range({bounds}, {write(step)})";
+    }
+
+    /// <summary>The tuple of an exception's arguments; unset for any other value.</summary>
+    private static Value FindErrorArguments(this Machine m, Value value)
+    {
+        if (!m.GetClass(value).IsError)
+        {
+            return Value.Unset;
+        }
+
+        var args = m.GetOwn(value, m.Names.Args);
+        return m.Heap.GetKind(args) == Kind.Tuple ? args : Value.Unset;
     }
 
     private static string FormatImmediate(this Machine m, Value value) => value.Tag switch
@@ -162,13 +216,15 @@ internal static class Printing
     private static string Quote(string text)
     {
         var quote = text.AsSpan().Contains('\'') && !text.AsSpan().Contains('"') ? '"' : '\'';
-        return quote + string.Concat(text.Select(each => each switch
-        {
-            '\n' => "\\n",
-            '\r' => "\\r",
-            '\t' => "\\t",
-            _ when each == quote || each == '\\' => $"\\{each}",
-            _ => char.IsControl(each) ? $"\\x{(int)each:x2}" : each.ToString(),
-        })) + quote;
+        return quote + string.Concat(text.Select(character => Escape(character, quote))) + quote;
     }
+
+    private static string Escape(char character, char quote) => character switch
+    {
+        '\n' => "\\n",
+        '\r' => "\\r",
+        '\t' => "\\t",
+        _ when character == quote || character == '\\' => $"\\{character}",
+        _ => char.IsControl(character) ? $"\\x{(int)character:x2}" : character.ToString(),
+    };
 }

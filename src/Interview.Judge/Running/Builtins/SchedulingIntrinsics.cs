@@ -8,14 +8,13 @@ internal static class SchedulingIntrinsics
 {
     private const Reductions Anonymity = Reductions.Symmetry | Reductions.Completions | Reductions.Submissions;
 
-    public static void Define(Natives words) => words
+    public static void Define(Natives intrinsics) => intrinsics
         .AddOpaque("vm_wait(reason, timeout=)", (m, a) => Wait(m, a[0], a[1]))
         .AddCommand("vm_sleep(seconds)", (m, a) =>
             m.RecordDelay(Delay.Sleep, m.ToDouble(a[0]), m.Pool.Text("a long sleep to end")))
         .AddOpaque("vm_clock()", (m, _) => m.Clock.Read())
         .AddOpaque("vm_me()", (m, _) => m.Heap[IdentifyRunning(m), Thread.Number])
-        .AddOpaque("vm_thread(new=)", (m, a) =>
-            m.Heap[IdentifyRunning(m), Thread.Object] = a[0].Or(m.Heap[m.Running, Thread.Object]))
+        .AddOpaque("vm_thread(new=)", (m, a) => GetOrSetThreadObject(m, a[0]))
 
         // Unlike vm_me, this preserves symmetry. Store it only in _holder, _creator, or _sleepers.
         .AddOpaque("vm_owner()", (m, _) => m.Heap[m.Running, Thread.Number])
@@ -49,6 +48,17 @@ internal static class SchedulingIntrinsics
         }
 
         return machine.Running;
+    }
+
+    private static Value GetOrSetThreadObject(Machine machine, Value replacement)
+    {
+        var thread = IdentifyRunning(machine);
+        if (replacement.IsSet)
+        {
+            machine.Heap[thread, Thread.Object] = replacement;
+        }
+
+        return machine.Heap[thread, Thread.Object];
     }
 
     private static Value ListThreads(Machine machine)

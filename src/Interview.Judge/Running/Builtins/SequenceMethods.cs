@@ -11,12 +11,12 @@ internal static class SequenceMethods
         new Natives(machine, types.List, types.Deque, types.Tuple)
             .Add("count(item)", (m, a) => Value.Small(m.Materialize(a[0]).Count(item => m.AreSame(item, a[1]))))
             .Add("index(item, start=)", (m, a) =>
-                Value.Small(Place(m, a[0], a[1], a[2].IsSet ? ClampIndex(m, a[0], a[2]) : 0)));
+                Value.Small(IndexOf(m, a[0], a[1], a[2].IsSet ? ClampIndex(m, a[0], a[2]) : 0)));
         new Natives(machine, types.List, types.Deque)
             .AddCommand("append(item)", (m, a) => m.Extend(a[0], a[1]))
             .AddCommand("extend([items])", (m, a) => m.Extend(a[0], m.Materialize(a[1])))
             .AddCommand("insert(index, item)", Insert)
-            .AddCommand("remove(item)", (m, a) => m.Splice(a[0], Place(m, a[0], a[1], 0), 1))
+            .AddCommand("remove(item)", (m, a) => m.Splice(a[0], IndexOf(m, a[0], a[1], 0), 1))
             .AddCommand("reverse()", (m, a) => Replace(m, a[0], [.. Enumerable.Reverse(m.Materialize(a[0]))]));
         new Natives(machine, types.List)
             .AddCommand("__init__([items]=)", (m, a) => Replace(m, a[0], a[1].IsSet ? m.Materialize(a[1]) : []))
@@ -37,7 +37,8 @@ internal static class SequenceMethods
     public static Value Extend(this Machine m, Value of, params ReadOnlySpan<Value> items)
     {
         m.Append(of, items);
-        if (CountSurplus(m, of) is > 0 and var surplus)
+        var surplus = CountSurplus(m, of);
+        if (surplus > 0)
         {
             m.Splice(of, 0, surplus);
         }
@@ -61,17 +62,27 @@ internal static class SequenceMethods
         m.Splice(deque, m.GetItems(deque).Length - CountSurplus(m, deque), CountSurplus(m, deque));
     }
 
-    private static int CountSurplus(Machine m, Value of) =>
-        m.Heap.GetKind(of) == Kind.Deque && m.GetOwn(of, m.Names.MaxLen) is { IsGiven: true } limit
-            ? (int)Math.Clamp(m.GetLength(of) - m.ToIndex(limit), 0, m.GetLength(of))
-            : 0;
+    private static int CountSurplus(Machine m, Value of)
+    {
+        if (m.Heap.GetKind(of) != Kind.Deque)
+        {
+            return 0;
+        }
+
+        var limit = m.GetOwn(of, m.Names.MaxLen);
+        return limit.IsGiven ? (int)Math.Clamp(m.GetLength(of) - m.ToIndex(limit), 0, m.GetLength(of)) : 0;
+    }
 
     private static void NewDeque(Machine m, Value[] a)
     {
         if (a[2].IsGiven)
         {
-            var limit = m.ToIndex(a[2]) >= 0 ? a[2] : throw m.ValueError("maxlen must be non-negative");
-            m.SetOwn(a[0], m.Names.MaxLen, limit);
+            if (m.ToIndex(a[2]) < 0)
+            {
+                throw m.ValueError("maxlen must be non-negative");
+            }
+
+            m.SetOwn(a[0], m.Names.MaxLen, a[2]);
         }
 
         m.Extend(a[0], a[1].IsSet ? m.Materialize(a[1]) : []);
@@ -81,7 +92,10 @@ internal static class SequenceMethods
     {
         var items = m.Materialize(a[0]);
         var length = Math.Max(m.GetLength(a[0]), 1);
-        var by = (int)(((m.ToIndex(a[1].Or(true)) % length) + length) % length);
+        var steps = m.ToIndex(a[1].Or(Value.Small(1)));
+
+        // Adding the length turns a rotation to the left into the same rotation to the right.
+        var by = (int)(((steps % length) + length) % length);
         Replace(m, a[0], [.. items[^by..], .. items[..^by]]);
     }
 
@@ -89,10 +103,13 @@ internal static class SequenceMethods
 
     private static Value Take(Machine m, Value of, Value index)
     {
-        var at = m.GetLength(of) > 0
-            ? (int)m.ResolveIndex(of, index)
-            : throw m.Error(
-                "IndexError", $"pop from {(m.Heap.GetKind(of) == Kind.Deque ? "an empty deque" : "empty list")}");
+        if (m.GetLength(of) == 0)
+        {
+            var message = m.Heap.GetKind(of) == Kind.Deque ? "pop from an empty deque" : "pop from empty list";
+            throw m.Error("IndexError", message);
+        }
+
+        var at = (int)m.ResolveIndex(of, index);
         var item = m.GetItems(of)[at];
         m.Splice(of, at, 1);
         return item;
@@ -101,13 +118,14 @@ internal static class SequenceMethods
     private static int ClampIndex(Machine m, Value of, Value index) =>
         (int)Math.Clamp(m.ToIndex(index) + (m.ToIndex(index) < 0 ? m.GetLength(of) : 0), 0, m.GetLength(of));
 
-    private static int Place(Machine m, Value of, Value item, int start)
+    private static int IndexOf(Machine m, Value of, Value item, int start)
     {
-        if (Array.FindIndex(m.Materialize(of), start, each => m.AreSame(each, item)) is >= 0 and var at)
+        var at = Array.FindIndex(m.Materialize(of), start, each => m.AreSame(each, item));
+        if (at < 0)
         {
-            return at;
+            throw m.ValueError($"{m.Describe(item)} is not in {m.GetClass(of).Name}");
         }
 
-        throw m.ValueError($"{m.Describe(item)} is not in {m.GetClass(of).Name}");
+        return at;
     }
 }

@@ -47,13 +47,14 @@ internal static class Sequences
     };
 
     public static bool HasLength(this Machine m, Value of) =>
-        of.Tag == Tag.Text || m.Heap.GetKind(of) is (>= Kind.List and <= Kind.Tuple) or Kind.Range or Kind.View;
+        m.Heap.GetKind(of) is Kind.List or Kind.Deque or Kind.Dict or Kind.Set or Kind.Tuple or Kind.Range or Kind.View
+        || of.Tag == Tag.Text;
 
     public static long GetLength(this Machine m, Value of) => m.Heap.GetKind(of) switch
     {
         Kind.Dict => m.GetItems(of).Length / 2,
-        >= Kind.List and <= Kind.Tuple => m.GetItems(of).Length,
-        Kind.View => m.GetLength(m.Heap[of, 0]),
+        Kind.List or Kind.Deque or Kind.Set or Kind.Tuple => m.GetItems(of).Length,
+        Kind.View => m.GetLength(m.Heap[of, Fields.View.Dict]),
         Kind.Range => Slices.Count(m.ToIndex(m.Heap[of, 0]), m.ToIndex(m.Heap[of, 1]), m.ToIndex(m.Heap[of, 2])),
         _ when of.Tag == Tag.Text => m.SplitWideCharacters(of)?.Length ?? m.ToText(of).Length,
         _ => throw m.NoOperator(of, "__len__", $"object of type '{m.GetClass(of).Name}' has no len()"),
@@ -63,8 +64,7 @@ internal static class Sequences
     public static Value ItemAt(this Machine m, Value of, long index) => m.Heap.GetKind(of) switch
     {
         Kind.Dict => m.GetItems(of)[2 * (int)index],
-        Kind.View when m.Heap[of, 1].Payload == 2 => m.NewTuple(m.GetItems(m.Heap[of, 0]).Slice(2 * (int)index, 2)),
-        Kind.View => m.GetItems(m.Heap[of, 0])[(2 * (int)index) + m.Heap[of, 1].Payload],
+        Kind.View => m.ViewItemAt(of, (int)index),
         Kind.Range => m.Pool.Int(m.ToIndex(m.Heap[of, 0]) + (index * m.ToIndex(m.Heap[of, 2]))),
         Kind.Immediate => m.Pool.Text(m.SplitWideCharacters(of)?[index] ?? m.ToText(of)[(int)index].ToString()),
         _ => m.GetItems(of)[(int)index],
@@ -98,28 +98,34 @@ internal static class Sequences
         return [.. items];
     }
 
-    public static Value NewIterator(this Machine m, Value of) => m.Heap.New(
-        Kind.Iterator,
-        m.HasLength(of) ? of : throw m.NoOperator(of, "__iter__", $"'{m.GetClass(of).Name}' object is not iterable"),
-        Value.Small(0),
-        m.Heap.GetKind(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View ? m.GetShape(of) : Value.Unset,
-        Value.Unset);
+    public static Value NewIterator(this Machine m, Value of)
+    {
+        if (!m.HasLength(of))
+        {
+            throw m.NoOperator(of, "__iter__", $"'{m.GetClass(of).Name}' object is not iterable");
+        }
+
+        var forbidsChanges = m.Heap.GetKind(of) is Kind.Deque or Kind.Dict or Kind.Set or Kind.View;
+        var shape = forbidsChanges ? m.GetShape(of) : Value.Unset;
+        return m.Heap.New(Kind.Iterator, of, Value.Small(0), shape, Value.Unset);
+    }
 
     public static bool Advance(this Machine m, Value iterator, out Value item)
     {
         var fields = m.Heap.GetFields(iterator);
-        var of = fields[0];
-        var at = fields[1].Payload;
-        var length = m.GetLength(fields[0]);
-        if (fields[2].Tag == Tag.Object)
+        var of = fields[Fields.Iterator.Iterable];
+        var at = fields[Fields.Iterator.Next].Payload;
+        var shape = fields[Fields.Iterator.Shape];
+        var length = m.GetLength(of);
+        if (shape.Tag == Tag.Object)
         {
-            length = m.GetLength(fields[2]);
-            if (at < length && !m.GetItems(fields[2]).SequenceEqual(m.GetItems(m.GetShape(of))))
+            length = m.GetLength(shape);
+            if (at < length && !m.GetItems(shape).SequenceEqual(m.GetItems(m.GetShape(of))))
             {
                 throw m.Error("RuntimeError", "OrderedDict mutated during iteration");
             }
         }
-        else if (fields[2].IsSet && fields[2].Payload != length)
+        else if (shape.IsSet && shape.Payload != length)
         {
             throw m.Error("RuntimeError", m.Heap.GetKind(of) switch
             {
@@ -131,7 +137,7 @@ internal static class Sequences
 
         m.SetOrder.OnIterate(of);
         item = at < length ? m.ItemAt(of, at) : Value.Unset;
-        fields[1] = Value.Small(item.IsSet ? at + 1 : at);
+        fields[Fields.Iterator.Next] = Value.Small(item.IsSet ? at + 1 : at);
         return item.IsSet;
     }
 
@@ -139,13 +145,13 @@ internal static class Sequences
     public static Value[] UnpackItems(this Machine m, Value source, int targets, int starred)
     {
         var items = m.Materialize(source);
-        var surplus = items.Length - targets;
-        if (starred < 0 && surplus > 0)
+        if (starred < 0 && items.Length > targets)
         {
             throw m.ValueError($"too many values to unpack (expected {targets})");
         }
 
-        if (surplus < (starred < 0 ? 0 : -1))
+        var required = starred < 0 ? targets : targets - 1;
+        if (items.Length < required)
         {
             throw m.ValueError($"not enough values to unpack (expected {targets}, got {items.Length})");
         }
@@ -155,7 +161,16 @@ internal static class Sequences
             return items;
         }
 
-        return [.. items[..starred], m.NewList(items.AsSpan(starred, surplus + 1)), .. items[(starred + surplus + 1)..]];
+        var starredCount = items.Length - required;
+        var starredList = m.NewList(items.AsSpan(starred, starredCount));
+        return [.. items[..starred], starredList, .. items[(starred + starredCount)..]];
+    }
+
+    private static Value ViewItemAt(this Machine m, Value view, int index)
+    {
+        var entries = m.GetItems(m.Heap[view, Fields.View.Dict]);
+        var part = m.Heap[view, Fields.View.Part].Payload;
+        return part == Fields.ViewPart.Pairs ? m.NewTuple(entries.Slice(2 * index, 2)) : entries[(2 * index) + part];
     }
 
     /// <summary>What must not change during a loop: the keys of an OrderedDict, or else the length.</summary>
@@ -163,7 +178,7 @@ internal static class Sequences
     {
         if (m.Heap.GetKind(container) == Kind.View)
         {
-            container = m.Heap[container, 0];
+            container = m.Heap[container, Fields.View.Dict];
         }
 
         return m.IsOrderedDict(container)

@@ -40,19 +40,7 @@ internal static class Slices
             return m.ItemAt(of, m.ResolveIndex(of, key));
         }
 
-        var (start, count, step) = m.GetBounds(of, key);
-        if (kind == Kind.Range && count > 0)
-        {
-            var first = m.ToIndex(m.ItemAt(of, start));
-            var stride = step * m.ToIndex(m.Heap[of, 2]);
-            return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
-        }
-
-        m.Budget.Spend(3 * count);
-        Value[] items = [.. Enumerable.Range(0, (int)count).Select(i => m.ItemAt(of, start + (i * step)))];
-        return of.Tag == Tag.Text
-            ? m.Pool.Text(string.Concat(items.Select(m.ToText)))
-            : m.NewSequence(m.GetClass(of), items);
+        return m.GetSlice(of, key);
     }
 
     /// <summary>Sets an item or a slice; an unset value deletes it.</summary>
@@ -61,7 +49,7 @@ internal static class Slices
         switch (m.Heap.GetKind(of))
         {
             case Kind.Dict when value.IsSet: m.Put(of, key, value); break;
-            case Kind.Dict: _ = m.Remove(of, key).IsSet ? 0 : throw m.KeyError(key); break;
+            case Kind.Dict: m.RemoveExisting(of, key); break;
             case Kind.List when m.Heap.GetKind(key) == Kind.Slice: m.SetSlice(of, key, value); break;
             case Kind.List or Kind.Deque when value.IsSet:
                 m.Heap.Replace(m.Heap[of, Fields.Items], (int)m.ResolveIndex(of, key), value);
@@ -74,16 +62,36 @@ internal static class Slices
     /// <summary>Resolves a possibly negative index, and checks that it's within a sequence's bounds.</summary>
     public static long ResolveIndex(this Machine m, Value of, Value key)
     {
-        var index = key.IsInt || m.Heap.GetKind(key) == Kind.Instance
-            ? m.ToIndex(key)
-            : throw m.TypeError($"{m.GetClass(of).Name} indices must be integers, not {m.GetClass(key).Name}");
-        var length = m.GetLength(of);
-        if (index >= -length && index < length)
+        if (!key.IsInt && m.Heap.GetKind(key) != Kind.Instance)
         {
-            return index + (index < 0 ? length : 0);
+            throw m.TypeError($"{m.GetClass(of).Name} indices must be integers, not {m.GetClass(key).Name}");
         }
 
-        throw m.Error("IndexError", $"{m.GetClass(of).Name} index out of range");
+        var index = m.ToIndex(key);
+        var length = m.GetLength(of);
+        if (index < -length || index >= length)
+        {
+            throw m.Error("IndexError", $"{m.GetClass(of).Name} index out of range");
+        }
+
+        return index < 0 ? index + length : index;
+    }
+
+    private static Value GetSlice(this Machine m, Value of, Value slice)
+    {
+        var (start, count, step) = m.GetBounds(of, slice);
+        if (m.Heap.GetKind(of) == Kind.Range && count > 0)
+        {
+            var first = m.ToIndex(m.ItemAt(of, start));
+            var stride = step * m.ToIndex(m.Heap[of, 2]);
+            return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
+        }
+
+        m.Budget.Spend(3 * count);
+        Value[] items = [.. Enumerable.Range(0, (int)count).Select(i => m.ItemAt(of, start + (i * step)))];
+        return of.Tag == Tag.Text
+            ? m.Pool.Text(string.Concat(items.Select(m.ToText)))
+            : m.NewSequence(m.GetClass(of), items);
     }
 
     private static void SetSlice(this Machine m, Value of, Value slice, Value value)
@@ -114,13 +122,26 @@ internal static class Slices
     {
         var length = m.GetLength(of);
         var step = m.Heap[slice, 2].IsGiven ? m.ToIndex(m.Heap[slice, 2]) : 1;
-        var (lowest, highest) = step > 0 ? (0, length)
-            : step < 0 ? (-1L, length - 1)
-            : throw m.ValueError("slice step cannot be zero");
-        long Bound(Value bound, long otherwise) => bound.IsGiven && m.ToIndex(bound) is var index
-            ? Math.Clamp(index < 0 ? index + length : index, lowest, highest)
-            : otherwise;
-        var start = Bound(m.Heap[slice, 0], step > 0 ? lowest : highest);
-        return (start, Count(start, Bound(m.Heap[slice, 1], step > 0 ? highest : lowest), step), step);
+        if (step == 0)
+        {
+            throw m.ValueError("slice step cannot be zero");
+        }
+
+        var lowest = step > 0 ? 0L : -1L;
+        var highest = step > 0 ? length : length - 1;
+        long ResolveBound(Value bound, long otherwise)
+        {
+            if (!bound.IsGiven)
+            {
+                return otherwise;
+            }
+
+            var index = m.ToIndex(bound);
+            return Math.Clamp(index < 0 ? index + length : index, lowest, highest);
+        }
+
+        var start = ResolveBound(m.Heap[slice, 0], step > 0 ? lowest : highest);
+        var stop = ResolveBound(m.Heap[slice, 1], step > 0 ? highest : lowest);
+        return (start, Count(start, stop, step), step);
     }
 }

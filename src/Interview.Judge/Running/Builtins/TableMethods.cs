@@ -15,8 +15,7 @@ internal static class TableMethods
 
         // A subclass reaches these through super().
         new Natives(machine, types.List, types.Deque, types.Dict)
-            .Add("__getitem__(key)", (m, a) =>
-                m.GetItem(a[0], a[1]) is { IsSet: true } item ? item : throw m.KeyError(a[1]))
+            .Add("__getitem__(key)", (m, a) => RequireFound(m, m.GetItem(a[0], a[1]), key: a[1]))
             .AddCommand("__setitem__(key, value)", (m, a) => m.SetItem(a[0], a[1], a[2]))
             .AddCommand("__delitem__(key)", (m, a) => m.SetItem(a[0], a[1], Value.Unset))
             .Add("__contains__(item)", (m, a) => m.Contains(a[0], a[1]))
@@ -34,12 +33,11 @@ internal static class TableMethods
         .AddCommand("update([source]=, **named)", Update)
         .Add("get(key, default=)", (m, a) => m.Get(a[0], a[1]).Or(a[2]).Or(Value.None))
         .Add("setdefault(key, default=)", (m, a) => m.Put(a[0], a[1], m.Get(a[0], a[1]).Or(a[2]).Or(Value.None)))
-        .Add("pop(key, default=)", (m, a) =>
-            m.Remove(a[0], a[1]).Or(a[2]) is { IsSet: true } value ? value : throw m.KeyError(a[1]))
+        .Add("pop(key, default=)", (m, a) => RequireFound(m, m.Remove(a[0], a[1]).Or(a[2]), key: a[1]))
         .Add("popitem(/, last=)", PopItem)
-        .AddOpaque("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(0)))
-        .AddOpaque("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(1)))
-        .AddOpaque("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(2)));
+        .AddOpaque("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Keys)))
+        .AddOpaque("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Values)))
+        .AddOpaque("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Pairs)));
 
     private static void DefineSets(Machine machine)
     {
@@ -51,30 +49,56 @@ internal static class TableMethods
             .Add("isdisjoint([other])", (m, a) => m.ApplySetOperator(Operator.And, a[0], a[1]).Length == 0);
         set.AddCommand("add(item)", (m, a) => m.Include(a[0], a[1]))
             .AddCommand("discard(item)", (m, a) => m.Remove(a[0], a[1]))
-            .AddCommand("remove(item)", (m, a) => _ = m.Remove(a[0], a[1]).IsSet ? 0 : throw m.KeyError(a[1]))
-            .Add("pop()", (m, a) => m.GetLength(a[0]) > 0
-                ? m.Remove(a[0], m.Materialize(a[0])[0])
-                : throw m.Error("KeyError", "pop from an empty set"));
-        (string Name, Operator Op)[] mixes =
+            .AddCommand("remove(item)", (m, a) => m.RemoveExisting(a[0], a[1]))
+            .Add("pop()", (m, a) => PopFromSet(m, a[0]));
+        (string Name, Operator Op)[] operations =
         [
             ("union", Operator.Or), ("intersection", Operator.And), ("difference", Operator.Subtract),
             ("symmetric_difference", Operator.Xor),
         ];
-        foreach (var (name, op) in mixes)
+        foreach (var (name, op) in operations)
         {
             var parameters = op == Operator.Xor ? "([other])" : "([other]=, *more)";
-            both.Add(name + parameters, (m, a) => Mix(m, op, m.NewSet(m.GetClass(a[0]), m.Materialize(a[0])), a));
+            both.Add(name + parameters, (m, a) => Apply(m, op, m.NewSet(m.GetClass(a[0]), m.Materialize(a[0])), a));
             var update = op == Operator.Or ? "update" : name + "_update";
-            set.AddCommand(update + parameters, (m, a) => Mix(m, op, a[0], a));
+            set.AddCommand(update + parameters, (m, a) => Apply(m, op, a[0], a));
         }
     }
 
     private static Value FromKeys(Machine m, Value[] a) =>
         m.NewDict([.. m.Materialize(a[0]).SelectMany(key => new[] { key, a[1].Or(Value.None) })]);
 
-    private static Value Mix(Machine m, Operator op, Value set, Value[] a) =>
-        a[2..].SelectMany(m.Materialize).Prepend(a[1]).Where(other => other.IsSet)
-            .Aggregate(set, (result, other) => m.Refill(result, m.ApplySetOperator(op, result, other)));
+    private static Value RequireFound(Machine m, Value found, Value key)
+    {
+        if (!found.IsSet)
+        {
+            throw m.KeyError(key);
+        }
+
+        return found;
+    }
+
+    private static Value PopFromSet(Machine m, Value set)
+    {
+        if (m.GetLength(set) == 0)
+        {
+            throw m.Error("KeyError", "pop from an empty set");
+        }
+
+        return m.Remove(set, m.Materialize(set)[0]);
+    }
+
+    /// <summary>Changes a set by applying an operator with each of a method's arguments in turn.</summary>
+    private static Value Apply(Machine m, Operator op, Value set, Value[] a)
+    {
+        var others = a[2..].SelectMany(m.Materialize).Prepend(a[1]).Where(other => other.IsSet);
+        foreach (var other in others)
+        {
+            m.Refill(set, m.ApplySetOperator(op, set, other));
+        }
+
+        return set;
+    }
 
     private static void Clear(Machine m, Value[] a) => m.Splice(a[0], 0, m.GetItems(a[0]).Length);
 
@@ -100,9 +124,13 @@ internal static class TableMethods
             throw m.TypeError("dict.popitem() takes no arguments");
         }
 
-        var at = m.GetLength(a[0]) == 0 ? throw m.Error("KeyError", "dictionary is empty")
-            : m.IsTrue(a[1].Or(true)) ? m.GetItems(a[0]).Length - 2
-            : 0;
+        if (m.GetLength(a[0]) == 0)
+        {
+            throw m.Error("KeyError", "dictionary is empty");
+        }
+
+        var takesLast = m.IsTrue(a[1].Or(true));
+        var at = takesLast ? m.GetItems(a[0]).Length - 2 : 0;
         var entry = m.NewTuple(m.GetItems(a[0]).Slice(at, 2));
         m.Splice(a[0], at, 2);
         return entry;

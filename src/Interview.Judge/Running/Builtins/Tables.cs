@@ -31,12 +31,16 @@ internal static class Tables
     public static bool Has(this Machine m, Value table, Value key) => m.IndexOfKey(table, key) >= 0;
 
     /// <summary>The value of a key, or unset.</summary>
-    public static Value Get(this Machine m, Value dict, Value key) =>
-        m.IndexOfKey(dict, key) is >= 0 and var at ? m.GetItems(dict)[at + 1] : Value.Unset;
+    public static Value Get(this Machine m, Value dict, Value key)
+    {
+        var at = m.IndexOfKey(dict, key);
+        return at >= 0 ? m.GetItems(dict)[at + 1] : Value.Unset;
+    }
 
     public static Value Put(this Machine m, Value dict, Value key, Value value)
     {
-        if (m.IndexOfKey(dict, key) is >= 0 and var at)
+        var at = m.IndexOfKey(dict, key);
+        if (at >= 0)
         {
             m.Heap.Replace(m.Heap[dict, Fields.Items], at + 1, value);
             return value;
@@ -54,6 +58,16 @@ internal static class Tables
         var removed = at < 0 ? Value.Unset : m.GetItems(table)[at + width - 1];
         m.Splice(table, Math.Max(at, 0), at < 0 ? 0 : width);
         return removed;
+    }
+
+    /// <summary>Removes a key, or raises <c>KeyError</c> if it isn't there.</summary>
+    public static void RemoveExisting(this Machine m, Value table, Value key)
+    {
+        var removed = m.Remove(table, key);
+        if (!removed.IsSet)
+        {
+            throw m.KeyError(key);
+        }
     }
 
     /// <summary>
@@ -76,8 +90,13 @@ internal static class Tables
     /// <summary>Adds a dict's entries or an iterable's pairs to a dict. Does nothing if the source is unset.</summary>
     public static void Update(this Machine m, Value dict, Value source)
     {
-        var entries = !source.IsSet ? []
-            : m.Heap.GetKind(source) == Kind.Dict ? m.GetItems(source).ToArray()
+        if (!source.IsSet)
+        {
+            return;
+        }
+
+        var entries = m.Heap.GetKind(source) == Kind.Dict
+            ? m.GetItems(source).ToArray()
             : [.. m.Materialize(source).SelectMany(pair => m.UnpackItems(pair, 2, starred: -1))];
         for (var i = 0; i < entries.Length; i += 2)
         {
@@ -95,7 +114,7 @@ internal static class Tables
         using var nested = m.Nest();
         var kind = m.Heap.GetKind(key);
         var owner = m.GetClass(key);
-        var isMutable = kind is (>= Kind.List and <= Kind.Set) or Kind.View or Kind.Slice
+        var isMutable = kind is Kind.List or Kind.Deque or Kind.Dict or Kind.Set or Kind.View or Kind.Slice
             && !owner.Is(m.Types.FrozenSet);
         if (kind == Kind.Tuple)
         {

@@ -61,15 +61,14 @@ internal static class TextMethods
     {
         var text = m.ToText(a[0]);
         var separator = a[1].IsGiven ? m.ToText(a[1]) : null;
-        var maxSplits = a[2].IsSet && m.ToIndex(a[2]) is >= 0 and < Budget.MaxItems and var splits
-            ? (int)splits + 1
-            : int.MaxValue;
+        var splits = a[2].IsSet ? m.ToIndex(a[2]) : -1;
+        var maxParts = splits is >= 0 and < Budget.MaxItems ? (int)splits + 1 : int.MaxValue;
         m.Budget.Spend(20 + ((long)text.Length * (1 + ((separator?.Length ?? 0) / 512))));
         var parts = separator switch
         {
             "" => throw m.ValueError("empty separator"),
-            null => text.TrimStart().Split((char[]?)null, maxSplits, StringSplitOptions.RemoveEmptyEntries),
-            _ => text.Split(separator, maxSplits),
+            null => text.TrimStart().Split((char[]?)null, maxParts, StringSplitOptions.RemoveEmptyEntries),
+            _ => text.Split(separator, maxParts),
         };
         return m.NewList(Array.ConvertAll(parts, m.Pool.Text));
     }
@@ -93,6 +92,7 @@ internal static class TextMethods
     private static bool All(Machine m, Value[] a, Func<char, bool> fits)
     {
         m.Budget.Spend(m.ToText(a[0]).Length);
-        return m.ToText(a[0]) is [_, ..] text && text.All(fits);
+        var text = m.ToText(a[0]);
+        return text.Length > 0 && text.All(fits);
     }
 }

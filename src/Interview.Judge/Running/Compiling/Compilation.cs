@@ -41,7 +41,13 @@ internal sealed class Compilation(Module module, Pool pool)
     /// Counts an instruction against the limit. A <c>finally</c> is copied for each exit path, so nesting multiplies
     /// the size.
     /// </summary>
-    public void Count(int line) => _ = ++_instructions <= MaxInstructions
-        ? 0
-        : throw new UnsupportedException("This code is too complex for the judge. Nest fewer `finally` blocks.", line);
+    public void Count(int line)
+    {
+        _instructions++;
+        if (_instructions > MaxInstructions)
+        {
+            throw new UnsupportedException(
+                "This code is too complex for the judge. Nest fewer `finally` blocks.", line);
+        }
+    }
 }

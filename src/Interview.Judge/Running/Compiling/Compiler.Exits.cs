@@ -39,10 +39,10 @@ internal sealed partial class Compiler
         var handler = _handler;
         while (!isTarget(_block))
         {
-            var left = _block ?? throw Refuse("`break` and `continue` only work inside a loop.");
-            _block = left.Outer;
-            _handler = left.Handler;
-            left.Cleanup?.Invoke();
+            var exited = _block ?? throw Refuse("`break` and `continue` only work inside a loop.");
+            _block = exited.Outer;
+            _handler = exited.Handler;
+            exited.Cleanup?.Invoke();
         }
 
         exit(_block);
@@ -56,9 +56,12 @@ internal sealed partial class Compiler
 
     private void CompileReturn(Expression value)
     {
-        Compile(routine.Kind is RoutineKind.Function or RoutineKind.Comprehension
-            ? value
-            : throw Refuse("`return` only works inside a function. Check the indentation."));
+        if (routine.Kind is not (RoutineKind.Function or RoutineKind.Comprehension))
+        {
+            throw Refuse("`return` only works inside a function. Check the indentation.");
+        }
+
+        Compile(value);
         if (_block is null)
         {
             Emit(Op.Return);
@@ -71,9 +74,18 @@ internal sealed partial class Compiler
 
     private void CompileRaise(Expression? error)
     {
-        error ??= _block?.Error is { } handled ? new Name(handled) : null;
-        compilation.ReadsHandledError |= error is null;
-        Apply(Op.Raise, 0, [error ?? new Call(new Intrinsic("_active_error"), [], [])]);
+        if (error is null && _block?.Error is { } handled)
+        {
+            error = new Name(handled);
+        }
+
+        if (error is null)
+        {
+            compilation.ReadsHandledError = true;
+            error = new Call(new Intrinsic("_active_error"), [], []);
+        }
+
+        Apply(Op.Raise, 0, [error]);
     }
 
     private void TryExcept(TryExcept attempt)
@@ -105,13 +117,21 @@ internal sealed partial class Compiler
     }
 
     /// <summary>Python unbinds the name afterward. That can be a step, so only the judged code pays for it.</summary>
-    private List<Node> BuildHandlerBody(Handler handler, Name error) => handler.Target switch
+    private List<Node> BuildHandlerBody(Handler handler, Name error)
     {
-        null => handler.Body,
-        var target when _code.Author == Author.Learner =>
-            [new Assign([target], error), new TryFinally(handler.Body, [new Delete(target)])],
-        var target => [new Assign([target], error), .. handler.Body],
-    };
+        if (handler.Target is not { } target)
+        {
+            return handler.Body;
+        }
+
+        var bind = new Assign([target], error);
+        if (_code.Author == Author.Learner)
+        {
+            return [bind, new TryFinally(handler.Body, [new Delete(target)])];
+        }
+
+        return [bind, .. handler.Body];
+    }
 
     private void TryFinally(List<Node> body, List<Node> cleanup) => Guard(body, () => Compile(cleanup), error =>
     {

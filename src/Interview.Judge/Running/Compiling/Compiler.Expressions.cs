@@ -63,7 +63,8 @@ internal sealed partial class Compiler
 
     private void Build(Display display)
     {
-        if (!display.Items.Exists(item => item is Starred) || display.Kind > DisplayKind.Set)
+        var canUnpack = display.Kind is DisplayKind.Tuple or DisplayKind.List or DisplayKind.Set;
+        if (!canUnpack || !display.Items.Exists(item => item is Starred))
         {
             Apply(Op.Build, (int)display.Kind, display.Items, display.Items.Count);
             return;
@@ -73,9 +74,10 @@ internal sealed partial class Compiler
         Emit(Op.Build, (int)DisplayKind.Tuple);
         foreach (var item in display.Items)
         {
-            Apply(Op.Binary, (int)Operator.Add, [item is Starred(var items)
+            Expression tuple = item is Starred(var items)
                 ? new Call(new Intrinsic("tuple"), [items], [])
-                : new Display(DisplayKind.Tuple, [item])]);
+                : new Display(DisplayKind.Tuple, [item]);
+            Apply(Op.Binary, (int)Operator.Add, [tuple]);
         }
 
         Emit(Op.Call, 1);
@@ -89,17 +91,17 @@ internal sealed partial class Compiler
         }
 
         // The library invokes these instructions through intrinsics that look like function calls.
-        var word = call.Function switch
+        var intrinsicName = call.Function switch
         {
             Intrinsic(var id) => id,
             Name(var id) when _code.Author == Author.Library => id,
             _ => "",
         };
-        switch (word)
+        switch (intrinsicName)
         {
             case "vm_apply": Apply(Op.Apply, 0, call.Arguments); return;
             case "vm_get": Apply(Op.LoadAttribute, 0, call.Arguments); return;
-            case "vm_set" or "vm_put": SetComputed(call.Arguments, bypassesHook: word == "vm_put"); return;
+            case "vm_set" or "vm_put": SetComputed(call.Arguments, bypassesHook: intrinsicName == "vm_put"); return;
         }
 
         if (call is (Name("super"), [], _) && Class is { } owner && routine.Parameters is [var self, ..])
@@ -112,8 +114,19 @@ internal sealed partial class Compiler
 
         Compile(call.Function);
         call.Arguments.ForEach(Compile);
-        _code.Keywords.AddRange(call.Keywords is [] ? [] : [[.. call.Keywords.Select(_pool.Text)]]);
-        Emit(Op.Call, call.Arguments.Count, call.Keywords is [] ? 0 : _code.Keywords.Count - 1);
+        Emit(Op.Call, call.Arguments.Count, AddKeywords(call.Keywords));
+    }
+
+    /// <summary>Adds a call's keywords to the code, and returns their index. Calls without any share index 0.</summary>
+    private int AddKeywords(List<string> keywords)
+    {
+        if (keywords.Count == 0)
+        {
+            return 0;
+        }
+
+        _code.Keywords.Add([.. keywords.Select(_pool.Text)]);
+        return _code.Keywords.Count - 1;
     }
 
     /// <summary>Sets the attribute with a computed name; without a value, deletes it.</summary>
@@ -150,7 +163,8 @@ internal sealed partial class Compiler
         }
         else
         {
-            Apply(outcome ? Op.JumpIfTrue : Op.JumpIfFalse, label, [test], test is Literal ? 0 : (int)narration);
+            var testNarration = test is Literal ? TestNarration.Silently : narration;
+            Apply(outcome ? Op.JumpIfTrue : Op.JumpIfFalse, label, [test], (int)testNarration);
         }
 
         _site = before;
@@ -207,9 +221,12 @@ internal sealed partial class Compiler
 
     private void CompileYield(Expression value)
     {
-        _code.IsGenerator = routine.Kind is RoutineKind.Function or RoutineKind.Comprehension
-            ? true
-            : throw Refuse("`yield` only works inside a function.");
+        if (routine.Kind is not (RoutineKind.Function or RoutineKind.Comprehension))
+        {
+            throw Refuse("`yield` only works inside a function.");
+        }
+
+        _code.IsGenerator = true;
         Apply(Op.Yield, 0, [value]);
     }
 

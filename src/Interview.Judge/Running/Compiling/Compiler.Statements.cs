@@ -115,9 +115,14 @@ internal sealed partial class Compiler
         Store(target);
     }
 
-    private void Declare(string name, bool isGlobal) => _ = _scope.Declare(name, isGlobal)
-        ? 0
-        : throw Refuse($"`{name}` is assigned before this line. Declare it at the top of the function.");
+    private void Declare(string name, bool isGlobal)
+    {
+        var isInTime = _scope.Declare(name, isGlobal);
+        if (!isInTime)
+        {
+            throw Refuse($"`{name}` is assigned before this line. Declare it at the top of the function.");
+        }
+    }
 
     private void CompileIf(Expression test, List<Node> then, List<Node> otherwise)
     {

@@ -79,7 +79,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         _code.HandledErrors = [.. _handledErrors.Select(name => name is null ? -1 : _scope.Find(name))];
         foreach (var (index, variable) in _code.HandledErrors.Index())
         {
-            if (variable is >= 0 and < 64)
+            if (variable is >= 0 and < FlowAnalysis.MaxTrackedVariables)
             {
                 _code.Live[index] |= 1UL << variable;
             }
@@ -101,7 +101,8 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         var name = new Value(instruction.Argument);
         var loads = instruction.Op == Op.LoadGlobal;
         var variable = _scope.Find((string)_pool[name]);
-        if (!loads && routine.Kind != RoutineKind.Module && (variable < 0 || _scope.IsCaptured(variable)))
+        var isDefinedOutside = variable < 0 || _scope.IsCaptured(variable);
+        if (!loads && routine.Kind != RoutineKind.Module && isDefinedOutside)
         {
             compilation.Reassigned.Add(name);
         }
@@ -111,13 +112,12 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
             return instruction;
         }
 
-        return instruction with
+        if (_scope.IsCaptured(variable) || _scope.Cells.Contains(variable))
         {
-            Op = _scope.IsCaptured(variable) || _scope.Cells.Contains(variable)
-                ? loads ? Op.LoadCell : Op.StoreCell
-                : loads ? Op.LoadLocal : Op.StoreLocal,
-            Argument = variable,
-        };
+            return instruction with { Op = loads ? Op.LoadCell : Op.StoreCell, Argument = variable };
+        }
+
+        return instruction with { Op = loads ? Op.LoadLocal : Op.StoreLocal, Argument = variable };
     }
 
     private void Emit(Op op, Value argument, int extra = 0) => Emit(op, argument.Bits, extra);
@@ -150,7 +150,11 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         }
 
         var before = _site;
-        _site = node.At.Line > 0 ? node : before;
+        if (node.At.Line > 0)
+        {
+            _site = node;
+        }
+
         return before;
     }
 

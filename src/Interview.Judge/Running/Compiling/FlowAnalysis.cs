@@ -5,6 +5,9 @@ namespace Interview.Judge.Running.Compiling;
 /// <summary>Control-flow analyses of a routine's instructions.</summary>
 internal static class FlowAnalysis
 {
+    /// <summary>A set of live variables is one <c>ulong</c>. The variables beyond it always count as live.</summary>
+    public const int MaxTrackedVariables = 64;
+
     /// <summary>Computes the maximum depth of the operand stack.</summary>
     public static int MaxStackDepth(Instruction[] instructions)
     {
@@ -13,14 +16,29 @@ internal static class FlowAnalysis
         var maxDepth = 0;
         while (open.TryPop(out var next))
         {
-            if (next.At >= 0 && !seen[next.At])
+            if (seen[next.At])
             {
-                var instruction = instructions[next.At];
-                var after = next.Operands + instruction.StackEffect;
-                (seen[next.At], maxDepth) = (true, Math.Max(maxDepth, Math.Max(next.Operands, after)));
+                continue;
+            }
+
+            seen[next.At] = true;
+            var instruction = instructions[next.At];
+            var after = next.Operands + instruction.StackEffect;
+            maxDepth = Math.Max(maxDepth, Math.Max(next.Operands, after));
+            if (instruction.Handler >= 0)
+            {
+                // A handler starts with the exception as its only operand.
                 open.Push((instruction.Handler, 1));
-                open.Push((instruction.Jumps ? instruction.Argument : -1, after - (instruction.Op == Op.Next ? 1 : 0)));
-                open.Push((instruction.Continues ? next.At + 1 : -1, after));
+            }
+
+            if (instruction.Jumps)
+            {
+                open.Push((instruction.Argument, instruction.Op == Op.Next ? after - 1 : after));
+            }
+
+            if (instruction.Continues)
+            {
+                open.Push((next.At + 1, after));
             }
         }
 
@@ -31,32 +49,65 @@ internal static class FlowAnalysis
     public static ulong[] ComputeLiveness(Instruction[] instructions, Pool pool)
     {
         var live = new ulong[instructions.Length];
-        for (var changed = true; changed;)
+        var changed = true;
+        while (changed)
         {
             changed = false;
             for (var at = instructions.Length - 1; at >= 0; at--)
             {
-                var instruction = instructions[at];
-                var after = (instruction.Continues ? live[at + 1] : 0)
-                    | (instruction.Jumps ? live[instruction.Argument] : 0);
-                var before = (instruction.Op == Op.StoreLocal ? after & ~Bit(instruction.Argument) : after)
-                    | (instruction.Handler >= 0 ? live[instruction.Handler] : 0)
-                    | Reads(instruction, pool);
-                (changed, live[at]) = (changed || live[at] != before, before);
+                var before = ComputeLiveBefore(instructions[at], at, live, pool);
+                changed |= live[at] != before;
+                live[at] = before;
             }
         }
 
         return live;
     }
 
+    private static ulong ComputeLiveBefore(Instruction instruction, int at, ulong[] live, Pool pool)
+    {
+        var variables = 0UL;
+        if (instruction.Continues)
+        {
+            variables |= live[at + 1];
+        }
+
+        if (instruction.Jumps)
+        {
+            variables |= live[instruction.Argument];
+        }
+
+        if (instruction.Op == Op.StoreLocal)
+        {
+            variables &= ~Bit(instruction.Argument);
+        }
+
+        if (instruction.Handler >= 0)
+        {
+            variables |= live[instruction.Handler];
+        }
+
+        return variables | Reads(instruction, pool);
+    }
+
     private static ulong Reads(Instruction instruction, Pool pool) => instruction.Op switch
     {
         Op.LoadLocal or Op.LoadCell or Op.StoreCell => Bit(instruction.Argument),
-        Op.MakeFunction => ((Code)pool[new(instruction.Argument)]).Captures
-            .Aggregate(0UL, (all, capture) => all | Bit(capture.Outer)),
+        Op.MakeFunction => GetCaptured((Code)pool[new(instruction.Argument)]),
         Op.MakeClass => ulong.MaxValue,
         _ => 0,
     };
 
-    private static ulong Bit(int variable) => variable < 64 ? 1UL << variable : 0;
+    private static ulong GetCaptured(Code inner)
+    {
+        var variables = 0UL;
+        foreach (var (outer, _) in inner.Captures)
+        {
+            variables |= Bit(outer);
+        }
+
+        return variables;
+    }
+
+    private static ulong Bit(int variable) => variable < MaxTrackedVariables ? 1UL << variable : 0;
 }

@@ -30,7 +30,10 @@ internal sealed partial class Jitter
             case Return(var value): _flows.Add((function, value)); break;
 
             // A coin flip, such as random() < 0.5, is no token either.
-            case Binary(>= Operator.Less and <= Operator.GreaterOrEqual, Call draw, _): _calls.Add(draw); break;
+            case Binary(var op, Call draw, _)
+                when op is Operator.Less or Operator.LessOrEqual or Operator.Greater or Operator.GreaterOrEqual:
+                _calls.Add(draw);
+                break;
             case Call(var callee, [var first, ..] arguments, var keywords):
                 _flows.AddRange(keywords.Zip(arguments[^keywords.Count..]));
                 _flows.Add(($"argument of {GetName(callee)}", first));

@@ -18,7 +18,9 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
     /// <summary>Notes that a name is assigned here.</summary>
     public void Bind(string name)
     {
-        if ((kind != RoutineKind.Module || name[0] == '.') && !_isGlobal.ContainsKey(name) && !_own.ContainsKey(name))
+        // A module's names are globals, except for the compiler's temporaries.
+        var canBeLocal = kind != RoutineKind.Module || name[0] == '.';
+        if (canBeLocal && !_isGlobal.ContainsKey(name) && !_own.ContainsKey(name))
         {
             _own[name] = Add(name);
         }
@@ -44,8 +46,11 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
     }
 
     /// <summary>Whether a name was declared <c>nonlocal</c>, and no outer function has it.</summary>
-    public bool LacksOwner(string name) =>
-        kind == RoutineKind.Function && _isGlobal.TryGetValue(name, out var isGlobal) && !isGlobal && Find(name) < 0;
+    public bool LacksOwner(string name)
+    {
+        var isNonlocal = _isGlobal.TryGetValue(name, out var isGlobal) && !isGlobal;
+        return kind == RoutineKind.Function && isNonlocal && Find(name) < 0;
+    }
 
     /// <summary>Resolves a name to its variable slot, or -1 for a global.</summary>
     public int Find(string name)
@@ -67,21 +72,29 @@ internal sealed class Scope(RoutineKind kind, Scope? outer)
             return known;
         }
 
-        if (outer?.Share(name) is not (>= 0 and var theirs))
+        var outerSlot = outer?.Share(name) ?? -1;
+        if (outerSlot < 0)
         {
             return -1;
         }
 
-        Captures.Add((theirs, _captured[name] = Add(name)));
-        return Captures[^1].Own;
+        var ownSlot = Add(name);
+        _captured[name] = ownSlot;
+        Captures.Add((outerSlot, ownSlot));
+        return ownSlot;
     }
 
     /// <summary>Resolves a name for inner functions, which can't see class-level variables.</summary>
     private int Share(string name)
     {
-        if (kind == RoutineKind.Class || !_own.TryGetValue(name, out var own))
+        if (kind == RoutineKind.Class)
         {
-            return kind == RoutineKind.Class ? Capture(name) : Find(name);
+            return Capture(name);
+        }
+
+        if (!_own.TryGetValue(name, out var own))
+        {
+            return Find(name);
         }
 
         Cells.Add(own);

@@ -33,8 +33,10 @@ internal sealed class Signature(List<Parameter> parameters)
         else if (given > _positional)
         {
             RefuseMissing(function, machine.ListMissingParameters(function, arguments[0]).FirstOrDefault());
-            throw machine.TypeError($"{function.Name}() takes {_positional} positional "
-                + $"argument{(_positional == 1 ? "" : "s")} but {given} {(given == 1 ? "was" : "were")} given");
+            var noun = _positional == 1 ? "argument" : "arguments";
+            var verb = given == 1 ? "was" : "were";
+            throw machine.TypeError(
+                $"{function.Name}() takes {_positional} positional {noun} but {given} {verb} given");
         }
 
         if (_keywords >= 0)
@@ -69,9 +71,12 @@ internal sealed class Signature(List<Parameter> parameters)
             && each is { IsPositionalOnly: false, Kind: ParameterKind.Positional or ParameterKind.KeywordOnly });
         if (at >= 0)
         {
-            slots[at] = !slots[at].IsSet
-                ? argument
-                : throw machine.TypeError($"{function.Name}() got multiple values for argument '{name}'");
+            if (slots[at].IsSet)
+            {
+                throw machine.TypeError($"{function.Name}() got multiple values for argument '{name}'");
+            }
+
+            slots[at] = argument;
         }
         else if (_keywords >= 0)
         {

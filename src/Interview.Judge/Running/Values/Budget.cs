@@ -19,17 +19,18 @@ internal sealed class Budget(long work, CancellationToken cancel)
 
     public static int CheckLimit(long items)
     {
-        if (items <= MaxItems)
+        if (items > MaxItems)
         {
-            return (int)Math.Max(items, 0);
+            throw OverBudgetException.Memory;
         }
 
-        throw OverBudgetException.Memory;
+        return (int)Math.Max(items, 0);
     }
 
     public void Spend(long units)
     {
-        if ((_left -= units) < 0)
+        _left -= units;
+        if (_left < 0)
         {
             TakeChunk();
         }
@@ -45,7 +46,8 @@ internal sealed class Budget(long work, CancellationToken cancel)
     private void TakeChunk()
     {
         cancel.ThrowIfCancellationRequested();
-        (_taken, _left) = (_taken - _left + ChunkSize, ChunkSize);
+        _taken += ChunkSize - _left;
+        _left = ChunkSize;
         if (_taken > work)
         {
             throw new OverBudgetException("takes more work than the judge can do");

@@ -49,15 +49,20 @@ internal sealed class Class : Namespace
     {
         List<List<Class>> lists = [.. bases.Select(each => each.Order.ToList()), [.. bases]];
         var ancestors = new List<Class>();
-        while (lists.RemoveAll(list => list.Count == 0) >= 0 && lists.Count > 0)
+        lists.RemoveAll(list => list.Count == 0);
+        while (lists.Count > 0)
         {
-            if (lists.Find(list => lists.TrueForAll(other => other.IndexOf(list[0]) <= 0)) is not [var next, ..])
+            // The next ancestor is the first head of a list that isn't in the tail of any list.
+            var next = lists.Select(list => list[0])
+                .FirstOrDefault(head => lists.TrueForAll(list => list.IndexOf(head) <= 0));
+            if (next is null)
             {
                 return null;
             }
 
             ancestors.Add(next);
             lists.ForEach(list => list.Remove(next));
+            lists.RemoveAll(list => list.Count == 0);
         }
 
         return new(name, author, ancestors) { Body = body };

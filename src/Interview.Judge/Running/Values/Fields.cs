@@ -63,4 +63,34 @@ internal static class Fields
         public const int Result = 5;
         public const int Count = 6;
     }
+
+    /// <summary>An iterator over a built-in container.</summary>
+    public static class Iterator
+    {
+        public const int Iterable = 0;
+        public const int Next = 1;
+
+        /// <summary>What must not change during the loop: the length, or the keys of an OrderedDict.</summary>
+        public const int Shape = 2;
+
+        /// <summary>Whether code can refer to the iterator, so that several threads may advance it.</summary>
+        public const int HasName = 3;
+    }
+
+    /// <summary>The keys, the values, or the items of a dict.</summary>
+    public static class View
+    {
+        public const int Dict = 0;
+
+        /// <summary>Holds a <see cref="ViewPart"/>.</summary>
+        public const int Part = 1;
+    }
+
+    /// <summary>The values of <see cref="View.Part"/>. The first two are offsets into a dict's entry.</summary>
+    public static class ViewPart
+    {
+        public const int Keys = 0;
+        public const int Values = 1;
+        public const int Pairs = 2;
+    }
 }

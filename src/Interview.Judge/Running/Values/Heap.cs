@@ -19,6 +19,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     public const int MaxSnapshotCells = 20_000;
 
     // A header has the kind in five bits, then these flags, then the length.
+    private const int KindMask = (1 << 5) - 1;
     private const int HasRoom = 1 << 5;
     private const int Constant = 1 << 6;
     private const int LengthShift = 7;
@@ -39,7 +40,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     public ref Value this[Value owner, int field] => ref Cells[owner.Payload + 1 + field];
 
     public Kind GetKind(Value value) =>
-        value.Tag == Tag.Object ? (Kind)(Cells[value.Payload].Payload & (HasRoom - 1)) : Kind.Immediate;
+        value.Tag == Tag.Object ? (Kind)(Cells[value.Payload].Payload & KindMask) : Kind.Immediate;
 
     /// <summary>An object's kind, its length, and whether it's constant, in one number.</summary>
     public int GetShape(Value value) => Cells[value.Payload].Payload & ~HasRoom;
@@ -77,7 +78,8 @@ internal sealed class Heap(Budget budget) : IDisposable
         var old = GetFields(block);
         var length = old.Length - count + items.Length;
         var hasRoom = block.IsSet && (Cells[block.Payload].Payload & HasRoom) != 0;
-        if (length > (hasRoom ? GetCapacity(old.Length) : old.Length))
+        var capacity = hasRoom ? GetCapacity(old.Length) : old.Length;
+        if (length > capacity)
         {
             block = Allocate(Kind.Block, GetCapacity(length));
             hasRoom = true;
@@ -94,7 +96,7 @@ internal sealed class Heap(Budget budget) : IDisposable
         var fields = Cells.AsSpan(block.Payload + 1, length);
         old[(at + count)..].CopyTo(fields[(at + items.Length)..]);
         items.CopyTo(fields[at..]);
-        Cells[block.Payload] = Header(Kind.Block + (hasRoom ? HasRoom : 0), length);
+        Cells[block.Payload] = Header(Kind.Block, length, flags: hasRoom ? HasRoom : 0);
     }
 
     public void Replace(Value block, int at, Value item)
@@ -136,12 +138,12 @@ internal sealed class Heap(Budget budget) : IDisposable
         }
 
         budget.Spend(free / 2);
-        if (free <= MaxSnapshotCells)
+        if (free > MaxSnapshotCells)
         {
-            return copy.AsSpan(0, free);
+            throw OverBudgetException.Memory;
         }
 
-        throw OverBudgetException.Memory;
+        return copy.AsSpan(0, free);
     }
 
     /// <summary>Takes a snapshot without invalidating the heap.</summary>
@@ -195,14 +197,21 @@ internal sealed class Heap(Budget budget) : IDisposable
         return free + length + 1;
     }
 
-    private static Value Header(Kind kind, int length) => Value.Of(Tag.Header, (length << LengthShift) | (int)kind);
+    private static Value Header(Kind kind, int length, int flags = 0) =>
+        Value.Of(Tag.Header, (length << LengthShift) | flags | (int)kind);
 
     private static int GetCapacity(int length) => (int)BitOperations.RoundUpToPowerOf2((uint)Math.Max(length, 4));
 
     private int Reserve(int cells)
     {
         budget.Spend(cells / 8);
-        Top = cells <= Capacity - Top ? Top + cells : throw OverBudgetException.Memory;
-        return Top - cells;
+        if (cells > Capacity - Top)
+        {
+            throw OverBudgetException.Memory;
+        }
+
+        var address = Top;
+        Top += cells;
+        return address;
     }
 }

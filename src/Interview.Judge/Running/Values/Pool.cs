@@ -23,13 +23,25 @@ internal sealed class Pool(Budget budget)
     public Value Text(string text)
     {
         budget.Spend(2 + (Budget.CheckLimit(text.Length) / 8));
-        return _texts.TryGetValue(text, out var value) ? value : _texts[text] = Add(Tag.Text, text, 2 * text.Length);
+        if (!_texts.TryGetValue(text, out var value))
+        {
+            value = Add(Tag.Text, text, sizeof(char) * text.Length);
+            _texts[text] = value;
+        }
+
+        return value;
     }
 
     public Value Float(double number)
     {
         var bits = BitConverter.DoubleToInt64Bits(double.IsNaN(number) ? double.NaN : number);
-        return _floats.TryGetValue(bits, out var value) ? value : _floats[bits] = Add(Tag.Float, number, 0);
+        if (!_floats.TryGetValue(bits, out var value))
+        {
+            value = Add(Tag.Float, number, 0);
+            _floats[bits] = value;
+        }
+
+        return value;
     }
 
     public Value Int(long number) => number is >= -Value.MaxSmallInt and <= Value.MaxSmallInt
@@ -45,18 +57,24 @@ internal sealed class Pool(Budget budget)
 
         var bytes = RequireBits(number.GetBitLength()) / 8;
         budget.Spend(10 + bytes);
-        return _ints.TryGetValue(number, out var value) ? value : _ints[number] = Add(Tag.BigInt, number, bytes);
+        if (!_ints.TryGetValue(number, out var value))
+        {
+            value = Add(Tag.BigInt, number, bytes);
+            _ints[number] = value;
+        }
+
+        return value;
     }
 
     /// <summary>Throws if an int would exceed the maximum number of bits.</summary>
     public static int RequireBits(BigInteger bits)
     {
-        if (bits <= MaxBits)
+        if (bits > MaxBits)
         {
-            return (int)bits;
+            throw OverBudgetException.Memory;
         }
 
-        throw OverBudgetException.Memory;
+        return (int)bits;
     }
 
     public T Define<T>(T definition)
@@ -70,7 +88,12 @@ internal sealed class Pool(Budget budget)
     {
         budget.Spend(20);
         _bytes += BytesPerEntry + bytes;
-        _entries.Add(_bytes <= MaxBytes ? entry : throw OverBudgetException.Memory);
+        if (_bytes > MaxBytes)
+        {
+            throw OverBudgetException.Memory;
+        }
+
+        _entries.Add(entry);
         return Value.Of(tag, _entries.Count - 1);
     }
 }

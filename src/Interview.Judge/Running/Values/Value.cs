@@ -7,6 +7,9 @@ internal readonly record struct Value(int Bits)
 {
     public const int MaxSmallInt = (1 << 28) - 1;
 
+    private const int TagBits = 3;
+    private const int TagMask = (1 << TagBits) - 1;
+
     /// <summary>No value: a local before its first assignment, or an argument that was left out.</summary>
     public static Value Unset => default;
 
@@ -18,9 +21,9 @@ internal readonly record struct Value(int Bits)
 
     public static Value NotImplemented => Of(Tag.Special, 4);
 
-    public Tag Tag => (Tag)(Bits & 7);
+    public Tag Tag => (Tag)(Bits & TagMask);
 
-    public int Payload => Bits >> 3;
+    public int Payload => Bits >> TagBits;
 
     public bool IsSet => Bits != 0;
 
@@ -35,7 +38,7 @@ internal readonly record struct Value(int Bits)
 
     public static implicit operator Value(bool truth) => truth ? True : False;
 
-    public static Value Of(Tag tag, int payload) => new((payload << 3) | (int)tag);
+    public static Value Of(Tag tag, int payload) => new((payload << TagBits) | (int)tag);
 
     /// <summary>Creates an inline int. Its magnitude must not exceed <see cref="MaxSmallInt"/>.</summary>
     public static Value Small(int number) => Of(Tag.SmallInt, number);
