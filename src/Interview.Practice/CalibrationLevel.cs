@@ -8,10 +8,10 @@ namespace Interview.Practice;
 public sealed record CalibrationLevel(Certainty Level, int Count, double Share, CalibrationVerdict Verdict)
 {
     /// <summary>A deviation is slight while its square times the answer count is at most this value.</summary>
-    private const double SlightUpTo = 0.5;
+    private const double MaxSlightDeviation = 0.5;
 
     /// <summary>The rounding tolerance for accuracies at a range boundary, such as 0.8.</summary>
-    private const double Rounding = 0.0000005;
+    private const double RoundingTolerance = 0.0000005;
 
     /// <summary>Evaluates the calibration of the answers at one certainty level.</summary>
     /// <param name="level">The level of certainty.</param>
@@ -39,12 +39,12 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
 
     private static CalibrationVerdict Judge(int count, double below, double above)
     {
-        if (below > Rounding)
+        if (below > RoundingTolerance)
         {
             return IsSlight(below, count) ? CalibrationVerdict.SlightlyOverconfident : CalibrationVerdict.Overconfident;
         }
 
-        if (above > Rounding)
+        if (above > RoundingTolerance)
         {
             return IsSlight(above, count)
                 ? CalibrationVerdict.SlightlyUnderconfident
@@ -54,5 +54,5 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
         return CalibrationVerdict.Calibrated;
     }
 
-    private static bool IsSlight(double distance, int count) => distance * distance * count <= SlightUpTo;
+    private static bool IsSlight(double distance, int count) => distance * distance * count <= MaxSlightDeviation;
 }

@@ -70,17 +70,11 @@ public static class CertaintyMarking
 
         var average = all.Average(answer => Mark(answer.Fraction, answer.Level));
         var accuracy = all.Average(answer => answer.Fraction);
+        var levels = all
+            .GroupBy(answer => answer.Level)
+            .OrderBy(group => group.Key)
+            .Select(group => CalibrationLevel.Of(group.Key, group.Count(), group.Average(answer => answer.Fraction)));
         return new CertaintySummary(
-            all.Length,
-            accuracy,
-            average,
-            Expected(accuracy),
-            Bonus(average, accuracy),
-            [
-                .. all.GroupBy(answer => answer.Level)
-                    .OrderBy(group => group.Key)
-                    .Select(group => CalibrationLevel.Of(
-                        group.Key, group.Count(), group.Average(answer => answer.Fraction))),
-            ]);
+            all.Length, accuracy, average, Expected(accuracy), Bonus(average, accuracy), [.. levels]);
     }
 }

@@ -8,6 +8,7 @@ internal static class SeededRandom
     public static ulong Bits(ulong seed, ulong number) => Scatter(Scatter(seed) ^ number);
 
     /// <summary>Returns a nonnegative pseudorandom integer less than the count.</summary>
+    /// <remarks>The high 64 bits of the product scale the random bits to the range.</remarks>
     public static int Below(int count, ulong seed, ulong number) =>
         (int)Math.BigMul(Bits(seed, number), (ulong)count, out _);
 

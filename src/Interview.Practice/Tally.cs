@@ -8,7 +8,7 @@ namespace Interview.Practice;
 public sealed record Tally(int Count, double Sum)
 {
     /// <summary>The z-score for an 80% confidence interval.</summary>
-    private const double IntervalWidth = 1.2816;
+    private const double ZScore = 1.2816;
 
     /// <summary>The average score, from 0 to 1; null if nothing was counted.</summary>
     public double? Share => Count == 0 ? null : Sum / Count;
@@ -27,10 +27,11 @@ public sealed record Tally(int Count, double Sum)
                 return null;
             }
 
-            var square = IntervalWidth * IntervalWidth / Count;
-            var middle = (share + (square / 2)) / (1 + square);
-            var half = Math.Sqrt((square * share * (1 - share)) + (square * square / 4)) / (1 + square);
-            return (Math.Max(0, middle - half), Math.Min(1, middle + half));
+            var zSquaredPerAnswer = ZScore * ZScore / Count;
+            var middle = (share + (zSquaredPerAnswer / 2)) / (1 + zSquaredPerAnswer);
+            var spread = (zSquaredPerAnswer * share * (1 - share)) + (zSquaredPerAnswer * zSquaredPerAnswer / 4);
+            var halfWidth = Math.Sqrt(spread) / (1 + zSquaredPerAnswer);
+            return (Math.Max(0, middle - halfWidth), Math.Min(1, middle + halfWidth));
         }
     }
 

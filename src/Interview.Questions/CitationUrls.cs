@@ -15,17 +15,18 @@ internal static partial class CitationUrls
     {
         var source = citation.Source;
         var place = citation.Place ?? "";
-        if (source.Url?.StartsWith("https://www.rfc-editor.org/rfc/", StringComparison.Ordinal) == true
-            && SectionNumberRegex.Match(place) is { Success: true } number)
+        var isRfc = source.Url?.StartsWith("https://www.rfc-editor.org/rfc/", StringComparison.Ordinal) == true;
+        if (isRfc && SectionNumberRegex.Match(place) is { Success: true } number)
         {
             return $"{source.Url}#section-{number.Value}";
         }
 
-        return source.Sections
+        var sectionUrl = source.Sections
             .Where(section => ToWords(place).Contains(ToWords(section.Name), StringComparison.OrdinalIgnoreCase))
             .OrderByDescending(section => section.Name.Length)
             .Select(section => section.Url)
-            .FirstOrDefault() ?? source.Url;
+            .FirstOrDefault();
+        return sectionUrl ?? source.Url;
     }
 
     /// <summary>Puts a space around each word, so that "chapter 2" doesn't match "chapter 22".</summary>

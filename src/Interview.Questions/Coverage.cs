@@ -13,15 +13,10 @@ public static class Coverage
     {
         var guides = bank.Guides.Select(guide => guide.Topic).ToHashSet(StringComparer.Ordinal);
         var questions = bank.Questions.ToLookup(question => question.Topic, StringComparer.Ordinal);
-        return
-        [
-            .. bank.Topics.GroupBy(topic => topic.Module).Select(module => new ModuleCoverage(
-                module.Key,
-                [
-                    .. module.Select(topic =>
-                        new TopicCoverage(topic, guides.Contains(topic.Slug), [.. questions[topic.Slug]])),
-                ])),
-        ];
+        var modules = bank.Topics
+            .Select(topic => new TopicCoverage(topic, guides.Contains(topic.Slug), [.. questions[topic.Slug]]))
+            .GroupBy(coverage => coverage.Topic.Module);
+        return [.. modules.Select(topics => new ModuleCoverage(topics.Key, [.. topics]))];
     }
 
     /// <summary>Whether running something decides the answer: the question's run, a drill, or the judge.</summary>
@@ -46,13 +41,20 @@ public sealed record ModuleCoverage(Module Module, ImmutableArray<TopicCoverage>
     ];
 
     /// <summary>Descriptions of missing coverage: first the module's, then its topics'.</summary>
-    public ImmutableArray<string> Gaps =>
-    [
-        .. Kinds.Length < MinKinds
-            ? [$"{Module.Title} needs {MinKinds} kinds of question and has {Kinds.Length}."]
-            : ImmutableArray<string>.Empty,
-        .. Topics.SelectMany(topic => topic.Gaps),
-    ];
+    public ImmutableArray<string> Gaps
+    {
+        get
+        {
+            var gaps = new List<string>();
+            if (Kinds.Length < MinKinds)
+            {
+                gaps.Add($"{Module.Title} needs {MinKinds} kinds of question and has {Kinds.Length}.");
+            }
+
+            gaps.AddRange(Topics.SelectMany(topic => topic.Gaps));
+            return [.. gaps];
+        }
+    }
 }
 
 /// <summary>The question and guide coverage of a topic.</summary>

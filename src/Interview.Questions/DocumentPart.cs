@@ -44,12 +44,23 @@ public sealed record FigurePart(string Link, string Caption) : DocumentPart
 public sealed record SequencePart(Trace Trace) : DocumentPart
 {
     /// <summary>The diagram's text alternative: one sentence per message or event, in order.</summary>
-    public IEnumerable<string> Sentences =>
-        from happened in Trace.Events.Index()
-        where happened.Item.Text.Length > 0
-        let arrival = Trace.Events.FirstOrDefault(other => other.Cause == happened.Index)
-        let to = arrival is null ? "" : $" to {Trace.Lanes[arrival.Lane].Id}"
-        select $"{Trace.Lanes[happened.Item.Lane].Id}{to}: {happened.Item.Text}";
+    public IEnumerable<string> Sentences
+    {
+        get
+        {
+            foreach (var (index, traceEvent) in Trace.Events.Index().Where(entry => entry.Item.Text.Length > 0))
+            {
+                var lanes = Trace.Lanes[traceEvent.Lane].Id;
+                var arrival = Trace.Events.FirstOrDefault(other => other.Cause == index);
+                if (arrival is not null)
+                {
+                    lanes += $" to {Trace.Lanes[arrival.Lane].Id}";
+                }
+
+                yield return $"{lanes}: {traceEvent.Text}";
+            }
+        }
+    }
 
     /// <inheritdoc/>
     public override string Plain => string.Join('\n', Sentences);

@@ -148,7 +148,7 @@ public abstract record Question
     public Question? DrawLike(Question other) => (Family, other.Family) switch
     {
         (null, null) => this,
-        ({ } own, { } theirs) => own.FindMatchingVariant(theirs, other.Seed),
+        ({ } family, { } otherFamily) => family.FindMatchingVariant(otherFamily, other.Seed),
         _ => null,
     };
 
@@ -182,8 +182,11 @@ public abstract record Question
 
     /// <inheritdoc/>
     public virtual bool Equals(Question? other) =>
-        other is not null && EqualityContract == other.EqualityContract
-        && Id == other.Id && ContentHash == other.ContentHash && Seed == other.Seed;
+        other is not null
+        && EqualityContract == other.EqualityContract
+        && Id == other.Id
+        && ContentHash == other.ContentHash
+        && Seed == other.Seed;
 
     /// <inheritdoc/>
     public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(ContentHash);

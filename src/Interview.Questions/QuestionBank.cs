@@ -233,10 +233,17 @@ public sealed class QuestionBank : IQuestionSource
 
     /// <summary>Converts a topic's guide to an open question to answer aloud, or returns null if it has none.</summary>
     /// <param name="topic">A slug such as <c>replication/quorum</c>.</param>
-    public Question? GuideAsQuestion(string topic) =>
-        FindTopic(topic) is { } found && Guides.FirstOrDefault(guide => guide.Topic == topic) is { } guide
-            ? GuideQuestion.Create(guide, found, _content.Registers.Lenient)
-            : null;
+    public Question? GuideAsQuestion(string topic)
+    {
+        var knownTopic = FindTopic(topic);
+        if (knownTopic is null)
+        {
+            return null;
+        }
+
+        var guide = Guides.FirstOrDefault(guide => guide.Topic == topic);
+        return guide is null ? null : GuideQuestion.Create(guide, knownTopic, _content.Registers.Lenient);
+    }
 
     /// <summary>Returns the display names of a scenario's settings and values, from its story.</summary>
     public SettingWords WordsOf(IScenario scenario) => _content.Registers.GetWords(scenario);

@@ -10,8 +10,15 @@ internal static class QuestionIds
     public static bool IsReserved(string id) => GetReservedPool(id) is not null;
 
     /// <summary>The pool of a reserved question; null for any other.</summary>
-    public static string? GetReservedPool(string id) =>
-        id.StartsWith(ReservedPrefix, StringComparison.Ordinal) && id.Split('/') is [_, var pool, _] ? pool : null;
+    public static string? GetReservedPool(string id)
+    {
+        if (!id.StartsWith(ReservedPrefix, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return id.Split('/') is [_, var pool, _] ? pool : null;
+    }
 
     /// <summary>The path of a question's file within a content folder.</summary>
     public static string GetFilePath(string id) => IsReserved(id) ? $"{id}.md" : $"questions/{id}.md";

@@ -13,7 +13,8 @@ public sealed record RichText(string Html, string Plain)
     public static RichText? OfMarkdown(string markdown)
     {
         var body = MarkdownBody.Parse(markdown, linesBefore: 0, MarkdownBody.WithinPage);
-        return body.Blocks.Count == 0 && body.Faults.Count > 0 ? null : body.RenderInline(body.Blocks);
+        var exceedsLimits = body.Blocks.Count == 0 && body.Faults.Count > 0;
+        return exceedsLimits ? null : body.RenderInline(body.Blocks);
     }
 
     /// <summary>Creates rich text from literal text, without parsing Markdown.</summary>

@@ -9,7 +9,7 @@ public static class ScriptText
 
     private const int MaxLength = 40;
     private const string Signs = "+-−=/.,()′∞";
-    private const string AfterBase = ")]*`";
+    private const string BaseEndings = ")]*`";
 
     /// <summary>Formats an exponent or an ordinal suffix, as in 1st, as plain text.</summary>
     /// <param name="text">The superscript or subscript text.</param>
@@ -28,34 +28,38 @@ public static class ScriptText
     /// <param name="before">The character before the opening delimiter.</param>
     /// <param name="letters">The text between the delimiters.</param>
     /// <param name="after">The character after the closing delimiter.</param>
-    public static bool Fits(bool isRaised, char before, string letters, char after) =>
-        (char.IsLetterOrDigit(before) || AfterBase.Contains(before) || before == (isRaised ? '~' : '^'))
-        && letters.Length is > 0 and <= MaxLength
-        && letters.All(IsPart)
-        && letters.Any(char.IsLetterOrDigit)
-        && !char.IsDigit(after) && after != '(' && !(isRaised && char.IsLetter(after));
+    public static bool Fits(bool isRaised, char before, string letters, char after)
+    {
+        var otherDelimiter = isRaised ? '~' : '^';
+        var followsBase = char.IsLetterOrDigit(before) || BaseEndings.Contains(before) || before == otherDelimiter;
+        var precedesOperand = char.IsDigit(after) || after == '(' || (isRaised && char.IsLetter(after));
+        return followsBase && IsValidScript(letters) && !precedesOperand;
+    }
 
     /// <summary>Determines whether a character is allowed in a superscript or subscript.</summary>
     internal static bool IsPart(char letter) => char.IsLetterOrDigit(letter) || Signs.Contains(letter);
 
-    private static string Write(string text, string letters, char mark)
+    private static bool IsValidScript(string letters) =>
+        letters.Length <= MaxLength && letters.All(IsPart) && letters.Any(char.IsLetterOrDigit);
+
+    private static string Write(string text, string scriptLetters, char mark)
     {
-        var words = text.Trim().Replace('\u2212', '-');
-        if (words.Length == 0)
+        var trimmed = text.Trim().Replace('\u2212', '-');
+        if (trimmed.Length == 0)
         {
             return text;
         }
 
-        if (words.All(Plain.Contains))
+        if (trimmed.All(Plain.Contains))
         {
-            return string.Concat(words.Select(letter => letters[Plain.IndexOf(letter)]));
+            return string.Concat(trimmed.Select(letter => scriptLetters[Plain.IndexOf(letter)]));
         }
 
-        if (words.All(char.IsLetterOrDigit))
+        if (trimmed.All(char.IsLetterOrDigit))
         {
-            return $"{mark}{words}";
+            return $"{mark}{trimmed}";
         }
 
-        return $"{mark}({words})";
+        return $"{mark}({trimmed})";
     }
 }

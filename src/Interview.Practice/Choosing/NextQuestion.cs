@@ -16,7 +16,10 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     public const double BestChance = 0.775;
 
     /// <summary>The mastery below which a topic is weak.</summary>
-    private const double Weak = 0.7;
+    private const double WeakBelow = 0.7;
+
+    /// <summary>The number of latest questions whose topics aren't chosen as weak topics.</summary>
+    private const int QuestionsBetweenWeakTopics = 2;
 
     /// <summary>The number of other questions to ask before repeating a missed one.</summary>
     private const int RetrySpacing = 3;
@@ -32,101 +35,130 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     public Choice? From(IReadOnlyCollection<Candidate> pool, Wish wish, IReadOnlyList<string> asked)
     {
         var last = asked.Count > 0 ? asked[^1] : null;
-        var open = pool.Where(candidate => candidate.Question != last).ToList();
-        var next = ChooseUnasked(open, wish, asked, id => record.Skills[id].IsDue(now));
-        return wish == Wish.Cram
-            ? next ?? ChooseLeastRecent(open)
-            : ChooseRetry(open, asked, RetrySpacing) ?? next ?? ChooseRetry(open, asked, between: 0);
+        var candidates = pool.Where(candidate => candidate.Question != last).ToList();
+        var next = ChooseUnasked(candidates, wish, asked);
+        if (wish == Wish.Cram)
+        {
+            return next ?? ChooseLeastRecent(candidates);
+        }
+
+        return ChooseRetry(candidates, asked, RetrySpacing) ?? next ?? ChooseRetry(candidates, asked, spacing: 0);
     }
 
     /// <summary>Chooses a question that the session hasn't asked yet.</summary>
-    private Choice? ChooseUnasked(
-        List<Candidate> pool, Wish wish, IReadOnlyList<string> asked, Func<string, bool> isDue)
+    private Choice? ChooseUnasked(List<Candidate> pool, Wish wish, IReadOnlyList<string> asked)
     {
         var unasked = pool.FindAll(candidate => !asked.Contains(candidate.Question, StringComparer.Ordinal));
         return wish switch
         {
-            Wish.OnlyDue => ChooseDue(unasked, isDue),
+            Wish.OnlyDue => ChooseDue(unasked),
             Wish.Cram => ChooseNew(pool, unasked) ?? ChooseLeastRecent(unasked),
-            Wish.Best => ChooseDue(unasked, isDue) ?? ChooseAfterCooldown(pool, asked),
+            Wish.Best => ChooseDue(unasked) ?? ChooseAfterCooldown(pool, unasked, asked),
             _ => throw new ArgumentOutOfRangeException(nameof(wish), wish, "Must be from 0 to 2."),
         };
     }
 
     /// <summary>A question that was missed in this session comes back once.</summary>
-    private Choice? ChooseRetry(List<Candidate> open, IReadOnlyList<string> asked, int between) => (
-        from question in asked.SkipLast(between)
-        where asked.Count(other => other == question) == 1
-        let skill = record.Skills.GetValueOrDefault(question)
-        where skill is { WasRemembered: false } && open.Exists(candidate => candidate.Question == question)
-        orderby skill.LastAt
-        select new Choice(question, new Reason.Missed(skill.LastAt))).FirstOrDefault();
-
-    private Choice? ChooseAfterCooldown(List<Candidate> open, IReadOnlyList<string> asked)
+    private Choice? ChooseRetry(List<Candidate> pool, IReadOnlyList<string> asked, int spacing)
     {
-        var rested = open.Where(candidate => !asked.Contains(candidate.Question, StringComparer.Ordinal)
-            && (GetSkill(candidate) is not { } skill || now - skill.LastAt >= Cooldown)).ToList();
-        return ChooseFromWeakTopic(open, rested, asked) ?? ChooseNew(open, rested) ?? ChooseLeastRecent(rested);
+        var retries =
+            from question in asked.SkipLast(spacing)
+            where asked.Count(other => other == question) == 1
+            let skill = record.Skills.GetValueOrDefault(question)
+            where skill is { WasRemembered: false } && pool.Exists(candidate => candidate.Question == question)
+            orderby skill.LastAt
+            select new Choice(question, new Reason.Missed(skill.LastAt));
+        return retries.FirstOrDefault();
     }
 
-    private Choice? ChooseDue(List<Candidate> open, Func<string, bool> isDue) => open
-        .Where(candidate => GetSkill(candidate) is not null && isDue(candidate.Question))
-        .Select(candidate => (candidate.Question, Skill: GetSkill(candidate)!))
-        .Select(due => (due.Question, due.Skill, Known: due.Skill.Known(record.Schedule, now)))
-        .OrderBy(due => due.Known)
-        .ThenBy(due => due.Skill.Memory?.DueAt)
-        .ThenBy(due => due.Question, StringComparer.Ordinal)
-        .Select(due => new Choice(due.Question, !due.Skill.WasRemembered && now - due.Skill.LastAt < Cooldown
-            ? new Reason.Missed(due.Skill.LastAt)
-            : new Reason.Due(due.Skill.LastAt, due.Known)))
-        .FirstOrDefault();
-
-    /// <summary>Chooses from the weakest topic that wasn't just asked, since interleaving aids learning.</summary>
-    private Choice? ChooseFromWeakTopic(List<Candidate> open, List<Candidate> rested, IReadOnlyList<string> asked)
+    private Choice? ChooseAfterCooldown(List<Candidate> pool, List<Candidate> unasked, IReadOnlyList<string> asked)
     {
-        var topics = open.ToLookup(candidate => candidate.Topic, StringComparer.Ordinal);
-        var lately = open.Where(candidate => asked.TakeLast(2).Contains(candidate.Question, StringComparer.Ordinal))
-            .Select(candidate => candidate.Topic)
-            .ToHashSet(StringComparer.Ordinal);
-        return (
-            from topic in rested.GroupBy(candidate => candidate.Topic, StringComparer.Ordinal)
-            where !lately.Contains(topic.Key)
-            let skills = topics[topic.Key].Select(GetSkill).OfType<SkillRecord>().ToList()
-            let mastery = Mastery.Of(skills, record.Schedule, now)
-            where mastery is not null && mastery.Known < Weak
-            orderby mastery.Cautious
-            select new Choice(ChooseBest(topic).Question, new Reason.WeakTopic(topic.Key, mastery.Known)))
+        var eligible = unasked.FindAll(IsPastCooldown);
+        return ChooseFromWeakTopic(pool, eligible, asked) ?? ChooseNew(pool, eligible) ?? ChooseLeastRecent(eligible);
+    }
+
+    private bool IsPastCooldown(Candidate candidate)
+    {
+        var skill = GetSkill(candidate);
+        return skill is null || now - skill.LastAt >= Cooldown;
+    }
+
+    private Choice? ChooseDue(List<Candidate> candidates)
+    {
+        var reviews =
+            from candidate in candidates
+            let skill = GetSkill(candidate)
+            where skill is not null && skill.IsDue(now)
+            select (candidate.Question, Skill: skill, Known: skill.Known(record.Schedule, now));
+        return reviews
+            .OrderBy(review => review.Known)
+            .ThenBy(review => review.Skill.Memory?.DueAt)
+            .ThenBy(review => review.Question, StringComparer.Ordinal)
+            .Select(review => new Choice(review.Question, ExplainReview(review.Skill, review.Known)))
             .FirstOrDefault();
     }
 
-    /// <summary>Chooses an unseen question, preferring new topics.</summary>
-    private Choice? ChooseNew(List<Candidate> open, IEnumerable<Candidate> rested)
+    private Reason ExplainReview(SkillRecord skill, double known)
     {
-        var known = open.Where(candidate => GetSkill(candidate) is not null)
+        var wasJustMissed = !skill.WasRemembered && now - skill.LastAt < Cooldown;
+        return wasJustMissed ? new Reason.Missed(skill.LastAt) : new Reason.Due(skill.LastAt, known);
+    }
+
+    /// <summary>Chooses from the weakest topic that wasn't just asked, since interleaving aids learning.</summary>
+    private Choice? ChooseFromWeakTopic(List<Candidate> pool, List<Candidate> eligible, IReadOnlyList<string> asked)
+    {
+        var poolByTopic = pool.ToLookup(candidate => candidate.Topic, StringComparer.Ordinal);
+        var recentQuestions = asked.TakeLast(QuestionsBetweenWeakTopics);
+        var recentTopics = pool
+            .Where(candidate => recentQuestions.Contains(candidate.Question, StringComparer.Ordinal))
             .Select(candidate => candidate.Topic)
             .ToHashSet(StringComparer.Ordinal);
-        var unmet = rested.Where(candidate => GetSkill(candidate) is null).ToList();
-        var ofNewTopics = unmet.Where(candidate => !known.Contains(candidate.Topic)).ToList();
-        if (unmet.Count == 0)
+        var choices =
+            from topic in eligible.GroupBy(candidate => candidate.Topic, StringComparer.Ordinal)
+            where !recentTopics.Contains(topic.Key)
+            let skills = poolByTopic[topic.Key].Select(GetSkill).OfType<SkillRecord>().ToList()
+            let mastery = Mastery.Of(skills, record.Schedule, now)
+            where mastery is not null && mastery.Known < WeakBelow
+            orderby mastery.Cautious
+            select new Choice(ChooseBest(topic).Question, new Reason.WeakTopic(topic.Key, mastery.Known));
+        return choices.FirstOrDefault();
+    }
+
+    /// <summary>Chooses an unseen question, preferring new topics.</summary>
+    private Choice? ChooseNew(List<Candidate> pool, List<Candidate> eligible)
+    {
+        var unseen = eligible.FindAll(candidate => GetSkill(candidate) is null);
+        if (unseen.Count == 0)
         {
             return null;
         }
 
-        var best = ChooseBest(ofNewTopics.Count > 0 ? ofNewTopics : unmet);
+        var seenTopics = pool
+            .Where(candidate => GetSkill(candidate) is not null)
+            .Select(candidate => candidate.Topic)
+            .ToHashSet(StringComparer.Ordinal);
+        var onNewTopics = unseen.FindAll(candidate => !seenTopics.Contains(candidate.Topic));
+        var best = ChooseBest(onNewTopics.Count > 0 ? onNewTopics : unseen);
         var chance = record.ChanceToBeRight(best.Question);
-        return new Choice(best.Question, known.Contains(best.Topic)
+        Reason reason = seenTopics.Contains(best.Topic)
             ? new Reason.NewQuestion(chance)
-            : new Reason.NewTopic(best.Topic, chance));
+            : new Reason.NewTopic(best.Topic, chance);
+        return new Choice(best.Question, reason);
     }
 
-    private Choice? ChooseLeastRecent(IEnumerable<Candidate> rested) => rested
-        .Where(candidate => GetSkill(candidate) is not null)
-        .OrderBy(candidate => GetSkill(candidate)!.LastAt)
-        .Select(candidate => new Choice(candidate.Question, new Reason.LongAgo(GetSkill(candidate)!.LastAt)))
-        .FirstOrDefault();
+    private Choice? ChooseLeastRecent(List<Candidate> candidates)
+    {
+        var choices =
+            from candidate in candidates
+            let skill = GetSkill(candidate)
+            where skill is not null
+            orderby skill.LastAt
+            select new Choice(candidate.Question, new Reason.LongAgo(skill.LastAt));
+        return choices.FirstOrDefault();
+    }
 
     /// <summary>Returns the least answered question, breaking ties by the target success probability.</summary>
-    private Candidate ChooseBest(IEnumerable<Candidate> some) => some
+    private Candidate ChooseBest(IEnumerable<Candidate> candidates) => candidates
         .OrderBy(candidate => GetSkill(candidate)?.Answers ?? 0)
         .ThenBy(candidate => Math.Abs(record.ChanceToBeRight(candidate.Question) - BestChance))
         .First();

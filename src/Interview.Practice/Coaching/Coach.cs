@@ -12,13 +12,17 @@ internal static class Coach
     {
         var countdown = Countdown.Of(goal, today);
         var progress = StudyProgress.Of(syllabus, goal, history, day => day < today);
-        var studied = progress.StudiedOn.Count;
+        var daysStudied = progress.StudiedOn.Count;
         var lastStudied = progress.StudiedOn.LastOrDefault();
         var morningEstimates = progress.Estimates.Copy();
 
         // After travel west, the latest work can be dated later than today.
         var todaysAnswers = history.Answers.Where(answer => answer.Day >= today).ToList();
-        todaysAnswers.FindAll(answer => answer.IsBeforePlan).ForEach(progress.Apply);
+        foreach (var answer in todaysAnswers.Where(answer => answer.IsBeforePlan))
+        {
+            progress.Apply(answer);
+        }
+
         todaysAnswers.RemoveAll(answer => answer.IsBeforePlan);
 
         // A quiz's misses join today's list, so leaving them out has to take effect today, too.
@@ -28,23 +32,31 @@ internal static class Coach
         }
 
         var list = PlanDay(today, progress, countdown, todaysAnswers);
-        if (history.LessTime is { } less)
+        if (history.LessTime is not null)
         {
-            list = ShorterDay.Shorten(list, less);
+            list = ShorterDay.Shorten(list, history.LessTime);
         }
 
         progress.Apply(history with { Answers = todaysAnswers }, day => day >= today);
-        var marks = new CompletionChecker(today, progress, todaysAnswers);
-        list = list with { Items = [.. list.Items.Select(marks.Mark)] };
+        var checker = new CompletionChecker(today, progress, todaysAnswers);
+        list = list with { Items = [.. list.Items.Select(checker.Mark)] };
         return new CoachedDay(list, countdown, progress)
         {
             MorningEstimates = morningEstimates,
-            Number = countdown.Interview is null
-                ? studied + 1
-                : countdown.Days.Length - countdown.GetDaysLeft(today) + 1,
+            Number = GetDayNumber(today, countdown, daysStudied),
             IsEnded = progress.FindActionDate(StudyActionKind.Ended) == today,
-            IsBack = studied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
+            IsBack = daysStudied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
         };
+    }
+
+    private static int GetDayNumber(DateOnly today, Countdown countdown, int daysStudied)
+    {
+        if (countdown.Interview is null)
+        {
+            return daysStudied + 1;
+        }
+
+        return countdown.Days.Length - countdown.GetDaysLeft(today) + 1;
     }
 
     /// <summary>Plans the list. A quiz or an exam leads to it, so their misses don't wait until tomorrow.</summary>
@@ -93,7 +105,7 @@ internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgres
     /// <summary>The weak topics: the round's first, and in each group the weakest.</summary>
     public IEnumerable<string> WeakTopics => progress.AnsweredTopics
         .Where(topic => progress.Estimates.GetStanding(topic) == TopicStanding.Weak)
-        .OrderBy(topic => progress.Syllabus.FindTopic(topic) is not { IsInRound: true })
+        .OrderByDescending(progress.Syllabus.IsInRound)
         .ThenBy(progress.Estimates.GetChance);
 
     /// <summary>The misconceptions shown on topics that aren't solid, the latest first.</summary>

@@ -3,7 +3,7 @@ namespace Interview.Practice.Coaching;
 /// <summary>Schedules coding exercises.</summary>
 internal static class CodingDays
 {
-    private const int Senior = 3;
+    private const int SeniorLevel = 3;
 
     /// <summary>Returns the coding exercise, if any, for a day without a design or exam.</summary>
     /// <param name="minutes">The minutes left in the day.</param>
@@ -13,13 +13,13 @@ internal static class CodingDays
         var daysBetween = goal.Minutes < Goal.UsualDay ? 3 : 2;
         var lastSolved =
             progress.Syllabus.Exercises.Max(exercise => progress.FindActionDate(StudyActionKind.Coded, exercise.Name));
-        if (goal.Level < Senior || lastSolved > day.AddDays(-daysBetween))
+        if (goal.Level < SeniorLevel || lastSolved > day.AddDays(-daysBetween))
         {
             return [];
         }
 
         return ListUnsolved(progress)
-            .Where(exercise => exercise.Level <= goal.Level + 1 && exercise.Minutes <= minutes)
+            .Where(exercise => IsWithinReach(exercise, goal) && exercise.Minutes <= minutes)
             .Take(1)
             .Select(exercise => new DayItem(Activity.Code, [exercise.Name], exercise.Minutes));
     }
@@ -27,7 +27,8 @@ internal static class CodingDays
     /// <summary>The unsolved exercises: those on familiar topics first, then the easiest.</summary>
     public static IEnumerable<SyllabusExercise> ListUnsolved(StudyProgress progress) => progress.Syllabus.Exercises
         .Where(exercise => progress.FindActionDate(StudyActionKind.Coded, exercise.Name) is null)
-        .OrderByDescending(exercise =>
-            exercise.Level <= progress.Goal.Level + 1 && progress.HasStarted(exercise.Topic))
+        .OrderByDescending(exercise => IsWithinReach(exercise, progress.Goal) && progress.HasStarted(exercise.Topic))
         .ThenBy(exercise => exercise.Level);
+
+    private static bool IsWithinReach(SyllabusExercise exercise, Goal goal) => exercise.Level <= goal.Level + 1;
 }

@@ -5,15 +5,20 @@ namespace Interview.Practice.Coaching;
 /// <param name="answers">The answers of that day, oldest first.</param>
 internal sealed class CompletionChecker(DateOnly day, StudyProgress progress, IReadOnlyList<DayAnswer> answers)
 {
-    public DayItem Mark(DayItem item) => item.Activity switch
+    public DayItem Mark(DayItem item)
     {
-        _ when !item.Lessons.IsEmpty => MarkLessons(item),
-        Activity.StillOpen => MarkWhole(item, progress.IsClosed(item.Gap!)),
-        Activity.Drill => MarkWhole(item, progress.SeenOn.ContainsKey(item.Subjects[0])),
-        Activity.Exam => MarkWhole(item, answers.Any(answer => answer.IsInExam)),
-        Activity.GuidedDesign when !DidToday(StudyActionKind.Guided, item.Subjects[0]) => MarkStages(item),
-        _ => MarkWhole(item, DidToday(GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "")),
-    };
+        if (!item.Lessons.IsEmpty)
+        {
+            return MarkLessons(item);
+        }
+
+        if (item.Activity == Activity.GuidedDesign && !DidToday(StudyActionKind.Guided, item.Subjects[0]))
+        {
+            return MarkStages(item);
+        }
+
+        return item with { Progress = IsDone(item) ? 1 : 0 };
+    }
 
     /// <summary>Returns the kind of action that completes an activity.</summary>
     public static StudyActionKind GetActionKind(Activity activity) => activity switch
@@ -29,29 +34,44 @@ internal sealed class CompletionChecker(DateOnly day, StudyProgress progress, IR
         _ => StudyActionKind.Said,
     };
 
-    private static DayItem MarkWhole(DayItem item, bool isDone) => item with { Progress = isDone ? 1 : 0 };
+    private static double CountStepsLeft(DayItem item) => item.ToRead.Length + item.ToAnswer.Length;
 
-    private static double CountSteps(DayItem item) => item.ToRead.Length + item.ToAnswer.Length;
+    private bool IsDone(DayItem item) => item.Activity switch
+    {
+        Activity.StillOpen => progress.IsClosed(item.Gap!),
+        Activity.Drill => progress.SeenOn.ContainsKey(item.Subjects[0]),
+        Activity.Exam => answers.Any(answer => answer.IsInExam),
+        _ => DidToday(GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? ""),
+    };
 
     private DayItem MarkLessons(DayItem item)
     {
         var marked = item with { Lessons = [.. item.Lessons.Select(Mark)] };
-        return marked with { Progress = 1 - (CountSteps(marked) / CountSteps(item)) };
+        return marked with { Progress = 1 - (CountStepsLeft(marked) / CountStepsLeft(item)) };
     }
 
-    /// <summary>Any answer on the topic counts, except for the miss that a guide is there to explain.</summary>
     private Lesson Mark(Lesson lesson)
     {
         var isSetAside = progress.IsExcluded(lesson.Subject)
             || (lesson.HasGuide && DidToday(StudyActionKind.Skipped, lesson.Subject));
-        var isAnswered = progress.Cards.GetValueOrDefault(lesson.Subject)?.Last is { IsBeforePlan: false } last
-            && last.Day >= day
-            && !(last.IsTestMiss && lesson.HasGuide);
         return lesson with
         {
             NeedsReading = lesson.NeedsReading && !isSetAside && !DidToday(StudyActionKind.Read, lesson.Subject),
-            NeedsAnswer = lesson.NeedsAnswer && !isSetAside && !isAnswered,
+            NeedsAnswer = lesson.NeedsAnswer && !isSetAside && !IsAnswered(lesson),
         };
+    }
+
+    /// <summary>Any answer on the topic counts, except for the miss that a guide is there to explain.</summary>
+    private bool IsAnswered(Lesson lesson)
+    {
+        if (!progress.Cards.TryGetValue(lesson.Subject, out var card))
+        {
+            return false;
+        }
+
+        var isTodaysWork = !card.Last.IsBeforePlan && card.Last.Day >= day;
+        var isMissToExplain = card.Last.IsTestMiss && lesson.HasGuide;
+        return isTodaysWork && !isMissToExplain;
     }
 
     private DayItem MarkStages(DayItem item)

@@ -13,27 +13,33 @@ internal sealed record Countdown(DateOnly Start, DateOnly? Interview, ImmutableA
 
     public static Countdown Of(Goal goal, DateOnly today)
     {
-        var start = goal.Interviews.Where(date => date < today).Select(date => date.AddDays(1))
-            .Append(goal.First < today ? goal.First : today).Max();
-        if (goal.Interviews.Where(date => date >= today).Min(date => (DateOnly?)date) is not { } interview)
+        var firstDay = goal.First < today ? goal.First : today;
+        var daysAfterPastInterviews = goal.Interviews.Where(date => date < today).Select(date => date.AddDays(1));
+        var start = daysAfterPastInterviews.Append(firstDay).Max();
+        var upcoming = goal.Interviews.Where(date => date >= today).ToList();
+        if (upcoming.Count == 0)
         {
             return new Countdown(start, Interview: null, []);
         }
 
-        var all = Enumerable.Range(0, interview.DayNumber - start.DayNumber).Select(start.AddDays).ToImmutableArray();
-        var free = all.RemoveAll(goal.IsOff);
-        return new Countdown(start, interview, free.IsEmpty ? all : free);
+        var interview = upcoming.Min();
+        var dayCount = interview.DayNumber - start.DayNumber;
+        var allDays = Enumerable.Range(0, dayCount).Select(start.AddDays).ToImmutableArray();
+        var studyDays = allDays.RemoveAll(goal.IsOff);
+        return new Countdown(start, interview, studyDays.IsEmpty ? allDays : studyDays);
     }
 
     /// <summary>Returns the study days left, including the given day: 1 on the last one.</summary>
     public int GetDaysLeft(DateOnly day)
     {
-        var place = Days.BinarySearch(day);
         if (Interview is null)
         {
             return NoDate;
         }
 
-        return Days.Length - (place >= 0 ? place : ~place);
+        // For a day off, the search returns the complement of the next study day's index.
+        var index = Days.BinarySearch(day);
+        var daysBefore = index >= 0 ? index : ~index;
+        return Days.Length - daysBefore;
     }
 }

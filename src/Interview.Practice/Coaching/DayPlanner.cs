@@ -5,8 +5,8 @@ namespace Interview.Practice.Coaching;
 /// <summary>Allocates a day's study time, based on the learner's state at the start of the day.</summary>
 internal sealed class DayPlanner
 {
-    private const int SmallItem = 5;
-    private const int EveningBefore = 45;
+    private const int SmallItemMinutes = 5;
+    private const int MaxMinutesOnLastDay = 45;
     private const int InterviewMinutes = 10;
     private const int MaxNewTopics = 12;
 
@@ -16,11 +16,14 @@ internal sealed class DayPlanner
     /// <summary>While the round has topics to start, only this many weak topics outside it are taught a day.</summary>
     private const int MaxWeakTopicsOutsideRound = 2;
 
+    /// <summary>The final days give more time to follow-ups, and start no topics outside the round.</summary>
+    private const int FinalDays = 2;
+
     private readonly List<DayItem> _items = [];
     private readonly DateOnly _day;
     private readonly StudyProgress _progress;
     private readonly Countdown _countdown;
-    private readonly int _left;
+    private readonly int _daysLeft;
     private readonly int _minutes;
     private readonly List<SyllabusTopic> _unstarted;
     private readonly List<string> _testMisses;
@@ -32,83 +35,133 @@ internal sealed class DayPlanner
         _day = day;
         _progress = progress;
         _countdown = countdown;
-        _left = countdown.GetDaysLeft(day);
-        _minutes = _left == 1 ? Math.Min(EveningBefore, progress.Goal.Minutes) : progress.Goal.Minutes;
-        _unstarted = IsOver ? [] : [.. progress.Unstarted];
+        _daysLeft = countdown.GetDaysLeft(day);
+        _minutes = IsLastDay ? Math.Min(MaxMinutesOnLastDay, progress.Goal.Minutes) : progress.Goal.Minutes;
+        _unstarted = AreInterviewsOver ? [] : [.. progress.Unstarted];
         _testMisses = [.. DueReviews.ListTestMisses(progress)];
         _due = new DueReviews(day, progress, countdown);
         _toTeach = [.. _testMisses.Union(ListWeakTopicsToTeach(), StringComparer.Ordinal)];
     }
 
-    private double Free => Math.Round(_minutes - _items.Sum(item => item.Minutes), 6);
+    private double FreeMinutes => Math.Round(_minutes - _items.Sum(item => item.Minutes), 6);
 
-    private bool IsOver => _countdown.Interview is null && !_progress.Goal.Interviews.IsEmpty;
+    private bool IsLastDay => _daysLeft == 1;
 
-    private int TaughtAgainCount => _items.Find(item => item.Activity == Activity.CatchUp)?.Subjects.Length ?? 0;
+    private bool AreInterviewsOver => _countdown.Interview is null && !_progress.Goal.Interviews.IsEmpty;
 
-    private bool HasRoundTopicsLeft => _unstarted is [{ IsInRound: true }, ..];
+    private int CatchUpCount => _items.Find(item => item.Activity == Activity.CatchUp)?.Subjects.Length ?? 0;
+
+    /// <summary>The round's topics come first, so the first unstarted topic decides.</summary>
+    private bool HasRoundTopicsLeft => _unstarted.Count > 0 && _unstarted[0].IsInRound;
 
     /// <summary>Builds a day's list with nothing checked off. It's empty on days off and interview days.</summary>
     public static DayList Plan(DateOnly day, StudyProgress progress, Countdown countdown)
     {
-        var isOff = countdown.Interview is null ? progress.Goal.IsOff(day) : countdown.Days.BinarySearch(day) < 0;
-        return new DayList(day, isOff ? [] : [.. new DayPlanner(day, progress, countdown).PlanItems()]);
+        if (IsDayOff(day, progress.Goal, countdown))
+        {
+            return new DayList(day, []);
+        }
+
+        var planner = new DayPlanner(day, progress, countdown);
+        planner.AddItems();
+        return new DayList(day, [.. planner.SortItems()]);
     }
 
     /// <summary>Returns the open gaps by kind and rank, and then the most asked first.</summary>
     public static IEnumerable<Gap> ListGaps(StudyProgress progress)
     {
-        var asked = progress.Syllabus.Topics.Index()
+        var topicRanks = progress.Syllabus.Topics.Index()
             .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
         return progress.Gaps
             .OrderBy(gap => gap.Kind)
             .ThenBy(gap => gap.Rank)
-            .ThenBy(gap => asked.GetValueOrDefault(gap.Subject, asked.Count))
+            .ThenBy(gap => topicRanks.GetValueOrDefault(gap.Subject, topicRanks.Count))
             .ThenBy(gap => gap.Subject, StringComparer.Ordinal)
             .DistinctBy(gap => gap.Subject, StringComparer.Ordinal);
     }
 
+    private static bool IsDayOff(DateOnly day, Goal goal, Countdown countdown)
+    {
+        if (countdown.Interview is null)
+        {
+            return goal.IsOff(day);
+        }
+
+        return countdown.Days.BinarySearch(day) < 0;
+    }
+
     private IEnumerable<string> ListWeakTopicsToTeach()
     {
-        var byIsInRound = _due.ListToTeach().ToLookup(topic => _progress.Syllabus.FindTopic(topic)!.IsInRound);
-        var others = HasRoundTopicsLeft ? byIsInRound[false].Take(MaxWeakTopicsOutsideRound) : byIsInRound[false];
-        return byIsInRound[true].Concat(others);
+        var topics = _due.ListToTeach().ToList();
+        var inRound = topics.Where(_progress.Syllabus.IsInRound);
+        var outsideRound = topics.Where(topic => !_progress.Syllabus.IsInRound(topic));
+        if (HasRoundTopicsLeft)
+        {
+            outsideRound = outsideRound.Take(MaxWeakTopicsOutsideRound);
+        }
+
+        return inRound.Concat(outsideRound);
     }
 
     private IEnumerable<DayItem> SortItems() => _items
-        .OrderByDescending(item => item.Activity == Activity.CatchUp && _testMisses.Count > 0)
+        .OrderByDescending(IsCatchUpAfterTest)
         .ThenBy(item => item.Activity);
 
-    private IEnumerable<DayItem> PlanItems()
+    private bool IsCatchUpAfterTest(DayItem item) => item.Activity == Activity.CatchUp && _testMisses.Count > 0;
+
+    private void AddItems()
     {
-        if (IsOver)
+        if (AreInterviewsOver)
         {
             AddFollowUps(reserved: 0);
-            return SortItems();
+            return;
         }
 
-        _items.AddRange(_left == 1 ? [new DayItem(Activity.DayPage, [], SmallItem)] : []);
-        _items.AddRange(DesignDays.Plan(_day, Free, _progress, _countdown, HasRoundTopicsLeft));
+        if (IsLastDay)
+        {
+            _items.Add(new DayItem(Activity.DayPage, [], SmallItemMinutes));
+        }
+
+        _items.AddRange(DesignDays.Plan(_day, FreeMinutes, _progress, _countdown, HasRoundTopicsLeft));
         var hasLargeItem = _items.Exists(item => item.Activity != Activity.ReadDesign);
-        var interview = Free >= InterviewMinutes ? InterviewMinutes : 0;
-        var essentialPerDay = Math.Ceiling(
-            _unstarted.Count(topic => topic.Priority == TopicPriority.Essential) / (double)_left);
-        var reserved = interview + (essentialPerDay * _progress.Pace.LessonMinutes);
+
+        // The interview and the essential new topics are added last, so their time is set aside now.
+        var interviewMinutes = FreeMinutes >= InterviewMinutes ? InterviewMinutes : 0;
+        var reserved = interviewMinutes + GetEssentialTopicMinutes();
         AddLookup(reserved);
         AddFollowUps(reserved);
         if (!hasLargeItem)
         {
-            _items.AddRange(HasRoundTopicsLeft ? [] : CodingDays.Plan(_day, Free - reserved, _progress));
-            _items.AddRange(Free - reserved >= SmallItem ? ListHandsOnItems().Take(1) : []);
+            AddHandsOnItems(reserved);
         }
 
-        AddLessons(Activity.NewTopics, ListNewTopics(), Free - interview);
-        if (interview > 0 && PickInterviewTopic() is { } subject)
+        AddLessons(Activity.NewTopics, ListNewTopics(), FreeMinutes - interviewMinutes);
+        if (interviewMinutes > 0 && PickInterviewTopic() is { } topic)
         {
-            _items.Add(new DayItem(Activity.Interview, [subject], interview));
+            _items.Add(new DayItem(Activity.Interview, [topic], interviewMinutes));
+        }
+    }
+
+    /// <summary>Returns the minutes a day that it takes to start every essential topic before the interview.</summary>
+    private double GetEssentialTopicMinutes()
+    {
+        var essentialCount = _unstarted.Count(topic => topic.Priority == TopicPriority.Essential);
+        var topicsPerDay = Math.Ceiling(essentialCount / (double)_daysLeft);
+        return topicsPerDay * _progress.Pace.LessonMinutes;
+    }
+
+    /// <summary>Adds a coding exercise once the round's topics are started, and then a drill or a scenario.</summary>
+    private void AddHandsOnItems(double reserved)
+    {
+        if (!HasRoundTopicsLeft)
+        {
+            _items.AddRange(CodingDays.Plan(_day, FreeMinutes - reserved, _progress));
         }
 
-        return SortItems();
+        if (FreeMinutes - reserved >= SmallItemMinutes)
+        {
+            _items.AddRange(ListDrillsAndRuns().Take(1));
+        }
     }
 
     /// <summary>Adds the round's next lookup. The first day is for the basics, and the last for reviews.</summary>
@@ -117,8 +170,8 @@ internal sealed class DayPlanner
         var isFirstDay = !_progress.StudiedOn.Any(day => day < _day);
 
         // On a short day with a design, the few minutes that are left go to what was missed.
-        var hasTime = Free - reserved >= SmallItem + (2 * _progress.Pace.LessonMinutes);
-        if (isFirstDay || _left == 1 || !hasTime)
+        var hasTime = FreeMinutes - reserved >= SmallItemMinutes + (2 * _progress.Pace.LessonMinutes);
+        if (isFirstDay || IsLastDay || !hasTime)
         {
             return;
         }
@@ -127,15 +180,17 @@ internal sealed class DayPlanner
             .FirstOrDefault(lookup => !_progress.HasDone(StudyActionKind.ReadLookup, lookup));
         if (next is not null)
         {
-            _items.Add(new DayItem(Activity.Lookup, [next], SmallItem));
+            _items.Add(new DayItem(Activity.Lookup, [next], SmallItemMinutes));
         }
     }
 
     /// <summary>Adds advice, missed topics, and reviews, and leaves the reserved minutes free.</summary>
     private void AddFollowUps(double reserved)
     {
-        var minutes = Math.Min(Free - reserved, _minutes / (_left <= 2 ? 2.0 : 3));
-        foreach (var gap in ListGaps(_progress).Take((int)(minutes / Gap.Minutes)))
+        var maxMinutes = _daysLeft <= FinalDays ? _minutes / 2.0 : _minutes / 3.0;
+        var minutes = Math.Min(FreeMinutes - reserved, maxMinutes);
+        var maxGaps = (int)(minutes / Gap.Minutes);
+        foreach (var gap in ListGaps(_progress).Take(maxGaps))
         {
             minutes -= Gap.Minutes;
             _items.Add(new DayItem(Activity.StillOpen, [gap.Subject], Gap.Minutes)
@@ -146,14 +201,21 @@ internal sealed class DayPlanner
         }
 
         AddLessons(Activity.CatchUp, _toTeach, Math.Max(minutes, GetMinTeachingMinutes(reserved)));
-        var share = _left switch { 1 => 1.0, <= DueReviews.LastDays => 2, _ => 3 };
-        AddLessons(Activity.Reviews, _due.ListToAsk(), Math.Min(Free - reserved, _minutes / share));
+        AddLessons(Activity.Reviews, _due.ListToAsk(), Math.Min(FreeMinutes - reserved, GetMaxReviewMinutes()));
     }
+
+    /// <summary>Reviews get more of the day as the interview nears.</summary>
+    private double GetMaxReviewMinutes() => _daysLeft switch
+    {
+        1 => _minutes,
+        <= DueReviews.LastDays => _minutes / 2.0,
+        _ => _minutes / 3.0,
+    };
 
     /// <summary>Missed topics get up to half of the day after a quiz, and once the round has no new topics.</summary>
     private double GetMinTeachingMinutes(double reserved)
     {
-        var halfDay = Math.Min(_minutes / 2.0, Free - reserved);
+        var halfDay = Math.Min(_minutes / 2.0, FreeMinutes - reserved);
         if (_testMisses.Count == 0)
         {
             return HasRoundTopicsLeft ? 0 : halfDay;
@@ -162,76 +224,94 @@ internal sealed class DayPlanner
         // Even a crowded day starts with one of a quiz's misses.
         var lessonMinutes = _progress.Pace.LessonMinutes;
         var wanted = HasRoundTopicsLeft ? Math.Min(_testMisses.Count * lessonMinutes, halfDay) : halfDay;
-        return Math.Max(wanted, Math.Min(lessonMinutes, Free));
+        return Math.Max(wanted, Math.Min(lessonMinutes, FreeMinutes));
     }
 
     /// <summary>Adds as many of the subjects as fit, except those that are already on the list.</summary>
     private void AddLessons(Activity activity, IEnumerable<string> subjects, double minutes)
     {
         var hasGuides = activity != Activity.Reviews;
-        var each = hasGuides ? _progress.Pace.LessonMinutes : _progress.Pace.QuestionMinutes;
+        var minutesEach = hasGuides ? _progress.Pace.LessonMinutes : _progress.Pace.QuestionMinutes;
+        var maxCount = (int)(minutes / minutesEach);
         var listed = _items.SelectMany(item => item.Subjects);
-        if (subjects.Except(listed, StringComparer.Ordinal).Take((int)(minutes / each)).ToList() is [_, ..] chosen)
+        var chosen = subjects.Except(listed, StringComparer.Ordinal).Take(maxCount).ToList();
+        if (chosen.Count == 0)
         {
-            _items.Add(new DayItem(activity, [.. chosen], chosen.Count * each)
-            {
-                Lessons = [.. chosen.Select(subject => Lesson.Draw(subject, hasGuides, _progress))],
-            });
+            return;
         }
+
+        _items.Add(new DayItem(activity, [.. chosen], chosen.Count * minutesEach)
+        {
+            Lessons = [.. chosen.Select(subject => Lesson.Draw(subject, hasGuides, _progress))],
+        });
     }
 
     /// <summary>The round's topics, with those of today's design early, and then others.</summary>
     private IEnumerable<string> ListNewTopics()
     {
-        var needed = _progress.Syllabus.Designs
-            .Where(design => _items.Exists(item => item.Subjects is [var slug] && slug == design.Slug))
+        var designTopics = _progress.Syllabus.Designs
+            .Where(IsOnList)
             .SelectMany(design => design.Topics)
             .ToHashSet(StringComparer.Ordinal);
-        var others = CountTopicsOutsideRound();
-        return _unstarted.OrderBy(topic => (topic.Priority, !needed.Contains(topic.Slug)))
-            .TakeWhile((topic, index) => topic.IsInRound || index < others)
-            .Take(Math.Max(MinNewTopics, MaxNewTopics - TaughtAgainCount))
+        var outsideRoundLimit = CountTopicsOutsideRound();
+        var maxCount = Math.Max(MinNewTopics, MaxNewTopics - CatchUpCount);
+        return _unstarted
+            .OrderBy(topic => topic.Priority)
+            .ThenByDescending(topic => designTopics.Contains(topic.Slug))
+            .TakeWhile((topic, index) => topic.IsInRound || index < outsideRoundLimit)
+            .Take(maxCount)
             .Select(topic => topic.Slug);
     }
+
+    private bool IsOnList(Design design) =>
+        _items.Exists(item => item.Subjects.Length == 1 && item.Subjects[0] == design.Slug);
 
     /// <summary>They're spread over all but the last two days, and wait while missed topics don't fit.</summary>
     private int CountTopicsOutsideRound()
     {
-        if (_left <= 2 || TaughtAgainCount < _toTeach.Count)
+        if (_daysLeft <= FinalDays || CatchUpCount < _toTeach.Count)
         {
             return 0;
         }
 
-        return _left == Countdown.NoDate ? MaxNewTopics : (int)Math.Ceiling(_unstarted.Count / (_left - 2.0));
+        if (_daysLeft == Countdown.NoDate)
+        {
+            return MaxNewTopics;
+        }
+
+        double daysForNewTopics = _daysLeft - FinalDays;
+        return (int)Math.Ceiling(_unstarted.Count / daysForNewTopics);
     }
 
     /// <summary>New drills and scenarios on the topics of earlier days. They take turns in coming first.</summary>
-    private IEnumerable<DayItem> ListHandsOnItems()
+    private IEnumerable<DayItem> ListDrillsAndRuns()
     {
         var started = _progress.Topics.Where(topic => _progress.HasStarted(topic.Slug));
         var drills = from topic in started
                      from drill in topic.Drills.Take(1)
                      where drill.Level <= _progress.Goal.Level + 1 && !_progress.SeenOn.ContainsKey(drill.Id)
-                     select new DayItem(Activity.Drill, [drill.Id], SmallItem);
+                     select new DayItem(Activity.Drill, [drill.Id], SmallItemMinutes);
         var runs = from topic in started
                    where topic.Run is not null && !_progress.HasDone(StudyActionKind.Ran, topic.Run)
-                   select new DayItem(Activity.Run, [topic.Run!], SmallItem);
-        return _progress.StudiedOn.Count % 2 == 1 ? drills.Concat(runs) : runs.Concat(drills);
+                   select new DayItem(Activity.Run, [topic.Run!], SmallItemMinutes);
+        var drillsComeFirst = int.IsOddInteger(_progress.StudiedOn.Count);
+        return drillsComeFirst ? drills.Concat(runs) : runs.Concat(drills);
     }
 
     /// <summary>A missed interview returns every other day. Otherwise, it's the least recent familiar topic.</summary>
     private string? PickInterviewTopic()
     {
-        var today = _items.SelectMany(item => item.Subjects).ToHashSet(StringComparer.Ordinal);
-        var repeatsMisses = _progress.StudiedOn.Count % 2 == 0;
-        var topics = from topic in _progress.Topics
-                     let last = _progress.FindActionDate(StudyActionKind.Interviewed, topic.Slug)
-                     where topic.HasInterview || last is not null
-                     let isMissed = _progress.FindActionDate(StudyActionKind.MissedInterview, topic.Slug) >= last
-                     let isFamiliar = _progress.HasStarted(topic.Slug) || today.Contains(topic.Slug)
-                     orderby repeatsMisses && isMissed descending, isFamiliar descending,
-                         topic.IsInRound descending, last
-                     select topic.Slug;
+        var todaysSubjects = _items.SelectMany(item => item.Subjects).ToHashSet(StringComparer.Ordinal);
+        var repeatsMisses = int.IsEvenInteger(_progress.StudiedOn.Count);
+        var topics =
+            from topic in _progress.Topics
+            let interviewedOn = _progress.FindActionDate(StudyActionKind.Interviewed, topic.Slug)
+            where topic.HasInterview || interviewedOn is not null
+            let missedOn = _progress.FindActionDate(StudyActionKind.MissedInterview, topic.Slug)
+            let isMissToRepeat = repeatsMisses && missedOn >= interviewedOn
+            let isFamiliar = _progress.HasStarted(topic.Slug) || todaysSubjects.Contains(topic.Slug)
+            orderby isMissToRepeat descending, isFamiliar descending, topic.IsInRound descending, interviewedOn
+            select topic.Slug;
         return topics.FirstOrDefault();
     }
 }

@@ -5,7 +5,10 @@ internal static class DesignDays
 {
     private const int ExamMinutes = 45;
     private const int MinutesToRead = 15;
-    private const int LastWeeks = 28;
+    private const int DaysInWeek = 7;
+
+    /// <summary>With more days left than this, there's one design a week.</summary>
+    private const int FinalPhaseDays = 28;
 
     /// <summary>With this many days left, an exam that was skipped or didn't fit is made up.</summary>
     private const int MakeUpExamDay = 4;
@@ -15,97 +18,155 @@ internal static class DesignDays
     public static List<DayItem> Plan(
         DateOnly day, double minutes, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
     {
-        var items = new List<DayItem>();
-        var left = countdown.GetDaysLeft(day);
-        var wanted = hasTopicsLeft && !progress.Goal.IsDesignRound
-            ? []
-            : ListWanted(day, progress, countdown, hasTopicsLeft);
-        foreach (var activity in wanted)
-        {
-            if (Choose(activity, progress) is var (chosen, design) && ShortMinutes(chosen) <= minutes)
-            {
-                var isShort = progress.Goal.Minutes < Goal.UsualDay || left == 1 || Minutes(chosen) > minutes;
-                items.Add(new DayItem(chosen, [design.Slug], isShort ? ShortMinutes(chosen) : Minutes(chosen)));
-                minutes -= items[^1].Minutes;
-            }
-        }
-
-        var isMakeUpExam = left == MakeUpExamDay && !(progress.LastExamOn >= countdown.Start)
-            && Enumerable.Range(0, countdown.Days.Length).Any(earlier => HasExam(earlier, progress.Goal));
-        var hasExam = !hasTopicsLeft && items is [] && (isMakeUpExam || HasExam(left, progress.Goal));
-        return hasExam ? [new DayItem(Activity.Exam, [], ExamMinutes)] : items;
-    }
-
-    /// <summary>The design that the next design day will have, or null if there are none.</summary>
-    public static string? FindNext(StudyProgress progress) =>
-        Choose(Activity.TimedDesign, progress) is var (_, design) ? design.Slug : null;
-
-    /// <summary>Returns a shortened design's minutes. A timed design takes 25, plus 10 to compare.</summary>
-    public static int ShortMinutes(Activity design) =>
-        design switch { Activity.TimedDesign => 35, Activity.GuidedDesign => 25, _ => MinutesToRead };
-
-    private static int Minutes(Activity design) =>
-        design switch { Activity.TimedDesign => 60, Activity.GuidedDesign => 45, _ => MinutesToRead };
-
-    private static bool HasExam(int left, Goal goal) => left is 8 or 26 && goal.Minutes >= Goal.UsualDay;
-
-    private static Activity[] ListWanted(DateOnly day, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
-    {
-        var left = countdown.GetDaysLeft(day);
-        var wasTimed = Has(progress, StudyActionKind.Timed, countdown.Start);
-        var wasRehearsed = wasTimed || Has(progress, StudyActionKind.Guided, countdown.Start);
-        var isFirst = !progress.StudiedOn.Any(studied => studied >= countdown.Start && studied < day);
-        return left switch
-        {
-            1 when isFirst => [Activity.ReadDesign, Activity.GuidedDesign],
-            _ when isFirst => [Activity.ReadDesign],
-            > 3 when !wasRehearsed && !Has(progress, StudyActionKind.ReadDesign) => [Activity.ReadDesign],
-            Countdown.NoDate => EverySeventh(progress.StudiedOn.Count + 1),
-            > LastWeeks => EverySeventh(left),
-            1 when !wasRehearsed => [Activity.GuidedDesign],
-            2 when !wasRehearsed || !(wasTimed || hasTopicsLeft) => [Activity.TimedDesign],
-            3 or 6 or 10 or 15 or 21 or LastWeeks => [Activity.TimedDesign],
-            >= 5 when left % 2 == 1 && !hasTopicsLeft => [Activity.GuidedDesign],
-            _ => [],
-        };
-    }
-
-    private static Activity[] EverySeventh(int day)
-    {
-        if (day % 7 != 0)
+        if (hasTopicsLeft && !progress.Goal.IsDesignRound)
         {
             return [];
         }
 
-        return [day % 21 == 0 ? Activity.TimedDesign : Activity.GuidedDesign];
+        var daysLeft = countdown.GetDaysLeft(day);
+        var wanted = ListWanted(day, progress, countdown, hasTopicsLeft);
+        var designs = FitDesigns(wanted, minutes, daysLeft, progress);
+        if (designs.Count > 0 || hasTopicsLeft)
+        {
+            return designs;
+        }
+
+        if (NeedsMakeUpExam(daysLeft, progress, countdown) || IsExamDay(daysLeft, progress.Goal))
+        {
+            return [new DayItem(Activity.Exam, [], ExamMinutes)];
+        }
+
+        return [];
+    }
+
+    /// <summary>The design that the next design day will have, or null if there are none.</summary>
+    public static string? FindNext(StudyProgress progress) => Choose(Activity.TimedDesign, progress)?.Design.Slug;
+
+    /// <summary>Returns a shortened design's minutes. A timed design takes 25, plus 10 to compare.</summary>
+    public static int ShortMinutes(Activity design) => design switch
+    {
+        Activity.TimedDesign => 35,
+        Activity.GuidedDesign => 25,
+        _ => MinutesToRead,
+    };
+
+    private static int FullMinutes(Activity design) => design switch
+    {
+        Activity.TimedDesign => 60,
+        Activity.GuidedDesign => 45,
+        _ => MinutesToRead,
+    };
+
+    /// <summary>Chooses a design for each wanted activity, and shortens or drops those that don't fit.</summary>
+    private static List<DayItem> FitDesigns(Activity[] wanted, double freeMinutes, int daysLeft, StudyProgress progress)
+    {
+        var items = new List<DayItem>();
+        var isShortDay = progress.Goal.Minutes < Goal.UsualDay || daysLeft == 1;
+        foreach (var activity in wanted)
+        {
+            var choice = Choose(activity, progress);
+            if (choice is null || ShortMinutes(choice.Activity) > freeMinutes)
+            {
+                continue;
+            }
+
+            var isShortened = isShortDay || FullMinutes(choice.Activity) > freeMinutes;
+            var minutes = isShortened ? ShortMinutes(choice.Activity) : FullMinutes(choice.Activity);
+            items.Add(new DayItem(choice.Activity, [choice.Design.Slug], minutes));
+            freeMinutes -= minutes;
+        }
+
+        return items;
+    }
+
+    private static bool IsExamDay(int daysLeft, Goal goal) => (daysLeft is 8 or 26) && goal.Minutes >= Goal.UsualDay;
+
+    private static bool NeedsMakeUpExam(int daysLeft, StudyProgress progress, Countdown countdown)
+    {
+        var hasTakenExam = progress.LastExamOn >= countdown.Start;
+        if (daysLeft != MakeUpExamDay || hasTakenExam)
+        {
+            return false;
+        }
+
+        return Enumerable.Range(0, countdown.Days.Length).Any(daysLeftThen => IsExamDay(daysLeftThen, progress.Goal));
+    }
+
+    private static Activity[] ListWanted(DateOnly day, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
+    {
+        var daysLeft = countdown.GetDaysLeft(day);
+        var isFirstDay = !progress.StudiedOn.Any(studied => studied >= countdown.Start && studied < day);
+        if (isFirstDay)
+        {
+            return daysLeft == 1 ? [Activity.ReadDesign, Activity.GuidedDesign] : [Activity.ReadDesign];
+        }
+
+        var wasTimed = HasDoneDesign(progress, StudyActionKind.Timed, countdown.Start);
+        var wasRehearsed = wasTimed || HasDoneDesign(progress, StudyActionKind.Guided, countdown.Start);
+        if (daysLeft > 3 && !wasRehearsed && !HasDoneDesign(progress, StudyActionKind.ReadDesign))
+        {
+            return [Activity.ReadDesign];
+        }
+
+        var needsTimedDesign = !wasRehearsed || (!wasTimed && !hasTopicsLeft);
+        return daysLeft switch
+        {
+            Countdown.NoDate => ListWeekly(progress.StudiedOn.Count + 1),
+            > FinalPhaseDays => ListWeekly(daysLeft),
+            1 when !wasRehearsed => [Activity.GuidedDesign],
+            2 when needsTimedDesign => [Activity.TimedDesign],
+            3 or 6 or 10 or 15 or 21 or FinalPhaseDays => [Activity.TimedDesign],
+            >= 5 when int.IsOddInteger(daysLeft) && !hasTopicsLeft => [Activity.GuidedDesign],
+            _ => [],
+        };
+    }
+
+    /// <summary>Every seventh day has a design, and every third of those is timed.</summary>
+    private static Activity[] ListWeekly(int dayNumber)
+    {
+        if (dayNumber % DaysInWeek != 0)
+        {
+            return [];
+        }
+
+        var week = dayNumber / DaysInWeek;
+        return week % 3 == 0 ? [Activity.TimedDesign] : [Activity.GuidedDesign];
     }
 
     /// <summary>The most asked design that's new. After the last, guided ones return as timed.</summary>
-    private static (Activity, Design)? Choose(Activity wanted, StudyProgress progress)
+    private static DesignChoice? Choose(Activity wanted, StudyProgress progress)
     {
+        // A timed design has to wait until the learner has done a guided one.
+        var canBeTimed = HasDoneDesign(progress, StudyActionKind.Guided);
+        var rehearsal = canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign;
+
         var designs = progress.Syllabus.Designs;
-        var canBeTimed = Has(progress, StudyActionKind.Guided);
-        if (designs.FirstOrDefault(design => Last(design) is null) is { } next)
+        var newDesign = designs.FirstOrDefault(design => IsNew(design, progress));
+        if (newDesign is not null)
         {
-            return (wanted == Activity.TimedDesign && !canBeTimed ? Activity.GuidedDesign : wanted, next);
+            var activity = wanted == Activity.TimedDesign ? rehearsal : wanted;
+            return new DesignChoice(activity, newDesign);
         }
 
-        var again = designs
+        var repeated = designs
             .OrderBy(design => progress.FindActionDate(StudyActionKind.Timed, design.Slug))
-            .ThenBy(design => progress.FindActionDate(StudyActionKind.Guided, design.Slug) is null)
+            .ThenByDescending(design => progress.HasDone(StudyActionKind.Guided, design.Slug))
             .FirstOrDefault();
-        if (again is null || wanted == Activity.ReadDesign)
+        if (repeated is null || wanted == Activity.ReadDesign)
         {
             return null;
         }
 
-        return (canBeTimed ? Activity.TimedDesign : Activity.GuidedDesign, again);
-
-        DateOnly? Last(Design design) => progress.FindActionDate(StudyActionKind.Timed, design.Slug)
-            ?? progress.FindActionDate(StudyActionKind.Guided, design.Slug)
-            ?? progress.FindActionDate(StudyActionKind.ReadDesign, design.Slug);
+        return new DesignChoice(rehearsal, repeated);
     }
 
-    private static bool Has(StudyProgress progress, StudyActionKind kind, DateOnly since = default) =>
+    private static bool IsNew(Design design, StudyProgress progress) =>
+        !progress.HasDone(StudyActionKind.Timed, design.Slug)
+        && !progress.HasDone(StudyActionKind.Guided, design.Slug)
+        && !progress.HasDone(StudyActionKind.ReadDesign, design.Slug);
+
+    private static bool HasDoneDesign(StudyProgress progress, StudyActionKind kind, DateOnly since = default) =>
         progress.Syllabus.Designs.Any(design => progress.FindActionDate(kind, design.Slug) >= since);
+
+    private sealed record DesignChoice(Activity Activity, Design Design);
 }

@@ -16,7 +16,7 @@ internal sealed class DueReviews(DateOnly day, StudyProgress progress, Countdown
     private List<string> DueTopics => field ??=
     [
         .. progress.Estimates.ListDue(day, progress.AnsweredTopics, IsScheduled)
-            .OrderBy(topic => progress.Syllabus.FindTopic(topic) is not { IsInRound: true }),
+            .OrderByDescending(progress.Syllabus.IsInRound),
     ];
 
     /// <summary>Lists the topics whose last answer was missed in a quiz or an exam, confident misses first.</summary>
@@ -42,14 +42,19 @@ internal sealed class DueReviews(DateOnly day, StudyProgress progress, Countdown
             .Where(topic => progress.HasDone(StudyActionKind.Skipped, topic) && !progress.Answers.ContainsKey(topic));
 
         // A topic that's still to be taught waits, so that its few new questions aren't used up on more misses.
-        var topics = DueTopics.Where(topic => !NeedsPassage(topic) && !CanWait(topic)).Concat(claimed)
-            .OrderBy(topic => progress.Syllabus.FindTopic(topic) is not { IsInRound: true });
+        var topics = DueTopics
+            .Where(topic => !NeedsPassage(topic) && !CanWait(topic))
+            .Concat(claimed)
+            .OrderByDescending(progress.Syllabus.IsInRound);
         var ownQuestions = progress.Cards.Values
             .Where(card => !progress.Answers.ContainsKey(card.Subject) && IsScheduled(card.Subject))
             .OrderBy(card => card.DueOn)
             .Select(card => card.Subject);
-        return topics.Index().Concat(ownQuestions.Index()).OrderBy(entry => entry.Index).Select(entry => entry.Item);
+        return Interleave(topics, ownQuestions);
     }
+
+    private static IEnumerable<string> Interleave(IEnumerable<string> first, IEnumerable<string> second) =>
+        first.Index().Concat(second.Index()).OrderBy(entry => entry.Index).Select(entry => entry.Item);
 
     private bool NeedsPassage(string topic) => progress.Estimates.NeedsPassage(topic)
         && progress.Syllabus.FindTopic(topic) is not null
@@ -67,6 +72,14 @@ internal sealed class DueReviews(DateOnly day, StudyProgress progress, Countdown
         return questions.All(question => progress.SeenOn.ContainsKey(question.Id));
     }
 
-    private bool IsScheduled(string subject) => progress.Cards.GetValueOrDefault(subject) is { } card
-        && (card.DueOn <= day || (card.WasEverMissed && card.Last.Day < _lastDaysStart));
+    private bool IsScheduled(string subject)
+    {
+        if (!progress.Cards.TryGetValue(subject, out var card))
+        {
+            return false;
+        }
+
+        var needsFinalReview = card.WasEverMissed && card.Last.Day < _lastDaysStart;
+        return card.DueOn <= day || needsFinalReview;
+    }
 }

@@ -13,6 +13,9 @@ internal static class ExamForecast
     /// <summary>The variance is the exam's luck, and half as much again for the estimate's own error.</summary>
     private const double VarianceFactor = 1.5;
 
+    private const double OddsAtOwnLevel = 4;
+    private const double OddsRatioPerLevel = 3;
+
     /// <summary>Gets the likely scores on an exam that's spread evenly over some topics.</summary>
     /// <returns>Null until half of the topics have an answer.</returns>
     public static (int From, int To)? Predict(TopicEstimates estimates, IReadOnlyCollection<string> topics)
@@ -32,8 +35,9 @@ internal static class ExamForecast
     /// <summary>Gets the score of a learner who gets four out of five correct at their own level.</summary>
     /// <param name="level">That level. Each level above it divides the odds by three.</param>
     /// <param name="levels">The levels of the questions.</param>
-    public static double Goal(int level, IEnumerable<int> levels) =>
-        levels.Select(other => 4 / Math.Pow(3, other - level)).Sum(odds => odds / (1 + odds));
+    public static double Goal(int level, IEnumerable<int> levels) => levels
+        .Select(questionLevel => OddsAtOwnLevel / Math.Pow(OddsRatioPerLevel, questionLevel - level))
+        .Sum(odds => odds / (1 + odds));
 
     private static int GetBound(double chance, double deviations)
     {

@@ -4,31 +4,43 @@ namespace Interview.Practice.Coaching;
 internal sealed class ExpectedLearner(StudyProgress progress)
 {
     private readonly double _missRate = 1 - progress.Estimates.Level;
-    private int _answers;
+    private int _answerCount;
 
     public void Do(DayList list)
     {
         foreach (var item in list.Left)
         {
-            foreach (var question in ListQuestions(item))
-            {
-                _answers++;
-                var isRight = (int)(_answers * _missRate) == (int)((_answers - 1) * _missRate);
-                progress.Apply(
-                    new DayAnswer(list.Day, question, isRight) { IsInExam = item.Activity == Activity.Exam });
-            }
-
-            var kind = item.Lessons.IsEmpty ? CompletionChecker.GetActionKind(item.Activity) : StudyActionKind.Read;
-            foreach (var subject in item.Lessons.IsEmpty ? item.Subjects : item.ToRead)
-            {
-                progress.Apply(new StudyAction(list.Day, kind, subject));
-            }
-
+            AnswerQuestions(list.Day, item);
+            RecordActions(list.Day, item);
             if (item.Activity == Activity.TimedDesign)
             {
                 progress.Apply(new Gap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
                 progress.Apply(new Gap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
             }
+        }
+    }
+
+    private void AnswerQuestions(DateOnly day, DayItem item)
+    {
+        foreach (var question in ListQuestions(item))
+        {
+            // An answer is a miss whenever the expected number of misses reaches the next whole number.
+            var missesBefore = (int)(_answerCount * _missRate);
+            _answerCount++;
+            var missesAfter = (int)(_answerCount * _missRate);
+            var isRight = missesAfter == missesBefore;
+            progress.Apply(new DayAnswer(day, question, isRight) { IsInExam = item.Activity == Activity.Exam });
+        }
+    }
+
+    private void RecordActions(DateOnly day, DayItem item)
+    {
+        var hasLessons = !item.Lessons.IsEmpty;
+        var kind = hasLessons ? StudyActionKind.Read : CompletionChecker.GetActionKind(item.Activity);
+        var subjects = hasLessons ? item.ToRead : item.Subjects;
+        foreach (var subject in subjects)
+        {
+            progress.Apply(new StudyAction(day, kind, subject));
         }
     }
 

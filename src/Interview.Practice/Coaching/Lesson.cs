@@ -15,7 +15,8 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
     /// </summary>
     public static Lesson Draw(string subject, bool hasGuide, StudyProgress progress)
     {
-        if (progress.Syllabus.FindTopic(subject) is not { } topic)
+        var topic = progress.Syllabus.FindTopic(subject);
+        if (topic is null)
         {
             // Without a list of questions, the last one comes back.
             var last = progress.Answers.GetValueOrDefault(subject)?.Last ?? progress.Cards[subject].Last;

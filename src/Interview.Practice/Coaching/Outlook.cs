@@ -16,25 +16,41 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
     /// <param name="progress">The learner's progress, which is advanced in place to the interview date.</param>
     public static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
     {
-        var unmet = progress.Unstarted.ToList();
+        // The simulation starts topics, so they're listed before it runs.
+        var unstarted = progress.Unstarted.ToList();
         var days = Simulate(today, progress, countdown).ToImmutableArray();
-        var planned = days.Prepend(today).SelectMany(list => list.Left)
-            .Where(item => item.Activity == Activity.NewTopics).SelectMany(item => item.Subjects);
-        var omitted = unmet.ExceptBy(planned, topic => topic.Slug, StringComparer.Ordinal);
-        return new Outlook(days, countdown.Interview is null ? [] : [.. omitted]);
+        if (countdown.Interview is null)
+        {
+            return new Outlook(days, Omitted: []);
+        }
+
+        var planned = days.Prepend(today)
+            .SelectMany(list => list.Left)
+            .Where(item => item.Activity == Activity.NewTopics)
+            .SelectMany(item => item.Subjects);
+        var omitted = unstarted.ExceptBy(planned, topic => topic.Slug, StringComparer.Ordinal);
+        return new Outlook(days, [.. omitted]);
     }
 
     public static IEnumerable<DayList> Simulate(DayList today, StudyProgress progress, Countdown countdown)
     {
         var learner = new ExpectedLearner(progress);
         learner.Do(today);
-        foreach (var day in countdown.Interview is null
-            ? Enumerable.Range(1, DaysWithoutDate - 1).Select(today.Day.AddDays)
-            : countdown.Days.Where(day => day > today.Day))
+        foreach (var day in ListDaysAfter(today.Day, countdown))
         {
             var list = DayPlanner.Plan(day, progress, countdown);
             yield return list;
             learner.Do(list);
         }
+    }
+
+    private static IEnumerable<DateOnly> ListDaysAfter(DateOnly today, Countdown countdown)
+    {
+        if (countdown.Interview is null)
+        {
+            return Enumerable.Range(1, DaysWithoutDate - 1).Select(today.AddDays);
+        }
+
+        return countdown.Days.Where(day => day > today);
     }
 }

@@ -8,14 +8,26 @@ internal sealed class Pace
 
     private const int MaxSamples = 100;
     private const double DefaultMinutes = 1.5;
+    private const double MinQuestionMinutes = 0.5;
+    private const double MaxQuestionMinutes = 4;
     private const double MinutesToRead = 3.5;
 
     private Queue<double> _minutes = [];
 
     /// <summary>The median, clamped because explanations aren't timed and tabs can be left open.</summary>
-    public double QuestionMinutes => _minutes.Count < MinSamples
-        ? DefaultMinutes
-        : Math.Clamp(_minutes.Order().ElementAt(_minutes.Count / 2), 0.5, 4);
+    public double QuestionMinutes
+    {
+        get
+        {
+            if (_minutes.Count < MinSamples)
+            {
+                return DefaultMinutes;
+            }
+
+            var median = _minutes.Order().ElementAt(_minutes.Count / 2);
+            return Math.Clamp(median, MinQuestionMinutes, MaxQuestionMinutes);
+        }
+    }
 
     /// <summary>The minutes for a guide and a question.</summary>
     public double LessonMinutes => MinutesToRead + QuestionMinutes;

@@ -36,8 +36,8 @@ internal sealed class PracticeChooser(
             return ChooseNew(unasked) ?? ChooseLeastRecent(unasked);
         }
 
-        var rested = unasked.FindAll(IsRested);
-        return ChooseFromWeakTopic(rested) ?? ChooseNew(rested) ?? ChooseLeastRecent(rested);
+        var eligible = unasked.FindAll(IsPastCooldown);
+        return ChooseFromWeakTopic(eligible) ?? ChooseNew(eligible) ?? ChooseLeastRecent(eligible);
     }
 
     private Choice? ChooseFromWeakTopic(List<PracticeCandidate> candidates)
@@ -71,8 +71,8 @@ internal sealed class PracticeChooser(
         }
 
         var chance = Estimates.GetChance(best.Topic);
-        Reason why = IsOnNewTopic(best) ? new Reason.NewTopic(best.Topic, chance) : new Reason.NewQuestion(chance);
-        return new Choice(best.Id, why);
+        Reason reason = IsOnNewTopic(best) ? new Reason.NewTopic(best.Topic, chance) : new Reason.NewQuestion(chance);
+        return new Choice(best.Id, reason);
     }
 
     private Choice? ChooseLeastRecent(List<PracticeCandidate> candidates)
@@ -95,8 +95,11 @@ internal sealed class PracticeChooser(
         return Math.Abs(candidate.Level - level);
     }
 
-    private bool IsRested(PracticeCandidate candidate) =>
-        FindSkill(candidate) is not { } skill || now - skill.LastAt >= Cooldown;
+    private bool IsPastCooldown(PracticeCandidate candidate)
+    {
+        var skill = FindSkill(candidate);
+        return skill is null || now - skill.LastAt >= Cooldown;
+    }
 
     private SkillRecord? FindSkill(PracticeCandidate candidate) => skills.GetValueOrDefault(candidate.Id);
 }

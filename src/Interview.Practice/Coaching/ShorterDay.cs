@@ -6,20 +6,23 @@ internal static class ShorterDay
     public static DayList Shorten(DayList list, LessTime less)
     {
         var items = list.Items.ToDictionary(item => item.Key, StringComparer.Ordinal);
-        double free = less.Minutes;
-
-        foreach (var item in list.Items
+        var remaining = list.Items
             .Where(item => !less.DoneBefore.Contains(item.Key, StringComparer.Ordinal))
-            .OrderBy(item => GetPriority(item.Activity)))
+            .OrderBy(item => GetPriority(item.Activity));
+        double freeMinutes = less.Minutes;
+        foreach (var item in remaining)
         {
-            var shorter = ShortenItem(item, free);
-            var fits = shorter.Minutes > 0 && shorter.Minutes <= free;
+            var shorter = ShortenItem(item, freeMinutes);
+            var fits = shorter.Minutes > 0 && shorter.Minutes <= freeMinutes;
             if (fits)
             {
-                free -= shorter.Minutes;
+                items[item.Key] = shorter;
+                freeMinutes -= shorter.Minutes;
             }
-
-            items[item.Key] = fits ? shorter : item with { Moves = true };
+            else
+            {
+                items[item.Key] = item with { Moves = true };
+            }
         }
 
         return list with { Items = [.. list.Items.Select(item => items[item.Key])] };

@@ -54,7 +54,8 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         get
         {
             var inRound = Topics.Where(topic => topic.IsInRound).ToList();
-            return [.. (inRound.Count > 0 ? inRound : Topics).Select(topic => topic.Slug)];
+            var topics = inRound.Count > 0 ? inRound : Topics;
+            return [.. topics.Select(topic => topic.Slug)];
         }
     }
 
@@ -66,8 +67,9 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         .Where(topic => !IsExcluded(topic));
 
     /// <summary>The topics that are still to be learned, in order. Other rounds' hard topics are left out.</summary>
-    public IEnumerable<SyllabusTopic> Unstarted => Topics.Where(topic => !HasStarted(topic.Slug)
-        && (topic.IsInRound || topic.Questions.Any(question => question.Level <= goal.Level + 1)));
+    public IEnumerable<SyllabusTopic> Unstarted => Topics
+        .Where(topic => !HasStarted(topic.Slug))
+        .Where(topic => topic.IsInRound || IsWithinReach(topic));
 
     private IEnumerable<string> AnsweredOutsideSyllabus => _answers.Select(pair => pair.Key)
         .Where(topic => syllabus.FindTopic(topic) is null)
@@ -107,8 +109,15 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
             Apply(answer);
         }
 
-        history.Deeds.Where(action => days(action.Day)).ToList().ForEach(Apply);
-        history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day).ToList().ForEach(Apply);
+        foreach (var action in history.Deeds.Where(action => days(action.Day)))
+        {
+            Apply(action);
+        }
+
+        foreach (var gap in history.Gaps.Where(gap => days(gap.Day)).OrderBy(gap => gap.Day))
+        {
+            Apply(gap);
+        }
     }
 
     public void Apply(DayAnswer answer)
@@ -129,13 +138,15 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _variantSeenOn[(answer.Question, answer.Variant)] = answer.Day;
 
         // The learner's own questions have no topic to estimate.
-        if (syllabus.TopicOf(answer.Question) is not { } topic || topic == answer.Question)
+        var topic = syllabus.TopicOf(answer.Question);
+        if (topic is null || topic == answer.Question)
         {
             return;
         }
 
         // Cramming, and the warm-up before an interview, repeat questions without bringing them back as reviews.
-        if (familiarity == Familiarity.SeenToday || (answer.IsCrammed && familiarity != Familiarity.New))
+        var isCrammedRepeat = answer.IsCrammed && familiarity != Familiarity.New;
+        if (familiarity == Familiarity.SeenToday || isCrammedRepeat)
         {
             return;
         }
@@ -146,7 +157,8 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     public void Apply(StudyAction action)
     {
-        if (!(FindActionDate(action.Kind, action.Subject) > action.Day))
+        var lastDoneOn = FindActionDate(action.Kind, action.Subject);
+        if (lastDoneOn is null || lastDoneOn <= action.Day)
         {
             _didOn[(action.Kind, action.Subject)] = action.Day;
         }
@@ -180,10 +192,10 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     public bool IsClosed(Gap gap)
     {
-        StudyActionKind[] closing = gap.IsRead
+        StudyActionKind[] closingActions = gap.IsRead
             ? [StudyActionKind.Read, StudyActionKind.Closed, StudyActionKind.Skipped]
             : [StudyActionKind.Said];
-        return IsExcluded(gap.Subject) || closing.Any(kind => FindActionDate(kind, gap.Subject) >= gap.Day);
+        return IsExcluded(gap.Subject) || closingActions.Any(kind => FindActionDate(kind, gap.Subject) >= gap.Day);
     }
 
     private static double GetGuessChance(DayAnswer answer)
@@ -191,6 +203,9 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         var chance = answer.GuessChance ?? TopicEstimates.UsualGuessChance;
         return answer.IsHinted ? Math.Max(chance, GuessChanceAfterHint) : chance;
     }
+
+    private bool IsWithinReach(SyllabusTopic topic) =>
+        topic.Questions.Any(question => question.Level <= goal.Level + 1);
 
     private Familiarity GetFamiliarity(DayAnswer answer)
     {
@@ -233,10 +248,18 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
             _mistakes[shown] = new Mistake(shown, topic.Slug, answer.Day);
         }
 
-        var passed = isNew && answer.IsRight ? topic.Questions.Where(question => question.Id == answer.Question) : [];
-        foreach (var name in passed.SelectMany(question => question.Misconceptions))
+        if (!isNew || !answer.IsRight)
         {
-            if (_mistakes.GetValueOrDefault(name) is { AvoidedOn: null } mistake && mistake.MadeOn < answer.Day)
+            return;
+        }
+
+        var avoided = topic.Questions
+            .Where(question => question.Id == answer.Question)
+            .SelectMany(question => question.Misconceptions);
+        foreach (var name in avoided)
+        {
+            var mistake = _mistakes.GetValueOrDefault(name);
+            if (mistake is { AvoidedOn: null } && mistake.MadeOn < answer.Day)
             {
                 _mistakes[name] = mistake with { AvoidedOn = answer.Day };
             }

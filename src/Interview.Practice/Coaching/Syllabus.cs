@@ -19,6 +19,9 @@ internal sealed record Syllabus(
 
     public SyllabusTopic? FindTopic(string slug) => TopicsBySlug.GetValueOrDefault(slug);
 
+    /// <summary>Whether a topic is in the syllabus and belongs to the learner's round.</summary>
+    public bool IsInRound(string slug) => FindTopic(slug) is { IsInRound: true };
+
     private Dictionary<string, SyllabusTopic> TopicsBySlug { get; } =
         Topics.ToDictionary(topic => topic.Slug, StringComparer.Ordinal);
 }

@@ -29,7 +29,7 @@ internal sealed record TopicAnswers(DayAnswer Last)
         {
             Latest = [.. after.Latest.TakeLast(MaxLatest - 1), answer.IsRight],
             NewCount = after.NewCount + 1,
-            CorrectCount = after.CorrectCount + (answer.IsRight ? 1 : 0),
+            CorrectCount = answer.IsRight ? after.CorrectCount + 1 : after.CorrectCount,
         };
     }
 }

@@ -11,7 +11,8 @@ internal readonly record struct FadingTally(double Right, double Asked)
     public FadingTally Add(bool isRight, double weight, double fade)
     {
         var faded = Fade(weight * fade);
-        return new FadingTally(faded.Right + (isRight ? weight : 0), faded.Asked + weight);
+        var rightWeight = isRight ? weight : 0;
+        return new FadingTally(faded.Right + rightWeight, faded.Asked + weight);
     }
 
     public FadingTally Fade(double share) => new(Right * (1 - share), Asked * (1 - share));

@@ -49,12 +49,13 @@ internal sealed class TopicEstimates
         var topic = _topics.GetValueOrDefault(slug) ?? new Topic();
         if (familiarity == Familiarity.New)
         {
+            // A correct answer counts for less when it was easy to guess.
             var weight = isRight ? (1 - guessChance) / (1 - UsualGuessChance) : 1;
             _overall = _overall.Add(isRight, weight, LevelFade);
             topic = topic with
             {
                 Tally = topic.Tally.Add(isRight, weight, TopicFade),
-                CorrectCount = topic.CorrectCount + (isRight ? 1 : 0),
+                CorrectCount = isRight ? topic.CorrectCount + 1 : topic.CorrectCount,
             };
         }
         else if (isRight && topic.Tally.Right < topic.Tally.Asked * Level)

@@ -49,30 +49,36 @@ internal sealed record AdverseImpact
     public static ImmutableArray<AdverseImpact> Compute(
         GroupCount everyone, IReadOnlyDictionary<string, GroupCount> answers)
     {
-        var advanced = Weight(everyone.Advanced, answers.Values.Sum(count => count.Advanced));
-        var declined = Weight(everyone.Declined, answers.Values.Sum(count => count.Declined));
+        var advancedWeight = Weight(everyone.Advanced, answers.Values.Sum(count => count.Advanced));
+        var declinedWeight = Weight(everyone.Declined, answers.Values.Sum(count => count.Declined));
         var groups = answers
             .Where(group => group.Value.All >= MinAnswers)
             .Select(group => (Name: group.Key, Count: group.Value, Rate: RateOf(group.Value)))
-            .OrderByDescending(group => group.Rate).ThenBy(group => group.Name, StringComparer.Ordinal)
+            .OrderByDescending(group => group.Rate)
+            .ThenBy(group => group.Name, StringComparer.Ordinal)
             .ToList();
-        if (groups is not [var best, _, ..])
+        if (groups.Count < 2)
         {
             return [];
         }
 
+        var best = groups[0];
         return
         [
             .. groups.Select(group => new AdverseImpact(
                 group.Name,
                 group.Count.All,
                 group.Rate,
-                best.Rate > 0 ? group.Rate / best.Rate : 1,
+                ratio: best.Rate > 0 ? group.Rate / best.Rate : 1,
                 FisherTest.PValue(group.Count, best.Count))),
         ];
 
-        double RateOf(GroupCount count) =>
-            count.Advanced * advanced / ((count.Advanced * advanced) + (count.Declined * declined));
+        double RateOf(GroupCount count)
+        {
+            var advanced = count.Advanced * advancedWeight;
+            var declined = count.Declined * declinedWeight;
+            return advanced / (advanced + declined);
+        }
     }
 
     /// <summary>Returns the people per response: at least 1, even if a decision changed afterward.</summary>

@@ -24,15 +24,21 @@ internal sealed record CutScore(double Points, double Error, ImmutableArray<doub
     /// <param name="judges">Each colleague's estimate for each question.</param>
     public static CutScore? Compute(IReadOnlyList<double> highest, IEnumerable<IEnumerable<int>> judges)
     {
-        double[] lines =
-            [.. judges.Select(judge => highest.Zip(judge, (points, estimate) => points * estimate / OutOf).Sum())];
-        var sample = new Sample(lines);
-        return lines.Length < MinJudges
-            ? null
-            : new CutScore(sample.Mean!.Value, sample.StandardDeviation!.Value / Math.Sqrt(lines.Length), [.. lines]);
+        double[] passingScores = [.. judges.Select(estimates => GetPassingScore(highest, estimates))];
+        var sample = new Sample(passingScores);
+        if (passingScores.Length < MinJudges)
+        {
+            return null;
+        }
+
+        var standardError = sample.StandardDeviation!.Value / Math.Sqrt(passingScores.Length);
+        return new CutScore(sample.Mean!.Value, standardError, [.. passingScores]);
     }
 
     /// <summary>Whether colleagues should talk about their estimates for one question.</summary>
     public static bool AreFarApart(IReadOnlyCollection<int> estimates) =>
         estimates.Count > 0 && estimates.Max() - estimates.Min() >= FarApart;
+
+    private static double GetPassingScore(IReadOnlyList<double> maxPoints, IEnumerable<int> estimates) =>
+        maxPoints.Zip(estimates, (points, estimate) => points * estimate / OutOf).Sum();
 }

@@ -14,9 +14,12 @@ internal static class DoubleGrading
         marks.Average(found => (double)found.Count / points);
 
     /// <summary>The share of the points that most reviewers found.</summary>
-    public static double Majority(IReadOnlyCollection<IReadOnlyCollection<int>> marks, int points) =>
-        (double)marks.SelectMany(found => found).CountBy(point => point).Count(point => 2 * point.Value > marks.Count)
-        / points;
+    public static double Majority(IReadOnlyCollection<IReadOnlyCollection<int>> marks, int points)
+    {
+        var votesByPoint = marks.SelectMany(found => found).CountBy(point => point);
+        var awarded = votesByPoint.Count(votes => 2 * votes.Value > marks.Count);
+        return (double)awarded / points;
+    }
 
     /// <summary>Determines whether a third reviewer is needed: totals differ by half the points or more.</summary>
     public static bool NeedThird(IReadOnlyCollection<int> first, IReadOnlyCollection<int> second, int points) =>

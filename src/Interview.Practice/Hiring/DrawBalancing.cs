@@ -17,8 +17,11 @@ internal static class DrawBalancing
     /// <param name="level">The level, from 1 to 5, which sets a prior of 80% down to 40%.</param>
     /// <param name="answers">How many have answered it.</param>
     /// <param name="share">Their mean share of its points.</param>
-    public static double Expected(int level, int answers, double share) =>
-        ((answers * share) + (PriorAnswers * (0.9 - (0.1 * level)))) / (answers + PriorAnswers);
+    public static double Expected(int level, int answers, double share)
+    {
+        var priorShare = 0.9 - (0.1 * level);
+        return ((answers * share) + (PriorAnswers * priorShare)) / (answers + PriorAnswers);
+    }
 
     /// <summary>How much easier each drawn question is than the others, as a share of its points.</summary>
     /// <param name="answers">
@@ -26,10 +29,16 @@ internal static class DrawBalancing
     /// </param>
     public static Dictionary<string, double> ComputeEase(IReadOnlyCollection<(string Question, double Lead)> answers)
     {
-        var usual = answers.Select(answer => answer.Lead).DefaultIfEmpty().Average();
-        return answers.GroupBy(answer => answer.Question, answer => answer.Lead, StringComparer.Ordinal).ToDictionary(
-            leads => leads.Key,
-            leads => leads.Count() / (leads.Count() + PriorAnswers) * (leads.Average() - usual),
-            StringComparer.Ordinal);
+        var averageLead = answers.Select(answer => answer.Lead).DefaultIfEmpty().Average();
+        var ease = new Dictionary<string, double>(StringComparer.Ordinal);
+        foreach (var leads in answers.GroupBy(answer => answer.Question, answer => answer.Lead, StringComparer.Ordinal))
+        {
+            // With few answers, the ease stays close to zero.
+            var count = leads.Count();
+            var weight = count / (count + PriorAnswers);
+            ease[leads.Key] = weight * (leads.Average() - averageLead);
+        }
+
+        return ease;
     }
 }

@@ -16,28 +16,42 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     /// <summary>The number of candidates at which a question should be replaced, even without drift.</summary>
     public const int MaxExposure = 100;
 
-    private const int Latest = 20;
-    private const int Every = 5;
+    private const int LatestCount = 20;
+    private const int CheckInterval = 5;
+    private const double MinZ = 1;
     private const int MinCorrect = 5;
 
     /// <summary>The first drift that a check after every fifth answer would have found, or null.</summary>
     /// <param name="answers">The answers, the oldest first.</param>
     public static Drift? Find(Answer[] answers)
     {
-        for (var count = MinAnswers; count <= answers.Length; count += Every)
+        for (var count = MinAnswers; count <= answers.Length; count += CheckInterval)
         {
-            var earlier = answers[..(count - Latest)];
-            var later = answers[(count - Latest)..count];
-            if (ZOf(earlier, later) is >= 1 and var z
-                && Period.Of(earlier) is { Correct: >= MinCorrect } before
-                && Period.Of(later) is { Correct: >= MinCorrect } after
-                && after.MedianSeconds < before.MedianSeconds / 2)
+            var earlier = answers[..(count - LatestCount)];
+            var later = answers[(count - LatestCount)..count];
+            if (Compare(earlier, later) is { } drift)
             {
-                return new Drift(earlier.Length, z, before, after);
+                return drift;
             }
         }
 
         return null;
+    }
+
+    /// <summary>Returns a drift if the later answers are both better and more than twice as fast.</summary>
+    private static Drift? Compare(Answer[] earlier, Answer[] later)
+    {
+        var z = ZOf(earlier, later);
+        if (double.IsNaN(z) || z < MinZ)
+        {
+            return null;
+        }
+
+        var before = Period.Of(earlier);
+        var after = Period.Of(later);
+        var hasEnoughCorrect = before.Correct >= MinCorrect && after.Correct >= MinCorrect;
+        var isMuchFaster = after.MedianSeconds < before.MedianSeconds / 2;
+        return hasEnoughCorrect && isMuchFaster ? new Drift(earlier.Length, z, before, after) : null;
     }
 
     /// <summary>The two-sample statistic of the leads, with their pooled variance.</summary>

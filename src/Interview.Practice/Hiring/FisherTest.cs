@@ -24,8 +24,9 @@ internal static class FisherTest
         }
 
         var highest = logs.Max();
-        var seen = logs[first.Advanced - min];
-        return logs.Where(log => log <= seen + Tolerance).Sum(log => Math.Exp(log - highest))
-            / logs.Sum(log => Math.Exp(log - highest));
+        var observed = logs[first.Advanced - min];
+        var atLeastAsExtreme = logs.Where(log => log <= observed + Tolerance).Sum(log => Math.Exp(log - highest));
+        var total = logs.Sum(log => Math.Exp(log - highest));
+        return atLeastAsExtreme / total;
     }
 }

@@ -29,11 +29,16 @@ internal sealed record Precision(double StandardError, CutScore? Line)
     /// <param name="highest">What each question is worth.</param>
     /// <param name="test">The statistics of the scores so far.</param>
     /// <param name="line">The passing score, or null if there is none.</param>
-    public static Precision Compute(IEnumerable<double> highest, TestStatistics test, CutScore? line) => new(
-        test is { Count: >= MinCountForError, StandardError: { } error }
-            ? error
-            : Math.Sqrt(highest.Sum(points => points * points) / UsualDivisor),
-        line);
+    public static Precision Compute(IEnumerable<double> highest, TestStatistics test, CutScore? line)
+    {
+        if (test.Count >= MinCountForError && test.StandardError is { } measuredError)
+        {
+            return new Precision(measuredError, line);
+        }
+
+        var assumedVariance = highest.Sum(points => points * points) / UsualDivisor;
+        return new Precision(Math.Sqrt(assumedVariance), line);
+    }
 
     /// <summary>Returns 1 for a pass, -1 for a fail, 0 if too close to call, or null with no passing score.</summary>
     public int? SideOf(double total)

@@ -7,5 +7,6 @@ internal static class TrialRule
     public const int MinColleagues = 5;
 
     /// <summary>Determines whether so few colleagues pass that the cutoff or the questions may be wrong.</summary>
+    /// <remarks>The rate is low when it's under two thirds.</remarks>
     public static bool IsPassRateLow(int reaching, int colleagues) => 3 * reaching < 2 * colleagues;
 }

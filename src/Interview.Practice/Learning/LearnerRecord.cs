@@ -63,9 +63,11 @@ public sealed class LearnerRecord
         var rating = Rating.Start;
         for (var i = Math.Max(0, _answers.Length - RatedAnswers); i < _answers.Length; i++)
         {
-            var daysAway = i == 0 ? 0 : Math.Max(0, (_answers[i].At - _answers[i - 1].At).TotalDays);
-            rating = QuestionRating.LearnerAfterAnswer(
-                rating, _difficulty(_answers[i].Question), _answers[i].FirstScore, daysAway);
+            var answer = _answers[i];
+            var previousAt = i == 0 ? answer.At : _answers[i - 1].At;
+            var daysAway = Math.Max(0, (answer.At - previousAt).TotalDays);
+            var difficulty = _difficulty(answer.Question);
+            rating = QuestionRating.LearnerAfterAnswer(rating, difficulty, answer.FirstScore, daysAway);
         }
 
         return rating;

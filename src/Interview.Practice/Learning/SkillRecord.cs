@@ -34,26 +34,43 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     /// <summary>Returns the expected current score: the last score times the recall probability.</summary>
     /// <param name="schedule">The learner's schedule.</param>
     /// <param name="now">The current time.</param>
-    public double Known(SpacedRepetition schedule, DateTimeOffset now) =>
-        LastScore * (Memory is { } memory ? schedule.Retrievability(memory, now) : 1);
+    public double Known(SpacedRepetition schedule, DateTimeOffset now)
+    {
+        var recallChance = Memory is null ? 1 : schedule.Retrievability(Memory, now);
+        return LastScore * recallChance;
+    }
 
     /// <summary>The record after one more answer.</summary>
-    internal static SkillRecord After(SkillRecord? before, PastAnswer answer, SpacedRepetition schedule) => new(
-        (before?.Answers ?? 0) + 1,
-        answer.At,
-        answer.Score,
-        answer.MovesSchedule ? Review(before?.Memory, answer, schedule) : before?.Memory)
+    internal static SkillRecord After(SkillRecord? before, PastAnswer answer, SpacedRepetition schedule)
     {
-        FirstTryScore = answer.FirstScore == answer.Score ? null : answer.FirstScore,
-        EarlierBestScore = before?.BestScore > answer.Score ? before.BestScore : null,
-    };
+        var answerCount = (before?.Answers ?? 0) + 1;
+        var memory = before?.Memory;
+        if (answer.MovesSchedule)
+        {
+            memory = Review(memory, answer, schedule);
+        }
 
-    private static DateTimeOffset DueFrom(MemoryState memory) =>
-        memory.DueAt - memory.LastReviewAt > Early ? memory.DueAt - Early : memory.DueAt;
+        var earlierBest = before?.BestScore;
+        return new SkillRecord(answerCount, answer.At, answer.Score, memory)
+        {
+            FirstTryScore = answer.FirstScore == answer.Score ? null : answer.FirstScore,
+            EarlierBestScore = earlierBest > answer.Score ? earlierBest : null,
+        };
+    }
 
-    private static MemoryState Review(MemoryState? before, PastAnswer answer, SpacedRepetition schedule) =>
-        schedule.ReviewByDays(
-            before,
-            SpacedRepetition.RecallOf(answer.WasKnown ? 1 : 0, answer.Certainty, tries: 1),
-            answer.DayBegan + Early ?? answer.At);
+    private static DateTimeOffset DueFrom(MemoryState memory)
+    {
+        var interval = memory.DueAt - memory.LastReviewAt;
+        return interval > Early ? memory.DueAt - Early : memory.DueAt;
+    }
+
+    private static MemoryState Review(MemoryState? before, PastAnswer answer, SpacedRepetition schedule)
+    {
+        var score = answer.WasKnown ? 1 : 0;
+        var recall = SpacedRepetition.RecallOf(score, answer.Certainty, tries: 1);
+
+        // Reviews can be taken early, so dating this one that much into its day makes the next due as a day starts.
+        var reviewedAt = answer.DayBegan is { } dayBegan ? dayBegan + Early : answer.At;
+        return schedule.ReviewByDays(before, recall, reviewedAt);
+    }
 }

@@ -14,11 +14,13 @@ public sealed record Streak(int Days, int InARow)
     public static Streak Of(IReadOnlySet<DateOnly> days, DateOnly today)
     {
         var inARow = 0;
-        for (var day = days.Contains(today) ? today : today.AddDays(-1); days.Contains(day); day = day.AddDays(-1))
+        var lastDay = days.Contains(today) ? today : today.AddDays(-1);
+        for (var day = lastDay; days.Contains(day); day = day.AddDays(-1))
         {
             inARow++;
         }
 
-        return new Streak(Enumerable.Range(0, Window).Count(back => days.Contains(today.AddDays(-back))), inARow);
+        var daysInWindow = Enumerable.Range(0, Window).Count(daysAgo => days.Contains(today.AddDays(-daysAgo)));
+        return new Streak(daysInWindow, inARow);
     }
 }

@@ -36,29 +36,55 @@ internal sealed class FsrsModel(FsrsParameters parameters)
 
     public double NextStability(double stability, double difficulty, int days, Recall recall)
     {
-        var next = days == 0 ? AfterSameDay(stability, recall)
-            : recall == Recall.Again ? AfterForgetting(stability, difficulty, Retrievability(days, stability))
-            : AfterRecall(stability, difficulty, Retrievability(days, stability), recall);
+        var next = AfterReview(stability, difficulty, days, recall);
         return Math.Clamp(next, MinStability, MaxStability);
     }
 
     private static double FirstDifficulty(double w4, double w5, Recall recall) =>
         w4 - Math.Exp(w5 * ((int)recall - 1)) + 1;
 
+    private double AfterReview(double stability, double difficulty, int days, Recall recall)
+    {
+        if (days == 0)
+        {
+            return AfterSameDay(stability, recall);
+        }
+
+        var retrievability = Retrievability(days, stability);
+        if (recall == Recall.Again)
+        {
+            return AfterForgetting(stability, difficulty, retrievability);
+        }
+
+        return AfterRecall(stability, difficulty, retrievability, recall);
+    }
+
     private double AfterSameDay(double stability, Recall recall)
     {
         var increase = Math.Exp(_w[17] * ((int)recall - 3 + _w[18])) * Math.Pow(stability, -_w[19]);
-        return stability * (recall == Recall.Again ? increase : Math.Max(1, increase));
+        if (recall != Recall.Again)
+        {
+            increase = Math.Max(1, increase);
+        }
+
+        return stability * increase;
     }
 
-    private double AfterForgetting(double stability, double difficulty, double retrievability) => Math.Min(
-        _w[11] * Math.Pow(difficulty, -_w[12]) * (Math.Pow(stability + 1, _w[13]) - 1)
-            * Math.Exp(_w[14] * (1 - retrievability)),
-        stability / _minLoss);
+    private double AfterForgetting(double stability, double difficulty, double retrievability)
+    {
+        var next = _w[11] * Math.Pow(difficulty, -_w[12]) * (Math.Pow(stability + 1, _w[13]) - 1)
+            * Math.Exp(_w[14] * (1 - retrievability));
+        return Math.Min(next, stability / _minLoss);
+    }
 
     private double AfterRecall(double stability, double difficulty, double retrievability, Recall recall)
     {
-        var ease = recall switch { Recall.Hard => _w[15], Recall.Easy => _w[16], _ => 1 };
+        var ease = recall switch
+        {
+            Recall.Hard => _w[15],
+            Recall.Easy => _w[16],
+            _ => 1,
+        };
         var increase = _growth * (11 - difficulty) * Math.Pow(stability, -_w[9])
             * (Math.Exp(_w[10] * (1 - retrievability)) - 1) * ease;
         return stability * (1 + increase);

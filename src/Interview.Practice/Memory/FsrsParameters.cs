@@ -10,9 +10,9 @@ public sealed class FsrsParameters
     public const string Algorithm = "fsrs-6";
 
     /// <summary>How many parameters FSRS-5 had. It lacked w19, and w20 was always 0.5.</summary>
-    private const int CountBefore = 19;
+    private const int Fsrs5Count = 19;
 
-    private static readonly ImmutableArray<(double Least, double Most)> Bounds =
+    private static readonly ImmutableArray<(double Min, double Max)> Bounds =
     [
         (0.001, 100), (0.001, 100), (0.001, 100), (0.001, 100), // w0 to w3: stability after the first review, in days
         (1, 10), (0.001, 4), (0.001, 4), (0.001, 0.75), // w4 to w7: difficulty
@@ -54,7 +54,7 @@ public sealed class FsrsParameters
             throw new ArgumentException(fault, nameof(weights));
         }
 
-        if (weights.Length == CountBefore)
+        if (weights.Length == Fsrs5Count)
         {
             return new FsrsParameters([.. weights, 0, 0.5]);
         }
@@ -66,7 +66,7 @@ public sealed class FsrsParameters
     /// <param name="weights">The parameters, w0 first.</param>
     public static string? Fault(ReadOnlySpan<double> weights)
     {
-        if (weights.Length != Bounds.Length && weights.Length != CountBefore)
+        if (weights.Length != Bounds.Length && weights.Length != Fsrs5Count)
         {
             return $"There must be 21 parameters (FSRS-6) or 19 (FSRS-5), not {weights.Length}.";
         }
@@ -74,7 +74,8 @@ public sealed class FsrsParameters
         for (var i = 0; i < weights.Length; i++)
         {
             var (min, max) = Bounds[i];
-            if (!(weights[i] >= min && weights[i] <= max))
+            var isInRange = weights[i] >= min && weights[i] <= max;
+            if (!isInRange)
             {
                 return string.Create(
                     CultureInfo.InvariantCulture,

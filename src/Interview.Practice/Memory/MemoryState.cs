@@ -19,22 +19,30 @@ public sealed record MemoryState(
     DateTimeOffset DueAt)
 {
     /// <summary>The days until the recall probability falls to 90%, from 0.001 to 36,500.</summary>
-    public double Stability { get; } = Stability is >= 0.001 and <= 36500
-        ? Stability
-        : throw new ArgumentOutOfRangeException(nameof(Stability), Stability, "Must be from 0.001 to 36,500 days.");
+    public double Stability { get; } = Require(
+        Stability, Stability is >= 0.001 and <= 36500, nameof(Stability), "Must be from 0.001 to 36,500 days.");
 
     /// <summary>The difficulty, from 1 to 10. Higher values gain less stability per review.</summary>
-    public double Difficulty { get; } = Difficulty is >= 1 and <= 10
-        ? Difficulty
-        : throw new ArgumentOutOfRangeException(nameof(Difficulty), Difficulty, "Must be from 1 to 10.");
+    public double Difficulty { get; } = Require(
+        Difficulty, Difficulty is >= 1 and <= 10, nameof(Difficulty), "Must be from 1 to 10.");
 
     /// <summary>Whether the item is in learning, review, or relearning.</summary>
-    public LearningPhase Phase { get; } = Enum.IsDefined(Phase)
-        ? Phase
-        : throw new ArgumentOutOfRangeException(nameof(Phase), Phase, "Must be from 1 to 3.");
+    public LearningPhase Phase { get; } = Require(Phase, Enum.IsDefined(Phase), nameof(Phase), "Must be from 1 to 3.");
 
     /// <summary>The index of the learning step, 0 or 1; 0 in the other phases.</summary>
-    public int Step { get; } = Step == 0 || (Step == 1 && Phase == LearningPhase.Learning)
-        ? Step
-        : throw new ArgumentOutOfRangeException(nameof(Step), Step, "Must be 0, or 1 while it is being learned.");
+    public int Step { get; } = Require(
+        Step, IsValidStep(Step, Phase), nameof(Step), "Must be 0, or 1 while it is being learned.");
+
+    private static bool IsValidStep(int step, LearningPhase phase) =>
+        step == 0 || (step == 1 && phase == LearningPhase.Learning);
+
+    private static T Require<T>(T value, bool isValid, string name, string message)
+    {
+        if (!isValid)
+        {
+            throw new ArgumentOutOfRangeException(name, value, message);
+        }
+
+        return value;
+    }
 }

@@ -6,6 +6,9 @@ public static class ReviewLoad
     private const int Days = 365;
     private const int SampleSize = 1000;
 
+    /// <summary>A chance is compared with a random whole number below this value.</summary>
+    private const int ChanceScale = 1_000_000;
+
     /// <summary>
     /// Returns the daily reviews after a year of learning one new item a day, which equals one item's reviews in its
     /// first year.
@@ -19,10 +22,10 @@ public static class ReviewLoad
     public static double ADay(double desiredRetention)
     {
         var schedule = new SpacedRepetition(FsrsParameters.Default, desiredRetention);
-        return Enumerable.Range(0, SampleSize).Average(thing => FirstYear(schedule, (ulong)thing));
+        return Enumerable.Range(0, SampleSize).Average(item => CountFirstYearReviews(schedule, (ulong)item));
     }
 
-    private static int FirstYear(SpacedRepetition schedule, ulong seed)
+    private static int CountFirstYearReviews(SpacedRepetition schedule, ulong seed)
     {
         var start = DateTimeOffset.UnixEpoch;
         var state = schedule.Review(before: null, Recall.Good, start);
@@ -31,7 +34,7 @@ public static class ReviewLoad
         {
             var at = state.DueAt;
             var chance = schedule.Retrievability(state, at);
-            var isRemembered = SeededRandom.Below(1_000_000, seed, number) < chance * 1_000_000;
+            var isRemembered = SeededRandom.Below(ChanceScale, seed, number) < chance * ChanceScale;
             if (at - state.LastReviewAt >= TimeSpan.FromDays(1))
             {
                 reviews++;

@@ -72,14 +72,20 @@ public sealed class SpacedRepetition
     public MemoryState Review(MemoryState? before, Recall recall, DateTimeOffset at, ulong? fuzzSeed = null)
     {
         var step = LearningStep.After(before?.Phase ?? LearningPhase.Learning, before?.Step ?? 0, recall);
-        var (stability, difficulty) = Next(before, recall, before is null ? 0 : WholeDays(before, at));
+        var elapsedDays = before is null ? 0 : WholeDays(before, at);
+        var (stability, difficulty) = Next(before, recall, elapsedDays);
         if (step is { } next)
         {
             return new MemoryState(stability, difficulty, next.Phase, next.Index, at, at + next.Wait);
         }
 
-        return new MemoryState(
-            stability, difficulty, LearningPhase.Review, 0, at, at.AddDays(Days(stability, at, fuzzSeed)));
+        var intervalDays = GetIntervalDays(stability);
+        if (fuzzSeed is { } seed)
+        {
+            intervalDays = Fuzz(intervalDays, seed, (ulong)at.UtcTicks);
+        }
+
+        return new MemoryState(stability, difficulty, LearningPhase.Review, Step: 0, at, at.AddDays(intervalDays));
     }
 
     /// <summary>
@@ -88,20 +94,25 @@ public sealed class SpacedRepetition
     /// </summary>
     internal MemoryState ReviewByDays(MemoryState? before, Recall recall, DateTimeOffset at)
     {
-        var days = before is null ? 0 : Math.Max(0, (int)((at - before.LastReviewAt).TotalDays + 0.5));
-        if (before is not null && days == 0 && (recall != Recall.Again || before.Phase != LearningPhase.Review))
+        var elapsedDays = before is null ? 0 : RoundedDays(before, at);
+        var isMiss = recall == Recall.Again;
+        var isFirstMiss = isMiss && before?.Phase == LearningPhase.Review;
+        if (before is not null && elapsedDays == 0 && !isFirstMiss)
         {
             return before;
         }
 
-        var (stability, difficulty) = Next(before, recall, days);
-        var (phase, wait) = (recall, before?.Phase) switch
+        var (stability, difficulty) = Next(before, recall, elapsedDays);
+        if (isMiss)
         {
-            (Recall.Again, null or LearningPhase.Learning) => (LearningPhase.Learning, 1),
-            (Recall.Again, _) => (LearningPhase.Relearning, 1),
-            _ => (LearningPhase.Review, Math.Max(before is null ? 2 : 1, Days(stability, at, fuzzSeed: null))),
-        };
-        return new MemoryState(stability, difficulty, phase, 0, at, at.AddDays(wait));
+            var isStillNew = before is null || before.Phase == LearningPhase.Learning;
+            var phase = isStillNew ? LearningPhase.Learning : LearningPhase.Relearning;
+            return new MemoryState(stability, difficulty, phase, Step: 0, at, at.AddDays(1));
+        }
+
+        var minDays = before is null ? 2 : 1;
+        var intervalDays = Math.Max(minDays, GetIntervalDays(stability));
+        return new MemoryState(stability, difficulty, LearningPhase.Review, Step: 0, at, at.AddDays(intervalDays));
     }
 
     private (double Stability, double Difficulty) Next(MemoryState? before, Recall recall, int days)
@@ -111,11 +122,15 @@ public sealed class SpacedRepetition
             return (_model.FirstStability(recall), _model.FirstDifficulty(recall));
         }
 
-        return (_model.NextStability(before.Stability, before.Difficulty, days, recall),
-            _model.NextDifficulty(before.Difficulty, recall));
+        var stability = _model.NextStability(before.Stability, before.Difficulty, days, recall);
+        var difficulty = _model.NextDifficulty(before.Difficulty, recall);
+        return (stability, difficulty);
     }
 
     private static int WholeDays(MemoryState state, DateTimeOffset at) => Math.Max(0, (at - state.LastReviewAt).Days);
+
+    private static int RoundedDays(MemoryState state, DateTimeOffset at) =>
+        Math.Max(0, (int)((at - state.LastReviewAt).TotalDays + 0.5));
 
     private static int Round(double days) =>
         (int)Math.Clamp(Math.Round(days, MidpointRounding.AwayFromZero), 1, MaxIntervalDays);
@@ -128,16 +143,14 @@ public sealed class SpacedRepetition
             return days;
         }
 
-        var maxFuzz = 1 + (0.15 * (Math.Min(days, 7) - 2.5)) + (0.10 * Math.Max(0, Math.Min(days, 20) - 7))
-            + (0.05 * Math.Max(0, days - 20));
+        var daysUpTo7 = Math.Min(days, 7) - 2.5;
+        var daysUpTo20 = Math.Max(0, Math.Min(days, 20) - 7);
+        var daysBeyond20 = Math.Max(0, days - 20);
+        var maxFuzz = 1 + (0.15 * daysUpTo7) + (0.10 * daysUpTo20) + (0.05 * daysBeyond20);
         var from = Math.Max(2, Round(days - maxFuzz));
         var to = Round(days + maxFuzz);
         return from + SeededRandom.Below(to - from + 1, seed, number);
     }
 
-    private int Days(double stability, DateTimeOffset at, ulong? fuzzSeed)
-    {
-        var days = Round(stability * _daysPerStability);
-        return fuzzSeed is { } seed ? Fuzz(days, seed, (ulong)at.UtcTicks) : days;
-    }
+    private int GetIntervalDays(double stability) => Round(stability * _daysPerStability);
 }

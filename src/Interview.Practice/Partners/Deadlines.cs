@@ -3,8 +3,8 @@ namespace Interview.Practice.Partners;
 /// <summary>The deadlines and timeouts of a partner match.</summary>
 internal static class Deadlines
 {
-    private const int Morning = 8;
-    private const int Evening = 20;
+    private const int MorningHour = 8;
+    private const int EveningHour = 20;
 
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
@@ -33,23 +33,38 @@ internal static class Deadlines
     /// <param name="askedAt">When it's asked.</param>
     /// <param name="start">When they'd meet.</param>
     /// <param name="isEmailed">Whether everyone who has to answer gets an email.</param>
-    public static DateTimeOffset AnswerBy(DateTimeOffset askedAt, DateTimeOffset start, bool isEmailed) =>
-        new[] { askedAt.AddHours(isEmailed ? 12 : 48), start - Hour }.Min();
+    public static DateTimeOffset AnswerBy(DateTimeOffset askedAt, DateTimeOffset start, bool isEmailed)
+    {
+        var hoursToAnswer = isEmailed ? 12 : 48;
+        var usual = askedAt.AddHours(hoursToAnswer);
+        var latest = start - Hour;
+        return latest < usual ? latest : usual;
+    }
 
     /// <summary>Returns when to ask "Still good?": 3 hours ahead (24 after a no-show), never at night.</summary>
     public static DateTimeOffset RemindAt(DateTimeOffset start, TimeZoneInfo zone, bool hasMissed)
     {
-        var due = TimeZoneInfo.ConvertTime(start.AddHours(hasMissed ? -24 : -3), zone);
-        var evening = due.Date.AddDays(-1).AddHours(Evening);
-        return (due.Hour < Morning ? new DateTimeOffset(evening, zone.GetUtcOffset(evening)) : due).ToUniversalTime();
+        var hoursAhead = hasMissed ? 24 : 3;
+        var due = TimeZoneInfo.ConvertTime(start.AddHours(-hoursAhead), zone);
+        if (due.Hour >= MorningHour)
+        {
+            return due.ToUniversalTime();
+        }
+
+        var eveningBefore = due.Date.AddDays(-1).AddHours(EveningHour);
+        return new DateTimeOffset(eveningBefore, zone.GetUtcOffset(eveningBefore)).ToUniversalTime();
     }
 
     /// <summary>
     /// Returns when an unconfirmed user's partner may look for someone else. It's never earlier than usual, which would
     /// reveal the user's no-shows or time zone.
     /// </summary>
-    public static DateTimeOffset ConfirmBy(DateTimeOffset remindAt, DateTimeOffset start) =>
-        new[] { remindAt, start - ToCancel }.Max() + Hour;
+    public static DateTimeOffset ConfirmBy(DateTimeOffset remindAt, DateTimeOffset start)
+    {
+        var usualRemindAt = start - ToCancel;
+        var later = usualRemindAt > remindAt ? usualRemindAt : remindAt;
+        return later + Hour;
+    }
 
     /// <summary>Returns when a match is canceled if a required confirmation is missing.</summary>
     public static DateTimeOffset OffAt(DateTimeOffset start) => start - PartnerFit.ShortNotice;

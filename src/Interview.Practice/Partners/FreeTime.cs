@@ -19,14 +19,14 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
             from hour in hours.Distinct()
             from half in new[] { hour, hour + HalfHour } // some clocks move by half an hour
             where !zone.IsInvalidTime(half)
-            from offset in zone.IsAmbiguousTime(half) ? zone.GetAmbiguousTimeOffsets(half) : [zone.GetUtcOffset(half)]
+            from offset in GetOffsets(half, zone)
             select new DateTimeOffset(half, offset).ToUniversalTime();
         var periods = new List<Period>();
         foreach (var start in starts.Order())
         {
-            if (periods is [.., var last] && last.End == start)
+            if (periods.Count > 0 && periods[^1].End == start)
             {
-                periods[^1] = last with { End = start + HalfHour };
+                periods[^1] = periods[^1] with { End = start + HalfHour };
             }
             else
             {
@@ -41,26 +41,49 @@ internal sealed record FreeTime(ImmutableArray<Period> Periods)
     public FreeTime Intersect(FreeTime other)
     {
         ImmutableArray<Period> common = [];
-        for (var (mine, theirs) = (0, 0); mine < Periods.Length && theirs < other.Periods.Length;)
+        var leftIndex = 0;
+        var rightIndex = 0;
+        while (leftIndex < Periods.Length && rightIndex < other.Periods.Length)
         {
-            var left = Periods[mine];
-            var right = other.Periods[theirs];
-            var endsFirst = left.End < right.End;
+            var left = Periods[leftIndex];
+            var right = other.Periods[rightIndex];
+            var leftEndsFirst = left.End < right.End;
             if (left.Overlaps(right))
             {
-                common = common.Add(
-                    new(left.Start > right.Start ? left.Start : right.Start, endsFirst ? left.End : right.End));
+                var start = left.Start > right.Start ? left.Start : right.Start;
+                var end = leftEndsFirst ? left.End : right.End;
+                common = common.Add(new Period(start, end));
             }
 
-            (mine, theirs) = endsFirst ? (mine + 1, theirs) : (mine, theirs + 1);
+            if (leftEndsFirst)
+            {
+                leftIndex++;
+            }
+            else
+            {
+                rightIndex++;
+            }
         }
 
         return common.IsEmpty ? None : new FreeTime(common);
     }
 
     /// <summary>Returns the free time minus the booked periods.</summary>
-    public FreeTime Without(IEnumerable<Period> taken) => taken.Aggregate(this, (free, left) =>
-        free.Intersect(new([new(DateTimeOffset.MinValue, left.Start), new(left.End, DateTimeOffset.MaxValue)])));
+    public FreeTime Without(IEnumerable<Period> taken)
+    {
+        var free = this;
+        foreach (var booked in taken)
+        {
+            var before = new Period(DateTimeOffset.MinValue, booked.Start);
+            var after = new Period(booked.End, DateTimeOffset.MaxValue);
+            free = free.Intersect(new FreeTime([before, after]));
+        }
+
+        return free;
+    }
 
     public bool Contains(Period period) => Periods.Any(free => free.Contains(period));
+
+    private static TimeSpan[] GetOffsets(DateTime localTime, TimeZoneInfo zone) =>
+        zone.IsAmbiguousTime(localTime) ? zone.GetAmbiguousTimeOffsets(localTime) : [zone.GetUtcOffset(localTime)];
 }

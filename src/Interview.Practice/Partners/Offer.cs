@@ -15,5 +15,14 @@ internal sealed record Offer(Seeker Seeker, Seeker Partner, Slot Slot)
     public (int, int, DateTimeOffset, DateTimeOffset) Rank => (Gap, -Slot.Minutes, Slot.Start, Partner.Since);
 
     /// <summary>Determines whether to match automatically now. Mixed levels first wait for a closer match.</summary>
-    public bool IsDue(DateTimeOffset now) => Gap == 0 || now >= LastStart.AddHours(Gap == 1 ? -24 : -12);
+    public bool IsDue(DateTimeOffset now)
+    {
+        if (Gap == 0)
+        {
+            return true;
+        }
+
+        var hoursAhead = Gap == 1 ? 24 : 12;
+        return now >= LastStart.AddHours(-hoursAhead);
+    }
 }

@@ -9,25 +9,26 @@ internal static class Pairing
     /// </summary>
     public static IReadOnlyList<Offer> Pair(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
-        var fitting = FindCompatible(seekers, now);
-        var choices = Array.ConvertAll(fitting, others => others.Count);
-        var left = Enumerable.Range(0, seekers.Count).Where(value => choices[value] > 0).ToList();
+        var compatible = FindCompatible(seekers, now);
+        var optionCounts = Array.ConvertAll(compatible, others => others.Count);
+        var unmatched = Enumerable.Range(0, seekers.Count).Where(index => optionCounts[index] > 0).ToList();
         var pairs = new List<Offer>();
-        while (left.Count > 0)
+        while (unmatched.Count > 0)
         {
-            var first = left.MinBy(value => (choices[value], seekers[value].Since));
-            var (partner, offer) = fitting[first]
-                .Where(other => choices[other] > 0)
+            var first = unmatched.MinBy(index => (optionCounts[index], seekers[index].Since));
+            var (partner, offer) = compatible[first]
+                .Where(other => optionCounts[other] > 0)
                 .Select(other => (other, Offer: PartnerFit.FindOffer(seekers[first], seekers[other], now)!))
                 .MinBy(item => item.Offer.Rank);
             pairs.Add(offer);
-            (choices[first], choices[partner]) = (0, 0);
-            foreach (var other in fitting[first].Concat(fitting[partner]))
+            optionCounts[first] = 0;
+            optionCounts[partner] = 0;
+            foreach (var other in compatible[first].Concat(compatible[partner]))
             {
-                choices[other]--;
+                optionCounts[other]--;
             }
 
-            left.RemoveAll(value => choices[value] <= 0);
+            unmatched.RemoveAll(index => optionCounts[index] <= 0);
         }
 
         return pairs;
@@ -36,19 +37,19 @@ internal static class Pairing
     /// <summary>Returns the indexes of each user's compatible partners.</summary>
     private static List<int>[] FindCompatible(IReadOnlyList<Seeker> seekers, DateTimeOffset now)
     {
-        var fitting = seekers.Select(_ => new List<int>()).ToArray();
+        var compatible = seekers.Select(_ => new List<int>()).ToArray();
         for (var index = 0; index < seekers.Count; index++)
         {
             for (var other = 0; other < index; other++)
             {
                 if (PartnerFit.FindOffer(seekers[index], seekers[other], now)?.IsDue(now) == true)
                 {
-                    fitting[index].Add(other);
-                    fitting[other].Add(index);
+                    compatible[index].Add(other);
+                    compatible[other].Add(index);
                 }
             }
         }
 
-        return fitting;
+        return compatible;
     }
 }

@@ -15,40 +15,57 @@ internal static class PartnerFit
     /// <summary>Determines whether two users may meet. A team's members never meet its candidates.</summary>
     public static bool MayMeet(Seeker seeker, Seeker other) =>
         seeker.Id != other.Id
-        && Share(seeker.Circles, other.Circles)
-        && !Share(seeker.Teams, other.Applications)
-        && !Share(other.Teams, seeker.Applications);
+        && Overlap(seeker.Circles, other.Circles)
+        && !Overlap(seeker.Teams, other.Applications)
+        && !Overlap(other.Teams, seeker.Applications);
 
     /// <summary>Returns the number of rounds that two users would have, or 0 if they're incompatible.</summary>
     public static int CountRounds(Seeker seeker, Seeker other)
     {
-        if ((seeker.Languages & other.Languages) != 0
-            && MayMeet(seeker, other)
-            && !seeker.Avoids.Contains(other.Id)
-            && !other.Avoids.Contains(seeker.Id))
+        var shareLanguage = (seeker.Languages & other.Languages) != 0;
+        if (!shareLanguage || !MayMeet(seeker, other) || EitherAvoids(seeker, other))
         {
-            return (seeker.WantsToAsk && other.WantsToAnswer ? 1 : 0) + (other.WantsToAsk && seeker.WantsToAnswer ? 1 : 0);
+            return 0;
         }
 
-        return 0;
+        var rounds = 0;
+        if (seeker.WantsToAsk && other.WantsToAnswer)
+        {
+            rounds++;
+        }
+
+        if (other.WantsToAsk && seeker.WantsToAnswer)
+        {
+            rounds++;
+        }
+
+        return rounds;
     }
 
     /// <summary>Offers two users their longest, then earliest, slot, or returns null if they can't meet.</summary>
     public static Offer? FindOffer(Seeker seeker, Seeker other, DateTimeOffset now)
     {
-        if (CountRounds(seeker, other) is not (> 0 and var rounds)
-            || seeker.Free.Intersect(other.Free) is not { Periods: [_, ..] } both)
+        var rounds = CountRounds(seeker, other);
+        if (rounds == 0)
         {
             return null;
         }
 
-        if ((FindBest(both, rounds, now + GetNotice(seeker, other))
-            ?? FindBest(both, rounds, now + ShortNotice)) is { } slot)
+        var common = seeker.Free.Intersect(other.Free);
+        if (common.Periods.IsEmpty)
         {
-            return new Offer(seeker, other, slot) { LastStart = both.Periods.Last(time => time.Length >= Hour).End - Hour };
+            return null;
         }
 
-        return null;
+        var slot = FindBest(common, rounds, now + GetNotice(seeker, other))
+            ?? FindBest(common, rounds, now + ShortNotice);
+        if (slot is null)
+        {
+            return null;
+        }
+
+        var lastPeriod = common.Periods.Last(period => period.Length >= Hour);
+        return new Offer(seeker, other, slot.Value) { LastStart = lastPeriod.End - Hour };
     }
 
     /// <summary>Returns an offer for each compatible partner, best first.</summary>
@@ -62,16 +79,19 @@ internal static class PartnerFit
     /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
     public static IEnumerable<Slot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>
         from period in free.Periods
-        let rest = From(period, earliest)
+        let rest = RestFrom(period, earliest)
         from hours in Enumerable.Range(0, Math.Max(0, (int)rest.Length.TotalHours))
         select Slot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
+
+    private static bool EitherAvoids(Seeker seeker, Seeker other) =>
+        seeker.Avoids.Contains(other.Id) || other.Avoids.Contains(seeker.Id);
 
     private static Slot? FindBest(FreeTime free, int rounds, DateTimeOffset earliest)
     {
         Slot? best = null;
         foreach (var period in free.Periods)
         {
-            var slot = Slot.Within(From(period, earliest), rounds);
+            var slot = Slot.Within(RestFrom(period, earliest), rounds);
             if (slot?.Minutes > (best?.Minutes ?? 0))
             {
                 best = slot;
@@ -82,18 +102,19 @@ internal static class PartnerFit
     }
 
     /// <summary>The rest of a period, from the next :00 or :30 of UTC on.</summary>
-    private static Period From(Period period, DateTimeOffset earliest)
+    private static Period RestFrom(Period period, DateTimeOffset earliest)
     {
-        var ticks = Math.Max(period.Start.UtcTicks, earliest.UtcTicks) + HalfHour.Ticks - 1;
-        return period with { Start = new DateTimeOffset(ticks - (ticks % HalfHour.Ticks), TimeSpan.Zero) };
+        var startTicks = Math.Max(period.Start.UtcTicks, earliest.UtcTicks);
+        var halfHoursRoundedUp = (startTicks + HalfHour.Ticks - 1) / HalfHour.Ticks;
+        return period with { Start = new DateTimeOffset(halfHoursRoundedUp * HalfHour.Ticks, TimeSpan.Zero) };
     }
 
     /// <summary>Determines whether two arrays overlap. Uses a loop: 1,000 users mean a million calls.</summary>
-    private static bool Share<T>(ImmutableArray<T> some, ImmutableArray<T> others)
+    private static bool Overlap<T>(ImmutableArray<T> some, ImmutableArray<T> others)
     {
-        for (var place = 0; place < some.Length; place++)
+        for (var index = 0; index < some.Length; index++)
         {
-            if (others.Contains(some[place]))
+            if (others.Contains(some[index]))
             {
                 return true;
             }

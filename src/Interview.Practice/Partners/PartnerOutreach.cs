@@ -3,10 +3,10 @@ namespace Interview.Practice.Partners;
 /// <summary>Invites three compatible partners, outside their stated hours, for an unmatched user.</summary>
 internal static class PartnerOutreach
 {
-    private const int People = 3;
+    private const int MaxInvitations = 3;
     private const int FirstHour = 8;
     private const int LastHour = 22;
-    private const int AfterWork = 17;
+    private const int EndOfWorkHour = 17;
 
     /// <summary>The interval between attempts for one unmatched user.</summary>
     public static TimeSpan RetryInterval { get; } = TimeSpan.FromHours(6);
@@ -24,34 +24,45 @@ internal static class PartnerOutreach
     public static IReadOnlyList<Offer> CreateInvitations(
         IEnumerable<Seeker> seekers, IEnumerable<Seeker> others, DateTimeOffset now)
     {
-        var left = others.ToList();
-        var questions = new List<Offer>();
+        var uninvited = others.ToList();
+        var invitations = new List<Offer>();
         foreach (var seeker in seekers.OrderBy(seeker => seeker.Since))
         {
-            var asker = questions.Find(question => question.Partner.Id == seeker.Id)?.Seeker.Id;
-            var own = left
-                .Where(other => PartnerFit.CountRounds(seeker, other) > 0 && other.Id != asker)
+            // A seeker doesn't invite back the user who has just invited them.
+            var inviterId = invitations.Find(invitation => invitation.Partner.Id == seeker.Id)?.Seeker.Id;
+            var sent = uninvited
+                .Where(other => PartnerFit.CountRounds(seeker, other) > 0 && other.Id != inviterId)
                 .OrderBy(other => Math.Abs(other.Level - seeker.Level))
                 .ThenBy(other => other.Taken.Length)
                 .Select(other => CreateInvitation(seeker, other, now))
                 .OfType<Offer>()
-                .Take(People)
+                .Take(MaxInvitations)
                 .ToList();
-            left.RemoveAll(other => own.Exists(question => question.Partner.Id == other.Id));
-            questions.AddRange(own);
+            uninvited.RemoveAll(other => sent.Exists(invitation => invitation.Partner.Id == other.Id));
+            invitations.AddRange(sent);
         }
 
-        return questions;
+        return invitations;
     }
 
     /// <summary>Offers one of the seeker's slots in the other user's daytime, preferably outside work.</summary>
-    private static Offer? CreateInvitation(Seeker seeker, Seeker other, DateTimeOffset now) =>
-        (from slot in PartnerFit.FindSlots(
-            seeker.Free, PartnerFit.CountRounds(seeker, other), now + PartnerFit.GetNotice(seeker, other))
-         let start = TimeZoneInfo.ConvertTime(slot.Start, other.Zone)
-         where start.Hour >= FirstHour && start.TimeOfDay + slot.Period.Length <= TimeSpan.FromHours(LastHour)
-             && !other.Taken.Any(slot.Period.Overlaps)
-         let isAtWork = start.Hour < AfterWork && start.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday)
-         orderby isAtWork, slot.Minutes descending, slot.Start
-         select new Offer(seeker, other, slot)).FirstOrDefault();
+    private static Offer? CreateInvitation(Seeker seeker, Seeker other, DateTimeOffset now)
+    {
+        var rounds = PartnerFit.CountRounds(seeker, other);
+        var earliest = now + PartnerFit.GetNotice(seeker, other);
+        var offers =
+            from slot in PartnerFit.FindSlots(seeker.Free, rounds, earliest)
+            let localStart = TimeZoneInfo.ConvertTime(slot.Start, other.Zone)
+            where IsInDaytime(localStart, slot.Period.Length)
+            where !other.Taken.Any(slot.Period.Overlaps)
+            let isOutsideWork = localStart.Hour >= EndOfWorkHour || IsWeekend(localStart)
+            orderby isOutsideWork descending, slot.Minutes descending, slot.Start
+            select new Offer(seeker, other, slot);
+        return offers.FirstOrDefault();
+    }
+
+    private static bool IsInDaytime(DateTimeOffset localStart, TimeSpan length) =>
+        localStart.Hour >= FirstHour && localStart.TimeOfDay + length <= TimeSpan.FromHours(LastHour);
+
+    private static bool IsWeekend(DateTimeOffset time) => time.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
 }

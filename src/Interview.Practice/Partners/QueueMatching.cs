@@ -15,14 +15,27 @@ internal static class QueueMatching
     /// <summary>
     /// The best partner in the line, or null. <see cref="Seeker.Since"/> is when each one got in line.
     /// </summary>
-    public static Offer? Offer(Seeker seeker, IEnumerable<Seeker> line, DateTimeOffset now) =>
-        (from other in line
-         let rounds = PartnerFit.CountRounds(seeker, other)
-         where rounds > 0
-         let free = new FreeTime([new(now, now.AddHours(2))]).Without(seeker.Taken.Concat(other.Taken))
-         let slot = free.Periods is [var first, ..] && first.Start == now ? Slot.Within(first, rounds) : null
-         where slot is not null
-         select new Offer(seeker, other, slot.Value))
+    public static Offer? Offer(Seeker seeker, IEnumerable<Seeker> line, DateTimeOffset now) => line
+        .Select(other => FindOfferForNow(seeker, other, now))
+        .OfType<Offer>()
         .Where(offer => offer.Gap <= Math.Min(Reach(seeker.Since, now), Reach(offer.Partner.Since, now)))
         .MinBy(offer => offer.Rank);
+
+    private static Offer? FindOfferForNow(Seeker seeker, Seeker other, DateTimeOffset now)
+    {
+        var rounds = PartnerFit.CountRounds(seeker, other);
+        if (rounds == 0)
+        {
+            return null;
+        }
+
+        var nextTwoHours = new FreeTime([new Period(now, now.AddHours(2))]);
+        var free = nextTwoHours.Without(seeker.Taken.Concat(other.Taken)).Periods;
+        if (free.IsEmpty || free[0].Start != now)
+        {
+            return null;
+        }
+
+        return Slot.Within(free[0], rounds) is { } slot ? new Offer(seeker, other, slot) : null;
+    }
 }

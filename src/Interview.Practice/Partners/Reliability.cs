@@ -8,28 +8,51 @@ namespace Interview.Practice.Partners;
 internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffset? OnlyNowUntil)
 {
     private const int Window = 10;
-    private const int ToClear = 5;
+    private const int StreakToClear = 5;
+    private const int MissesToConfirm = 2;
+    private const int MissesToRestrict = 3;
     private const int DaysOnlyNow = 14;
 
     /// <summary>Whether the user is limited to one match at a time, which is canceled unless confirmed.</summary>
-    public bool MustConfirm => Misses >= 2;
+    public bool MustConfirm => Misses >= MissesToConfirm;
 
     /// <summary>Determines whether the user can book another match, given the number already booked.</summary>
-    public bool CanBook(int booked) => OnlyNowUntil is null && !(MustConfirm && booked > 0);
+    public bool CanBook(int booked) => OnlyNowUntil is null && (!MustConfirm || booked <= 0);
 
     /// <summary>Computes the record from attended and missed matches.</summary>
     public static Reliability Compute(IEnumerable<(DateTimeOffset At, bool Attended)> matches, DateTimeOffset now)
     {
-        var last = matches.OrderBy(match => match.At).TakeLast(Window).ToList();
+        var recent = matches.OrderBy(match => match.At).TakeLast(Window).ToList();
         var misses = new List<DateTimeOffset>();
-        var run = 0;
-        foreach (var (at, attended) in last)
+        var streak = 0;
+        foreach (var (at, attended) in recent)
         {
-            run = attended ? run + 1 : 0;
-            misses = run >= ToClear ? [] : attended ? misses : [.. misses, at];
+            if (!attended)
+            {
+                streak = 0;
+                misses.Add(at);
+                continue;
+            }
+
+            streak++;
+            if (streak >= StreakToClear)
+            {
+                misses.Clear();
+            }
         }
 
-        var until = misses is [.., _, _, var third] ? third.AddDays(DaysOnlyNow) : now;
-        return new Reliability(last.Count(match => match.Attended), last.Count, misses.Count, until > now ? until : null);
+        var attendedCount = recent.Count(match => match.Attended);
+        return new Reliability(attendedCount, recent.Count, misses.Count, FindRestrictionEnd(misses, now));
+    }
+
+    private static DateTimeOffset? FindRestrictionEnd(List<DateTimeOffset> misses, DateTimeOffset now)
+    {
+        if (misses.Count < MissesToRestrict)
+        {
+            return null;
+        }
+
+        var end = misses[^1].AddDays(DaysOnlyNow);
+        return end > now ? end : null;
     }
 }

@@ -15,7 +15,7 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     /// <summary>The minutes after each round, for the feedback.</summary>
     public const int Break = 5;
 
-    private const int Step = 5;
+    private const int StepMinutes = 5;
     private const int MinMinutes = 10;
 
     /// <summary>The grace period before a user counts as late.</summary>
@@ -36,12 +36,18 @@ internal readonly record struct Slot(DateTimeOffset Start, int Rounds, int Minut
     /// <summary>Returns the minutes per round for a late start with a fixed end, or null if too few.</summary>
     public int? MinutesFrom(DateTimeOffset begin)
     {
-        var each = ((int)Math.Ceiling((End - begin).TotalMinutes) / Rounds) - Break;
         if (begin < Start + Grace)
         {
             return Minutes;
         }
 
-        return each < MinMinutes ? null : each / Step * Step;
+        var minutesLeft = (int)Math.Ceiling((End - begin).TotalMinutes);
+        var minutesPerRound = (minutesLeft / Rounds) - Break;
+        if (minutesPerRound < MinMinutes)
+        {
+            return null;
+        }
+
+        return minutesPerRound - (minutesPerRound % StepMinutes);
     }
 }

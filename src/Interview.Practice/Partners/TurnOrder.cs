@@ -6,9 +6,20 @@ namespace Interview.Practice.Partners;
 internal static class TurnOrder
 {
     /// <summary>Determines whether the first user takes the first turn as interviewer.</summary>
-    public static bool AsksFirst(Experience own, Experience other) =>
-        (own.OwesInterview, own.Level, own.Interviews).CompareTo((other.OwesInterview, other.Level, other.Interviews))
-        >= 0;
+    public static bool AsksFirst(Experience own, Experience other)
+    {
+        if (own.OwesInterview != other.OwesInterview)
+        {
+            return own.OwesInterview;
+        }
+
+        if (own.Level != other.Level)
+        {
+            return own.Level > other.Level;
+        }
+
+        return own.Interviews >= other.Interviews;
+    }
 
     /// <summary>
     /// Returns the candidate's choice, or the top design that's new to them and known to the partner.
@@ -16,12 +27,20 @@ internal static class TurnOrder
     /// <param name="designs">All designs, the most asked first.</param>
     /// <param name="taken">The other round's design, whose answers the candidate will see.</param>
     public static string ChooseTask(
-        Experience candidate, Experience interviewer, IReadOnlyList<string> designs, string? taken) =>
-        designs.FirstOrDefault(design => design == candidate.Wish) ?? designs
-            .OrderBy(design => design == taken)
-            .ThenBy(candidate.Designs.Contains)
+        Experience candidate, Experience interviewer, IReadOnlyList<string> designs, string? taken)
+    {
+        var wished = designs.FirstOrDefault(design => design == candidate.Wish);
+        if (wished is not null)
+        {
+            return wished;
+        }
+
+        return designs
+            .OrderByDescending(design => design != taken)
+            .ThenByDescending(design => !candidate.Designs.Contains(design))
             .ThenByDescending(interviewer.Designs.Contains)
             .First();
+    }
 }
 
 /// <summary>A user's interview experience and preferences, for assigning turns and designs.</summary>

@@ -14,9 +14,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     private const int MaxDaysPerDate = 2;
 
     /// <summary>The weekdays to study on.</summary>
-    public Weekdays Week { get; } = (Week & Weekdays.All) != Weekdays.None
-        ? Week & Weekdays.All
-        : throw new ArgumentException("There must be a weekday to study on.", nameof(Week));
+    public Weekdays Week { get; } = RequireWeekday(Week, nameof(Week));
 
     /// <summary>Returns the original dates, before any day is completed or missed.</summary>
     /// <param name="days">How many days the plan has.</param>
@@ -32,9 +30,18 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     public ImmutableArray<DateOnly> Dates(IReadOnlyList<DateOnly?> finished, DateOnly today)
     {
         var moved = Reschedule(finished, today);
-        return Until is { } until && moved.Any(date => date > until && date >= today)
-            ? Compress(finished, today, until) ?? moved
-            : moved;
+        if (Until is not { } until)
+        {
+            return moved;
+        }
+
+        var missesDeadline = moved.Any(date => date > until && date >= today);
+        if (!missesDeadline)
+        {
+            return moved;
+        }
+
+        return Compress(finished, today, until) ?? moved;
     }
 
     /// <summary>Determines whether the remaining days fit before a deadline, at up to two per date.</summary>
@@ -69,15 +76,51 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     private ImmutableArray<DateOnly>? Compress(IReadOnlyList<DateOnly?> finished, DateOnly today, DateOnly until)
     {
         var dates = StudyDays(FirstFree(finished, today)).TakeWhile(date => date <= until).ToList();
-        var left = finished.Count(done => done is null);
-        if (left > dates.Count * MaxDaysPerDate)
+        var unfinishedCount = finished.Count(done => done is null);
+        if (unfinishedCount > dates.Count * MaxDaysPerDate)
         {
             return null;
         }
 
-        var next = 0;
-        return [.. finished.Select(done => done ?? dates[next++ * dates.Count / left])];
+        var compressed = ImmutableArray.CreateBuilder<DateOnly>(finished.Count);
+        var placed = 0;
+        foreach (var finishedOn in finished)
+        {
+            if (finishedOn is not null)
+            {
+                compressed.Add(finishedOn.Value);
+                continue;
+            }
+
+            // The unfinished days are spread evenly over the free dates.
+            compressed.Add(dates[placed * dates.Count / unfinishedCount]);
+            placed++;
+        }
+
+        return compressed.MoveToImmutable();
     }
+
+    private static Weekdays RequireWeekday(Weekdays week, string name)
+    {
+        var weekdays = week & Weekdays.All;
+        if (weekdays == Weekdays.None)
+        {
+            throw new ArgumentException("There must be a weekday to study on.", name);
+        }
+
+        return weekdays;
+    }
+
+    private static Weekdays ToWeekday(DayOfWeek day) => day switch
+    {
+        DayOfWeek.Monday => Weekdays.Monday,
+        DayOfWeek.Tuesday => Weekdays.Tuesday,
+        DayOfWeek.Wednesday => Weekdays.Wednesday,
+        DayOfWeek.Thursday => Weekdays.Thursday,
+        DayOfWeek.Friday => Weekdays.Friday,
+        DayOfWeek.Saturday => Weekdays.Saturday,
+        _ => Weekdays.Sunday,
+    };
 
     /// <summary>Returns the first makeup date: today, or tomorrow if a plan day was finished today.</summary>
     private static DateOnly FirstFree(IReadOnlyList<DateOnly?> finished, DateOnly today) =>
@@ -87,7 +130,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     {
         for (var date = from; ; date = date.AddDays(1))
         {
-            if (Week.HasFlag((Weekdays)(1 << (((int)date.DayOfWeek + 6) % 7))))
+            if (Week.HasFlag(ToWeekday(date.DayOfWeek)))
             {
                 yield return date;
             }

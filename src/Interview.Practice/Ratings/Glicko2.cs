@@ -21,14 +21,14 @@ public static class Glicko2
         ArgumentOutOfRangeException.ThrowIfGreaterThan(tau, 1.2);
         if (games.IsEmpty)
         {
-            return player with { Deviation = Scale * Grown(player.Deviation / Scale, player.Volatility, days) };
+            return player with { Deviation = Scale * GrowDeviation(player.Deviation / Scale, player.Volatility, days) };
         }
 
         // Step 2. The days before the last one went by without a game.
-        var deviation = Grown(player.Deviation / Scale, player.Volatility, Math.Max(0, days - 1));
+        var deviation = GrowDeviation(player.Deviation / Scale, player.Volatility, Math.Max(0, days - 1));
         var (precision, surprise) = Compare(player, games); // Steps 3 and 4
         var volatility = VolatilityStep.After(player.Volatility, deviation, 1 / precision, surprise / precision, tau);
-        var before = Grown(deviation, volatility, Math.Min(days, 1)); // Step 6
+        var before = GrowDeviation(deviation, volatility, Math.Min(days, 1)); // Step 6
         var variance = 1 / ((1 / (before * before)) + precision); // Step 7
         return new Rating(player.Value + (Scale * variance * surprise), Scale * Math.Sqrt(variance), volatility);
     }
@@ -42,8 +42,8 @@ public static class Glicko2
     {
         Check(learner, nameof(learner));
         Check(question, nameof(question));
-        var doubt = double.Hypot(learner.Deviation, question.Deviation) / Scale;
-        return Chance(Weight(doubt) * (learner.Value - question.Value) / Scale);
+        var combinedDeviation = double.Hypot(learner.Deviation, question.Deviation) / Scale;
+        return Chance(Weight(combinedDeviation) * (learner.Value - question.Value) / Scale);
     }
 
     private static (double Precision, double Surprise) Compare(Rating player, ReadOnlySpan<Game> games)
@@ -75,14 +75,17 @@ public static class Glicko2
 
     private static double Chance(double lead) => 1 / (1 + Math.Exp(-lead));
 
-    private static double Grown(double deviation, double volatility, double days) => Math.Min(
+    private static double GrowDeviation(double deviation, double volatility, double days) => Math.Min(
         Rating.MaxDeviation / Scale, Math.Sqrt((deviation * deviation) + (days * volatility * volatility)));
+
+    private static bool IsPositiveAndFinite(double value) => value > 0 && double.IsFinite(value);
 
     private static void Check(Rating rating, string name)
     {
-        if (!double.IsFinite(rating.Value)
-            || rating.Deviation is not (> 0 and < double.PositiveInfinity)
-            || rating.Volatility is not (> 0 and < double.PositiveInfinity))
+        var isValid = double.IsFinite(rating.Value)
+            && IsPositiveAndFinite(rating.Deviation)
+            && IsPositiveAndFinite(rating.Volatility);
+        if (!isValid)
         {
             throw new ArgumentOutOfRangeException(
                 name, rating, "All must be finite, deviation and volatility above 0.");

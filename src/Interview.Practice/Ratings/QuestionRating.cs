@@ -42,10 +42,11 @@ public static class QuestionRating
     public static (Rating Learner, Rating Question) AfterAnswer(
         Rating learner, Rating question, double score, double daysAway)
     {
-        var hard = Glicko2.After(question, [new Game(learner, 1 - score)]);
-        var change = Math.Clamp(hard.Value - question.Value, -MaxChange, MaxChange);
-        return (
-            LearnerAfterAnswer(learner, question, score, daysAway), hard with { Value = question.Value + change });
+        var unclamped = Glicko2.After(question, [new Game(learner, 1 - score)]);
+        var change = Math.Clamp(unclamped.Value - question.Value, -MaxChange, MaxChange);
+        var questionAfter = unclamped with { Value = question.Value + change };
+        var learnerAfter = LearnerAfterAnswer(learner, question, score, daysAway);
+        return (learnerAfter, questionAfter);
     }
 
     /// <summary>The learner's half of <see cref="AfterAnswer"/>, for when the question stays as it is.</summary>

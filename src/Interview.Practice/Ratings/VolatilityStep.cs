@@ -43,7 +43,17 @@ internal static class VolatilityStep
         {
             var c = a + ((a - b) * atA / (atB - atA));
             var atC = slope(c);
-            (a, atA) = atC * atB <= 0 ? (b, atB) : (a, atA / 2);
+            var changesSign = atC * atB <= 0;
+            if (changesSign)
+            {
+                a = b;
+                atA = atB;
+            }
+            else
+            {
+                atA /= 2;
+            }
+
             b = c;
             atB = atC;
         }

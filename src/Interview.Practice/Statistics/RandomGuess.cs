@@ -29,10 +29,21 @@ public static class RandomGuess
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static double OfMany(int right, int wrong, Func<int, int, double> score)
     {
-        var rights = Chances(right, nameof(right));
-        var wrongs = Chances(wrong, nameof(wrong));
-        return rights.Index().Sum(picked =>
-            picked.Item * wrongs.Index().Sum(mistaken => mistaken.Item * score(picked.Index, mistaken.Index)));
+        var rightChances = Chances(right, nameof(right));
+        var wrongChances = Chances(wrong, nameof(wrong));
+        var expected = 0.0;
+        for (var rightPicks = 0; rightPicks <= right; rightPicks++)
+        {
+            var expectedForRightPicks = 0.0;
+            for (var wrongPicks = 0; wrongPicks <= wrong; wrongPicks++)
+            {
+                expectedForRightPicks += wrongChances[wrongPicks] * score(rightPicks, wrongPicks);
+            }
+
+            expected += rightChances[rightPicks] * expectedForRightPicks;
+        }
+
+        return expected;
     }
 
     /// <summary>Returns the probability of each number of picks, given a coin flip per option.</summary>

@@ -4,35 +4,56 @@ namespace Interview.Practice.Statistics;
 internal sealed class Sample
 {
     /// <summary>The threshold below which a covariance is floating-point noise.</summary>
-    private const double Rounding = 1e-12;
+    private const double RoundingTolerance = 1e-12;
 
     private readonly double[] _deviations;
-    private readonly double[] _sorted;
+    private readonly double[] _sortedDeviations;
 
     /// <summary>Creates a sample. Samples to be compared must list the same people in the same order.</summary>
     public Sample(double[] marks)
     {
         Mean = marks.Length == 0 ? null : marks.Average();
         _deviations = Array.ConvertAll(marks, mark => mark - Mean!.Value);
-        _sorted = [.. _deviations];
-        Array.Sort(_sorted);
+        _sortedDeviations = [.. _deviations];
+        Array.Sort(_sortedDeviations);
         Variance = Covariance(this);
     }
 
     public double? Mean { get; }
 
-    public double? Median => Mean is null
-        ? null
-        : Mean + ((_sorted[(_sorted.Length - 1) / 2] + _sorted[_sorted.Length / 2]) / 2);
+    public double? Median
+    {
+        get
+        {
+            if (Mean is null)
+            {
+                return null;
+            }
+
+            var lowerMiddle = _sortedDeviations[(_sortedDeviations.Length - 1) / 2];
+            var upperMiddle = _sortedDeviations[_sortedDeviations.Length / 2];
+            return Mean + ((lowerMiddle + upperMiddle) / 2);
+        }
+    }
 
     public double? Variance { get; }
 
     public double? StandardDeviation => Root(Variance);
 
     /// <summary>The skewness: the scaled third k-statistic, positive for a long upper tail.</summary>
-    public double? Skewness => Count < 3
-        ? null
-        : Ratio(Count * Powers(3) / ((Count - 1) * (Count - 2)), Variance * StandardDeviation);
+    public double? Skewness
+    {
+        get
+        {
+            if (Count < 3)
+            {
+                return null;
+            }
+
+            var k3 = Count * SumPowers(3) / ((Count - 1) * (Count - 2));
+            return Ratio(k3, Variance * StandardDeviation);
+        }
+    }
 
     /// <summary>The excess kurtosis: the scaled fourth k-statistic, positive for heavy tails.</summary>
     public double? Kurtosis
@@ -44,10 +65,9 @@ internal sealed class Sample
                 return null;
             }
 
-            return Ratio(
-                ((Count * (Count + 1) * Powers(4)) - (3 * (Count - 1) * Powers(2) * Powers(2)))
-                    / ((Count - 1) * (Count - 2) * (Count - 3)),
-                Variance * Variance);
+            var numerator = (Count * (Count + 1) * SumPowers(4)) - (3 * (Count - 1) * SumPowers(2) * SumPowers(2));
+            var k4 = numerator / ((Count - 1) * (Count - 2) * (Count - 3));
+            return Ratio(k4, Variance * Variance);
         }
     }
 
@@ -63,7 +83,7 @@ internal sealed class Sample
     public double? Covariance(Sample right) => Covariance(_deviations, right._deviations);
 
     /// <summary>Returns the maximum possible covariance, with both samples sorted.</summary>
-    public double? GreatestCovariance(Sample right) => Covariance(_sorted, right._sorted);
+    public double? GreatestCovariance(Sample right) => Covariance(_sortedDeviations, right._sortedDeviations);
 
     private static double? Covariance(double[] left, double[] right)
     {
@@ -79,8 +99,8 @@ internal sealed class Sample
         }
 
         var covariance = sum / (left.Length - 1);
-        return Math.Abs(covariance) < Rounding ? 0 : covariance;
+        return Math.Abs(covariance) < RoundingTolerance ? 0 : covariance;
     }
 
-    private double Powers(int exponent) => _deviations.Sum(deviation => Math.Pow(deviation, exponent));
+    private double SumPowers(int exponent) => _deviations.Sum(deviation => Math.Pow(deviation, exponent));
 }

@@ -67,12 +67,18 @@ public sealed record TestStatistics
         var columns = highest.Select((_, item) => people.Select(marks => marks[item]).ToArray()).ToArray();
         var samples = Array.ConvertAll(columns, column => new Sample(column));
         var weights = Array.ConvertAll(samples, sample => Sample.Root(sample.Covariance(total)));
-        var items = samples.Select((sample, item) => new ItemStatistics(
-            people.Count,
-            100 * Sample.Ratio(sample.Mean, highest[item]),
-            sample.StandardDeviation,
-            100 * Sample.Ratio(weights[item], weights.Sum()),
-            Discriminate(sample, new Sample([.. totals.Zip(columns[item], (all, mark) => all - mark)]))));
+        var items = new List<ItemStatistics>();
+        foreach (var (item, sample) in samples.Index())
+        {
+            var restOfTest = new Sample([.. totals.Zip(columns[item], (all, mark) => all - mark)]);
+            items.Add(new ItemStatistics(
+                people.Count,
+                Facility: 100 * Sample.Ratio(sample.Mean, highest[item]),
+                sample.StandardDeviation,
+                EffectiveWeight: 100 * Sample.Ratio(weights[item], weights.Sum()),
+                Discriminate(sample, restOfTest)));
+        }
+
         return new TestStatistics(total, people.Count, [.. items], Alpha(samples, total));
     }
 
@@ -86,7 +92,9 @@ public sealed record TestStatistics
     {
         var alpha = Sample.Ratio(items.Length, items.Length - 1)
             * (1 - Sample.Ratio(items.Sum(item => item.Variance), total.Variance));
-        return alpha > 1 ? 1 : alpha; // by rounding
+
+        // Rounding can push alpha above 1.
+        return alpha > 1 ? 1 : alpha;
     }
 
     private static void Check(IReadOnlyList<double> highest, IReadOnlyList<IReadOnlyList<double>> people)
@@ -112,7 +120,8 @@ public sealed record TestStatistics
 
             foreach (var (item, mark) in marks.Index())
             {
-                if (!(mark >= 0 && mark <= highest[item]))
+                var isInRange = mark >= 0 && mark <= highest[item];
+                if (!isInRange)
                 {
                     var message = string.Create(
                         CultureInfo.InvariantCulture,

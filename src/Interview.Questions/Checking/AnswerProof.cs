@@ -40,25 +40,45 @@ public static class AnswerProof
         question.Family is { } family ? ProveFamily(family) : ProveQuestion(question);
 
     // A claim that cannot be run is already among the faults of the bank.
-    private static IEnumerable<Fault> FindFaults(Question question) => ProveClaims(question)
-        .Where(claim => claim is { Holds: false, Actual: not null })
-        .Select(claim => claim.Advice is { } advice ? Unusable(claim, advice) : Refutation(claim))
-        .Concat(RunChecks.FindFaults(question))
-        .Concat(FamilyChecks.FindFaults(question))
-        .Concat(AnswerSettingChecks.CheckVariants(question))
-        .Concat(MistakeValues.FindFaults(question))
-        .Concat(question is CodeQuestion exercise ? exercise.Prove() : []);
+    private static IEnumerable<Fault> FindFaults(Question question)
+    {
+        var faults = ProveClaims(question)
+            .Where(claim => claim is { Holds: false, Actual: not null })
+            .Select(CreateFault)
+            .Concat(RunChecks.FindFaults(question))
+            .Concat(FamilyChecks.FindFaults(question))
+            .Concat(AnswerSettingChecks.CheckVariants(question))
+            .Concat(MistakeValues.FindFaults(question));
+        if (question is CodeQuestion exercise)
+        {
+            faults = faults.Concat(exercise.Prove());
+        }
 
-    private static IEnumerable<ProvedClaim> ProveQuestion(Question question) => ProveCheck(question)
-        .Concat(KeyProof.Prove(question))
-        .Concat(question is DrillQuestion drill ? [ProveDrill(drill)] : []);
+        return faults;
+    }
+
+    private static IEnumerable<ProvedClaim> ProveQuestion(Question question)
+    {
+        var claims = ProveCheck(question).Concat(KeyProof.Prove(question));
+        if (question is DrillQuestion drill)
+        {
+            claims = claims.Append(ProveDrill(drill));
+        }
+
+        return claims;
+    }
 
     /// <summary>Returns the claims refuted in any variant or, if none are, the first variant's claims.</summary>
-    private static IEnumerable<ProvedClaim> ProveFamily(Family family)
+    private static List<ProvedClaim> ProveFamily(Family family)
     {
         var variants = family.Variants.Select(variant => ProveQuestion(variant).ToList()).ToList();
         var refuted = variants.SelectMany(claims => claims).Where(claim => !claim.Holds).ToList();
-        return refuted.Count > 0 ? refuted : variants.Take(1).SelectMany(claims => claims);
+        if (refuted.Count > 0)
+        {
+            return refuted;
+        }
+
+        return variants.FirstOrDefault() ?? [];
     }
 
     private static ProvedClaim ProveDrill(DrillQuestion drill)
@@ -73,12 +93,14 @@ public static class AnswerProof
 
     private static IEnumerable<ProvedClaim> ProveCheck(Question question)
     {
-        if (question.Check is not { } check)
+        var check = question.Check;
+        if (check is null)
         {
             return [];
         }
 
-        if (ScenarioCatalog.Find(check.Scenario) is not { } scenario)
+        var scenario = ScenarioCatalog.Find(check.Scenario);
+        if (scenario is null)
         {
             return check.Expect.Select(claim => Claim(question, check.Scenario, claim, fact: null));
         }
@@ -103,22 +125,25 @@ public static class AnswerProof
             fact?.Value.IsSaidBy(claim.Value) ?? false,
             question.Check!.Line);
 
-    private static Fault Unusable(ProvedClaim claim, string advice) =>
-        new(
-            QuestionIds.GetFilePath(claim.Question),
-            claim.Line,
-            $"The drill needs {claim.Expected} ({claim.Fact}); the simulator says: {claim.Actual}.",
-            advice);
-
-    private static Fault Refutation(ProvedClaim claim)
+    private static Fault CreateFault(ProvedClaim claim)
     {
-        if (claim.Problem is { } problem)
+        var file = QuestionIds.GetFilePath(claim.Question);
+        if (claim.Advice is not null)
         {
-            return new(QuestionIds.GetFilePath(claim.Question), claim.Line, problem, "Correct the key or the run.");
+            return new Fault(
+                file,
+                claim.Line,
+                $"The drill needs {claim.Expected} ({claim.Fact}); the simulator says: {claim.Actual}.",
+                claim.Advice);
         }
 
-        return new(
-            QuestionIds.GetFilePath(claim.Question),
+        if (claim.Problem is not null)
+        {
+            return new Fault(file, claim.Line, claim.Problem, "Correct the key or the run.");
+        }
+
+        return new Fault(
+            file,
             claim.Line,
             $"The check expects {claim.Fact} to be {claim.Expected}; {claim.Scenario} gives {claim.Actual}.",
             "Correct the expectation, and the answer if it depends on it.");

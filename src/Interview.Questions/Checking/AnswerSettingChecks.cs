@@ -60,8 +60,11 @@ internal static class AnswerSettingChecks
             }
         }
 
-        return AnswerSettings.FindCorrect(question) is null
-            ? "doesn't turn the correct answer into a setting that the scenario accepts"
-            : null;
+        if (AnswerSettings.FindCorrect(question) is null)
+        {
+            return "doesn't turn the correct answer into a setting that the scenario accepts";
+        }
+
+        return null;
     }
 }

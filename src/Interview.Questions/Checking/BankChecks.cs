@@ -105,12 +105,12 @@ internal sealed class BankChecks(BankContent content)
     {
         var faults = CheckLinks(read.File.Path, read.Links, targets);
         CheckName(read.Slug, faults);
-        Known(read.Questions, "question", targets.Questions.Contains);
-        Known(read.Scenarios, "scenario", slug => ScenarioCatalog.Find(slug) is not null);
-        Known(read.Designs, "mock interview", targets.Mocks.Contains);
+        CheckExist(read.Questions, "question", targets.Questions.Contains);
+        CheckExist(read.Scenarios, "scenario", slug => ScenarioCatalog.Find(slug) is not null);
+        CheckExist(read.Designs, "mock interview", targets.Mocks.Contains);
         return faults.ToImmutableArray();
 
-        void Known(ImmutableArray<YamlText> names, string kind, Predicate<string> exists)
+        void CheckExist(ImmutableArray<YamlText> names, string kind, Predicate<string> exists)
         {
             foreach (var name in names.Where(name => !exists(name.Value)))
             {
@@ -136,7 +136,8 @@ internal sealed class BankChecks(BankContent content)
 
     private static void CheckScenario(string slug, ReadStory? story, FaultList faults)
     {
-        if (ScenarioCatalog.Find(slug) is not { } scenario)
+        var scenario = ScenarioCatalog.Find(slug);
+        if (scenario is null)
         {
             faults.Add(1, $"There is no scenario \"{slug}\".", "Name the file after the scenario.");
         }
@@ -187,14 +188,22 @@ internal sealed class BankChecks(BankContent content)
     }
 
     /// <summary>Reports scenarios without a text file, unless the bank has none at all.</summary>
-    private IEnumerable<Fault> FindMissingTexts() =>
-        from scenario in content.Scenarios.All.IsEmpty ? [] : ScenarioCatalog.All
-        where content.Scenarios.Find(scenario.Id) is null
-        select new Fault(
-            $"scenarios/{scenario.Id}.md",
-            1,
-            $"The scenario \"{scenario.Id}\" has no text.",
-            "Write this file: its summary, topics and the text.");
+    private IEnumerable<Fault> FindMissingTexts()
+    {
+        if (content.Scenarios.All.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+            from scenario in ScenarioCatalog.All
+            where content.Scenarios.Find(scenario.Id) is null
+            select new Fault(
+                $"scenarios/{scenario.Id}.md",
+                1,
+                $"The scenario \"{scenario.Id}\" has no text.",
+                "Write this file: its summary, topics and the text.");
+    }
 
     private IEnumerable<Fault> FindUnusedMisconceptions()
     {
@@ -214,24 +223,24 @@ internal sealed class BankChecks(BankContent content)
         content.Questions.All
             .Where(read => !string.IsNullOrEmpty(read.DeclaredId))
             .GroupBy(read => read.DeclaredId!, StringComparer.Ordinal)
-            .Where(same => same.Skip(1).Any())
-            .SelectMany(same => same.Select(read => RepeatedId(read, same)));
+            .Where(group => group.Count() > 1)
+            .SelectMany(group => group.Select(read => RepeatedId(read, group)));
 
     /// <summary>Reports duplicate exercise names, since an exercise's URL uses only the last part of its ID.</summary>
     private IEnumerable<Fault> FindRepeatedNames() =>
-        from same in content.Questions.All.Where(read => read.Question is CodeQuestion)
+        from duplicates in content.Questions.All.Where(read => read.Question is CodeQuestion)
             .GroupBy(read => ((CodeQuestion)read.Question!).Name, StringComparer.Ordinal)
-        from later in same.Skip(1)
+        from later in duplicates.Skip(1)
         select new Fault(
             later.File.Path,
             later.IdLine,
-            $"{same.First().File.Path} is an exercise with the same name.",
+            $"{duplicates.First().File.Path} is an exercise with the same name.",
             "Rename one.");
 
-    private static Fault RepeatedId(ReadQuestion read, IGrouping<string, ReadQuestion> same)
+    private static Fault RepeatedId(ReadQuestion read, IGrouping<string, ReadQuestion> group)
     {
-        var others = string.Join(", ", same.Where(other => other != read).Select(other => other.File.Path));
+        var others = string.Join(", ", group.Where(other => other != read).Select(other => other.File.Path));
         return new Fault(
-            read.File.Path, read.IdLine, $"The id \"{same.Key}\" is also used by {others}.", "Give each a unique ID.");
+            read.File.Path, read.IdLine, $"The id \"{group.Key}\" is also used by {others}.", "Give each a unique ID.");
     }
 }

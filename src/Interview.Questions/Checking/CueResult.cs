@@ -8,11 +8,14 @@ namespace Interview.Questions.Checking;
 /// <param name="StandardDeviation">How much that number varies by chance.</param>
 internal sealed record CueResult(string Cue, int Questions, int Keys, double ExpectedKeys, double StandardDeviation)
 {
+    /// <summary>A difference of more than this many standard deviations isn't put down to chance.</summary>
+    private const double SignificantDeviations = 2.5;
+
     /// <summary>Whether such options are the key at most half as often as expected, and not by chance.</summary>
     public bool RulesOut => IsSignificant && Keys <= ExpectedKeys / 2;
 
     /// <summary>Whether uncued options are correct at most half as often as expected, and not by chance.</summary>
     public bool RulesOutOthers => IsSignificant && Questions - Keys <= (Questions - ExpectedKeys) / 2;
 
-    private bool IsSignificant => Math.Abs(Keys - ExpectedKeys) > 2.5 * StandardDeviation;
+    private bool IsSignificant => Math.Abs(Keys - ExpectedKeys) > SignificantDeviations * StandardDeviation;
 }

@@ -8,7 +8,14 @@ internal static class FamilyChecks
     /// <summary>Reports a family with too few variants.</summary>
     public static IEnumerable<Fault> FindFaults(Question question)
     {
-        if (question.Family is { } family && family.Variants.Count() is var count and < MinVariants)
+        var family = question.Family;
+        if (family is null)
+        {
+            yield break;
+        }
+
+        var count = family.Variants.Count();
+        if (count < MinVariants)
         {
             yield return new Fault(
                 QuestionIds.GetFilePath(question.Id),

@@ -28,14 +28,15 @@ internal static partial class KeyNumbers
     {
         var setup = option.Cases[0];
         var changed = option.Changes.SelectMany(change => NumberInText.FindAll(AddUnits(change, setup))).ToList();
-        var known = option.Cases.SelectMany(one => one.Run()).SelectMany(ListComputed)
+        var known = option.Cases.SelectMany(runSetup => runSetup.Run()).SelectMany(ListComputed)
             .Concat(changed)
             .Concat(changed.SelectMany(value => NumberInText.FindAll(run.Names.GetValueOrDefault(value.Text, ""))))
             .Concat(NumberInText.FindAll($"{option.Always} ; {option.Sometimes}"))
             .ToList();
+        var setsNumbers = setup is ScenarioSetup && changed.Count > 0;
         foreach (var number in NumberInText.FindAll(text).Where(number => !known.Exists(number.IsConfirmedBy)))
         {
-            if (IsClaim(number, option, setsNumbers: setup is ScenarioSetup && changed.Count > 0))
+            if (IsClaim(number, option, setsNumbers))
             {
                 yield return (option, number.Text);
             }
@@ -52,7 +53,8 @@ internal static partial class KeyNumbers
         var unit = NumberInText.FindAll($"1 {numeric.Answer.Unit}").First();
         if (run.Answer is { } formula && run.Headline is { } headline)
         {
-            var following = headline.Split(formula, 2).ElementAtOrDefault(1)?.Split('}', 2).ElementAtOrDefault(1);
+            var afterFormula = FindTextAfter(headline, formula);
+            var following = afterFormula is null ? null : FindTextAfter(afterFormula, "}");
             return following is null || HasSameUnit(unit, following);
         }
 
@@ -64,15 +66,23 @@ internal static partial class KeyNumbers
         return true;
     }
 
+    private static string? FindTextAfter(string text, string separator) =>
+        text.Split(separator, 2).ElementAtOrDefault(1);
+
     /// <summary>A key without a unit leaves it to the prompt.</summary>
-    private static bool HasSameUnit(NumberInText one, string textAfterNumber) =>
-        one.Unit.Length == 0 || one.IsConfirmedBy(NumberInText.FindAll($"1{textAfterNumber}").First());
+    private static bool HasSameUnit(NumberInText unit, string textAfterNumber) =>
+        unit.Unit.Length == 0 || unit.IsConfirmedBy(NumberInText.FindAll($"1{textAfterNumber}").First());
 
     /// <summary>Lists the headline's numbers that come from formulas, at least in part.</summary>
     private static IEnumerable<NumberInText> ListComputed(RunResult result)
     {
-        var parts = (result.FormatHeadline(value => $"{Marker}{value}{Marker}") ?? "").Split(Marker);
-        var isComputed = parts.SelectMany((part, index) => Enumerable.Repeat(index % 2 == 1, part.Length)).ToArray();
+        var markedHeadline = result.FormatHeadline(value => $"{Marker}{value}{Marker}") ?? "";
+        var parts = markedHeadline.Split(Marker);
+
+        // Every other part is a formula's value, and each character gets the flag of its part.
+        var isComputed = parts
+            .SelectMany((part, index) => Enumerable.Repeat(int.IsOddInteger(index), part.Length))
+            .ToArray();
         return NumberInText.FindAll(string.Concat(parts)).Where(number => isComputed[number.Digits].Contains(true));
     }
 

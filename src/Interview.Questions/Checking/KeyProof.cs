@@ -39,7 +39,8 @@ internal sealed class KeyProof
 
     private static Findings Compare(Question question)
     {
-        if (question.Run is not { } run)
+        var run = question.Run;
+        if (run is null)
         {
             return new Findings([]);
         }
@@ -47,6 +48,7 @@ internal sealed class KeyProof
         var proof = new KeyProof(question, run);
         try
         {
+            // Formatting the headline throws if the run is invalid.
             _ = run.Original.Verdict.Evidence.FormatHeadline();
             return proof.AddNumbers([.. proof.ListClaims()]);
         }
@@ -63,8 +65,15 @@ internal sealed class KeyProof
 
     private static string Describe(bool isCorrect) => isCorrect ? "correct" : "wrong";
 
-    private static ProvedClaim AddTranscript(ProvedClaim claim, RunResult evidence) =>
-        claim.Holds ? claim : claim with { Transcript = string.Join('\n', RunTranscript.Format(evidence)) };
+    private static ProvedClaim AddTranscript(ProvedClaim claim, RunResult evidence)
+    {
+        if (claim.Holds)
+        {
+            return claim;
+        }
+
+        return claim with { Transcript = string.Join('\n', RunTranscript.Format(evidence)) };
+    }
 
     /// <summary>A file with the older list of options predates this check, so it only loses its badge.</summary>
     private Findings AddNumbers(ImmutableArray<ProvedClaim> claims)
@@ -76,32 +85,61 @@ internal sealed class KeyProof
 
         var refuted = KeyNumbers.ListUnconfirmed(_question, _run).Select(RefuteNumber).ToList();
         var isOlderFormat = !_run.Options.IsEmpty && !_run.HasOptionBlocks;
-        return new Findings(isOlderFormat ? claims : [.. claims, .. refuted], HasUnconfirmedNumber: refuted.Count > 0);
+        if (!isOlderFormat)
+        {
+            claims = claims.AddRange(refuted);
+        }
+
+        return new Findings(claims, HasUnconfirmedNumber: refuted.Count > 0);
     }
 
     private ProvedClaim RefuteNumber((OptionRun Run, string Number) stated)
     {
         var evidence = stated.Run.Verdict.Evidence;
-        var headline = evidence.FormatHeadline() is { } text ? $" Its headline is \"{text}\"" : "";
-        var claim = CreateClaim(stated.Run, "the key's number", stated.Number, "not in the run") with
+        var problem = $"The key says \"{stated.Number}\", but the run has no such number.";
+        if (evidence.FormatHeadline() is { } headline)
         {
-            Problem = $"The key says \"{stated.Number}\", but the run has no such number.{headline}",
-        };
-        return AddTranscript(claim, evidence);
+            problem += $" Its headline is \"{headline}\"";
+        }
+
+        var claim = CreateClaim(stated.Run, "the key's number", stated.Number, "not in the run");
+        return AddTranscript(claim with { Problem = problem }, evidence);
     }
 
-    private IEnumerable<ProvedClaim> ListClaims() => (_question, _run) switch
+    private IEnumerable<ProvedClaim> ListClaims()
     {
-        (ChoiceQuestion choice, { Options.IsEmpty: false }) => ProveOptions(choice),
-        (NumericQuestion numeric, { Answer: { } formula }) => [ProveNumber(numeric, formula)],
-        (NumericQuestion { AnswerSetting: not null } numeric, { Goal: not null, BetterStep: { } step }) =>
-            [ProveSetting(numeric, offset: 0), ProveSetting(numeric, step)],
-        (TrueFalseQuestion statement, { Original: { Always: not null } or { Sometimes: not null } }) =>
-            [Prove(_run.Original, "the statement", statement.Answer)],
-        (_, { Options: [], Answer: null, Goal: null, BetterStep: null, Original: { Always: null, Sometimes: null } }) =>
-            [],
-        _ => throw new FormatException("Its keys don't fit this kind of question."),
-    };
+        if (_question is ChoiceQuestion choice && !_run.Options.IsEmpty)
+        {
+            return ProveOptions(choice);
+        }
+
+        if (_question is NumericQuestion numeric)
+        {
+            if (_run.Answer is { } formula)
+            {
+                return [ProveNumber(numeric, formula)];
+            }
+
+            if (numeric.AnswerSetting is not null && _run.Goal is not null && _run.BetterStep is { } step)
+            {
+                return [ProveSetting(numeric, offset: 0), ProveSetting(numeric, step)];
+            }
+        }
+
+        var hasCondition = _run.Original.Always is not null || _run.Original.Sometimes is not null;
+        if (_question is TrueFalseQuestion statement && hasCondition)
+        {
+            return [Prove(_run.Original, "the statement", statement.Answer)];
+        }
+
+        var hasNumericKey = _run.Answer is not null || _run.Goal is not null || _run.BetterStep is not null;
+        if (!_run.Options.IsEmpty || hasNumericKey || hasCondition)
+        {
+            throw new FormatException("Its keys don't fit this kind of question.");
+        }
+
+        return [];
+    }
 
     private IEnumerable<ProvedClaim> ProveOptions(ChoiceQuestion choice)
     {
@@ -126,24 +164,29 @@ internal sealed class KeyProof
 
     private ProvedClaim ProveNumber(NumericQuestion numeric, string formula)
     {
-        var results = _run.Original.Cases.SelectMany(setup => setup.Run());
-        var actual = string.Join(
-            " or ", results.Select(result => result.Evaluate(formula)).Distinct(StringComparer.Ordinal));
-        var claim = CreateClaim(_run.Original, "the answer", numeric.Answer.ToString(), actual) with
-        {
-            Holds = decimal.TryParse(actual, CultureInfo.InvariantCulture, out var value)
-                && numeric.Tolerance.Spans(value, numeric.Answer.Value),
-        };
-        return AddTranscript(claim, _run.Original.Verdict.Evidence);
+        var values = _run.Original.Cases
+            .SelectMany(setup => setup.Run())
+            .Select(result => result.Evaluate(formula))
+            .Distinct(StringComparer.Ordinal);
+        var actual = string.Join(" or ", values);
+        var claim = CreateClaim(_run.Original, "the answer", numeric.Answer.ToString(), actual);
+        var holds = decimal.TryParse(actual, CultureInfo.InvariantCulture, out var value)
+            && numeric.Tolerance.Spans(value, numeric.Answer.Value);
+        return AddTranscript(claim with { Holds = holds }, _run.Original.Verdict.Evidence);
     }
 
     /// <summary>The key has to reach the goal, and the next better value has to miss it.</summary>
     private ProvedClaim ProveSetting(NumericQuestion numeric, int offset)
     {
         var change = $"{numeric.AnswerSetting}={new Quantity(numeric.Answer.Value + offset, "")}";
-        return AnswerSettings.Apply(numeric, change) is { } link
-            ? Prove(_run.CreateVariant(link), change, isCorrect: offset == 0)
-            : CreateClaim(_run.Original, change, Describe(offset == 0), "out of range") with { Holds = offset != 0 };
+        var isKey = offset == 0;
+        var link = AnswerSettings.Apply(numeric, change);
+        if (link is null)
+        {
+            return CreateClaim(_run.Original, change, Describe(isKey), "out of range") with { Holds = !isKey };
+        }
+
+        return Prove(_run.CreateVariant(link), change, isCorrect: isKey);
     }
 
     private ProvedClaim Prove(OptionRun option, string name, bool isCorrect)

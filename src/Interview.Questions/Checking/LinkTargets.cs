@@ -96,19 +96,20 @@ internal sealed record LinkTargets(
                 faults.Add(link.Line, $"The link \"{path}\" does not work: {problem}", "Correct the URL.");
             }
         }
-        else if (!Exists(path.Split('?')[0]))
+        else if (!Exists(path))
         {
             faults.Add(link.Line, $"The link \"{path}\" is broken.", "Correct the URL, or remove it.");
         }
     }
 
-    private bool Exists(string path)
+    private bool Exists(string address)
     {
-        if (Pages.Contains(path))
-        {
-            return true;
-        }
+        var path = address.Split('?')[0];
+        return Pages.Contains(path) || ContentExists(path);
+    }
 
+    private bool ContentExists(string path)
+    {
         if (StripPrefix(path, "/questions/") is { } question)
         {
             return Questions.Contains(question);
@@ -144,6 +145,11 @@ internal sealed record LinkTargets(
             return Lookups.Contains(lookup);
         }
 
+        return ImageExists(path);
+    }
+
+    private bool ImageExists(string path)
+    {
         if (PictureFile.IsBesideQuestions(path))
         {
             return PictureFile.PathOf("", path) is { } file && Content.Has(file);

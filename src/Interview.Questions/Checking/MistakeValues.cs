@@ -6,16 +6,22 @@ namespace Interview.Questions.Checking;
 internal static class MistakeValues
 {
     /// <summary>Reports the first number that two listed wrong answers share, in a question or its variants.</summary>
-    public static IEnumerable<Fault> FindFaults(Question question) =>
-        (question.Family?.Variants ?? [question]).OfType<NumericQuestion>()
+    public static IEnumerable<Fault> FindFaults(Question question)
+    {
+        var variants = question.Family?.Variants ?? [question];
+        var duplicates = variants
+            .OfType<NumericQuestion>()
             .SelectMany(variant => variant.Mistakes.GroupBy(mistake => mistake.Value.Value))
-            .Where(same => same.Skip(1).Any())
-            .Take(1)
-            .Select(same => new Fault(
+            .FirstOrDefault(group => group.Count() > 1);
+        if (duplicates is not null)
+        {
+            yield return new Fault(
                 QuestionIds.GetFilePath(question.Id),
                 1,
-                $"{same.First().Value} stands for {JoinNames(same)}.",
-                "Make each mistake produce a different number, or keep one of them."));
+                $"{duplicates.First().Value} stands for {JoinNames(duplicates)}.",
+                "Make each mistake produce a different number, or keep one of them.");
+        }
+    }
 
     private static string JoinNames(IEnumerable<NumericMistake> mistakes) =>
         string.Join(" and ", mistakes.Select(mistake => $"\"{mistake.Misconception}\""));

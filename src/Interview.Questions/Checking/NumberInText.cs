@@ -55,20 +55,28 @@ internal sealed partial record NumberInText(string Text, decimal Value, string U
             return number with { Text = $"{match.Value}%", Unit = "%" };
         }
 
-        return SizeRegex().IsMatch(word) ? number with { Text = $"{match.Value} {word}", Unit = word } : number;
+        if (SizeRegex().IsMatch(word))
+        {
+            return number with { Text = $"{match.Value} {word}", Unit = word };
+        }
+
+        return number;
     }
 
     private static decimal ParseValue(string text)
     {
+        // The lists of words start at two and at twenty.
         var word = text.ToLowerInvariant();
-        if (Array.IndexOf(SmallWords.Split('|'), word) is >= 0 and var small)
+        var smallIndex = Array.IndexOf(SmallWords.Split('|'), word);
+        if (smallIndex >= 0)
         {
-            return small + 2;
+            return 2 + smallIndex;
         }
 
-        if (Array.IndexOf(TensWords.Split('|'), word) is >= 0 and var tens)
+        var tensIndex = Array.IndexOf(TensWords.Split('|'), word);
+        if (tensIndex >= 0)
         {
-            return 10 * (tens + 2);
+            return 20 + (10 * tensIndex);
         }
 
         var parts = Array.ConvertAll(text.Split(':'), part => decimal.Parse(part, CultureInfo.InvariantCulture));

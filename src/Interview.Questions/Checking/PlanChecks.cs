@@ -13,7 +13,7 @@ internal static class PlanChecks
             faults.Add(topic.Line, $"The topic \"{topic.Value}\" is unknown.", "Choose one from topics.yaml.");
         }
 
-        foreach (var answer in plan.Answers.Where(answer => !IsAnswered(answer.Value, targets)))
+        foreach (var answer in plan.Answers.Where(answer => !IsQuestionOrQuiz(answer.Value, targets)))
         {
             faults.Add(
                 answer.Line,
@@ -31,6 +31,6 @@ internal static class PlanChecks
         }
     }
 
-    private static bool IsAnswered(string name, LinkTargets targets) =>
+    private static bool IsQuestionOrQuiz(string name, LinkTargets targets) =>
         targets.Questions.Contains(name) || targets.Quizzes.Contains(name);
 }

@@ -10,9 +10,12 @@ internal static class QuestionChecks
     /// <summary>Reports invalid names or settings in a scenario link or check, and unevaluated formulas.</summary>
     public static void Check(Question question, int scenarioLine, FaultList faults)
     {
-        foreach (var problem in question.Scenario is { } link ? ScenarioLink.FindProblems(link) : [])
+        if (question.Scenario is { } link)
         {
-            faults.Add(scenarioLine, $"The scenario link does not work: {problem}", "Correct the link.");
+            foreach (var problem in ScenarioLink.FindProblems(link))
+            {
+                faults.Add(scenarioLine, $"The scenario link does not work: {problem}", "Correct the link.");
+            }
         }
 
         AnswerSettingChecks.Check(question, scenarioLine, faults);
@@ -29,9 +32,10 @@ internal static class QuestionChecks
 
     private static void CheckNames(Check check, FaultList faults)
     {
-        if (ScenarioCatalog.Find(check.Scenario) is not { } scenario)
+        var scenario = ScenarioCatalog.Find(check.Scenario);
+        if (scenario is null)
         {
-            var known = string.Join(", ", ScenarioCatalog.All.Select(each => each.Id));
+            var known = string.Join(", ", ScenarioCatalog.All.Select(other => other.Id));
             faults.Add(
                 check.Line, $"The check names an unknown scenario: \"{check.Scenario}\".", $"Scenarios are {known}.");
             return;

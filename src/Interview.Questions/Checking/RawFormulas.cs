@@ -12,14 +12,14 @@ internal static class RawFormulas
     public static void Check(Question question, FaultList faults)
     {
         var text = question.Family is null ? question.Source : VariantText.StripPlaceholders(question.Source);
-        var place = text.IndexOf(Start, StringComparison.Ordinal);
-        while (place >= 0)
+        var index = text.IndexOf(Start, StringComparison.Ordinal);
+        while (index >= 0)
         {
             faults.Add(
-                1 + text.AsSpan(0, place).Count('\n'),
+                1 + text.AsSpan(0, index).Count('\n'),
                 "A formula is not computed, and is shown as it is written.",
                 "Give the file a vary:, and write the formula as {= n + 1}, without other braces or empty lines.");
-            place = text.IndexOf(Start, place + Start.Length, StringComparison.Ordinal);
+            index = text.IndexOf(Start, index + Start.Length, StringComparison.Ordinal);
         }
     }
 }

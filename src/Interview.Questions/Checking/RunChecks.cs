@@ -9,13 +9,21 @@ internal static class RunChecks
 {
     public static IEnumerable<Fault> FindFaults(Question question)
     {
-        if (question.Run is { } run && !KeyProof.IsRefuted(question))
+        var run = question.Run;
+        if (run is null || KeyProof.IsRefuted(question))
         {
-            return CheckVariants(run).Concat(question is DrillQuestion and not PredictQuestion ? [] : CheckHeadlines(run))
-                .Select(fault => new Fault(QuestionIds.GetFilePath(question.Id), run.Line, fault.Problem, fault.Advice));
+            return [];
         }
 
-        return [];
+        var problems = CheckVariants(run);
+        var needsHeadlines = question is PredictQuestion or not DrillQuestion;
+        if (needsHeadlines)
+        {
+            problems = problems.Concat(CheckHeadlines(run));
+        }
+
+        var file = QuestionIds.GetFilePath(question.Id);
+        return problems.Select(fault => new Fault(file, run.Line, fault.Problem, fault.Advice));
     }
 
     private static IEnumerable<(string Problem, string Advice)> CheckVariants(QuestionRun run)

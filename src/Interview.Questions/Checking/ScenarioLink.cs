@@ -24,9 +24,13 @@ internal static class ScenarioLink
     public static ImmutableArray<string> FindProblems(string link)
     {
         var (id, query) = SplitUrl(link);
-        return ScenarioCatalog.Find(id) is { } scenario
-            ? Settings.Read(scenario, query).Notices
-            : [$"There is no scenario \"{id}\"."];
+        var scenario = ScenarioCatalog.Find(id);
+        if (scenario is null)
+        {
+            return [$"There is no scenario \"{id}\"."];
+        }
+
+        return Settings.Read(scenario, query).Notices;
     }
 
     /// <summary>Parses a valid link into its scenario and settings.</summary>
@@ -38,12 +42,20 @@ internal static class ScenarioLink
     }
 
     /// <summary>Returns the run that the linked page shows, or null if the link is invalid.</summary>
-    public static ScenarioRun? RunOf(string link) =>
-        FindProblems(link).IsEmpty && Read(link) is var (scenario, settings) ? scenario.Run(settings, seed: 1) : null;
+    public static ScenarioRun? RunOf(string link)
+    {
+        if (!FindProblems(link).IsEmpty)
+        {
+            return null;
+        }
+
+        var (scenario, settings) = Read(link);
+        return scenario.Run(settings, seed: 1);
+    }
 
     private static (string Id, string Query) SplitUrl(string link)
     {
-        var cut = link.IndexOf('?', StringComparison.Ordinal);
-        return cut < 0 ? (link, "") : (link[..cut], link[(cut + 1)..]);
+        var separator = link.IndexOf('?', StringComparison.Ordinal);
+        return separator < 0 ? (link, "") : (link[..separator], link[(separator + 1)..]);
     }
 }

@@ -11,11 +11,13 @@ internal static class ShortInterviewChecks
 {
     public static void Check(ReadGuide read, BankContent content, FaultList faults)
     {
-        if (read.Guide is not { Interview: { } interview, Topic: var topic })
+        if (read.Guide?.Interview is null)
         {
             return;
         }
 
+        var interview = read.Guide.Interview;
+        var topic = read.Guide.Topic;
         var line = read.InterviewLine;
         var opening = content.Questions.Find(interview.Opening)?.Question;
         if (opening is not OpenQuestion || opening.Topic != topic)
@@ -46,7 +48,8 @@ internal static class ShortInterviewChecks
             return;
         }
 
-        if (content.Mocks.Find(interview.Mock)?.Mock is not { } mock)
+        var mock = content.Mocks.Find(interview.Mock)?.Mock;
+        if (mock is null)
         {
             faults.Add(line, $"There is no mock interview \"{interview.Mock}\".", "Correct it, or remove it.");
             return;

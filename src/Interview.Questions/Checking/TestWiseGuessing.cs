@@ -28,26 +28,23 @@ public static class TestWiseGuessing
         new("absolute", Counts("always|never|only|every|any|all|none|no|must|impossible"), SpeaksForTrue: false),
         new("most commas", (text, _) => text.Count(letter => letter == ','), SpeaksForTrue: true),
         new("worst outcome", Counts(Harm), SpeaksForTrue: true),
-        new("words of the question", (text, context) => Shared(text, context.Prompt), SpeaksForTrue: true),
+        new("words of the question", (text, context) => Overlap(text, context.Prompt), SpeaksForTrue: true),
         new("most like the others", (text, context) => SumSimilarity(text, context.OtherOptions), SpeaksForTrue: true),
     ];
 
     /// <summary>Scores each guesser on all public questions, on each kind, and on reserved questions.</summary>
     public static ImmutableArray<GuesserResult> Play(QuestionBank bank)
     {
-        var groups = bank.Questions.Where(question => question is ChoiceQuestion or TrueFalseQuestion)
-            .GroupBy(question => question.Kind, StringComparer.Ordinal)
-            .Select(kind => (Kind: (string?)kind.Key, Questions: kind.ToArray()))
-            .Prepend((null, [.. bank.Questions.Where(question => question is ChoiceQuestion or TrueFalseQuestion)]))
-            .Append((
-                QuestionIds.ReservedFolder,
-                [.. bank.ReservedQuestions.Where(question => question is ChoiceQuestion or TrueFalseQuestion)]))
-            .Where(group => group.Questions.Length > 0);
-        return
-        [
-            .. groups.SelectMany(
-                group => Guessers.Select(guesser => ComputeResult(guesser, group.Kind, group.Questions))),
-        ];
+        var publicQuestions = bank.Questions.Where(CanBeGuessed).ToArray();
+        var results = new List<GuesserResult>();
+        results.AddRange(ComputeResults(kind: null, publicQuestions));
+        foreach (var group in publicQuestions.GroupBy(question => question.Kind, StringComparer.Ordinal))
+        {
+            results.AddRange(ComputeResults(group.Key, [.. group]));
+        }
+
+        results.AddRange(ComputeResults(QuestionIds.ReservedFolder, [.. bank.ReservedQuestions.Where(CanBeGuessed)]));
+        return [.. results];
     }
 
     /// <summary>
@@ -65,16 +62,28 @@ public static class TestWiseGuessing
     private static CueResult MeasureCue(Guesser guesser, List<ChoiceQuestion> questions)
     {
         var cued = questions
-            .Select(question => (Picked: Pick(guesser, question), question.Options.Length))
-            .Where(question => question.Picked.Length < question.Length)
+            .Select(question => (Picked: Pick(guesser, question), OptionCount: question.Options.Length))
+            .Where(question => question.Picked.Length < question.OptionCount)
             .ToList();
-        var chances = cued.ConvertAll(question => (double)question.Picked.Length / question.Length);
+        var chances = cued.ConvertAll(question => (double)question.Picked.Length / question.OptionCount);
         return new CueResult(
             guesser.Name,
             cued.Count,
             Keys: cued.Count(question => question.Picked.Any(option => option.IsRight)),
             ExpectedKeys: chances.Sum(),
             StandardDeviation: Math.Sqrt(chances.Sum(chance => chance * (1 - chance))));
+    }
+
+    private static bool CanBeGuessed(Question question) => question is ChoiceQuestion or TrueFalseQuestion;
+
+    private static IEnumerable<GuesserResult> ComputeResults(string? kind, Question[] questions)
+    {
+        if (questions.Length == 0)
+        {
+            return [];
+        }
+
+        return Guessers.Select(guesser => ComputeResult(guesser, kind, questions));
     }
 
     private static GuesserResult ComputeResult(Guesser guesser, string? kind, Question[] questions)
@@ -95,7 +104,7 @@ public static class TestWiseGuessing
     }
 
     private static (double Chance, double Right) ScoreOptions(Guesser guesser, ChoiceQuestion question) =>
-        (Share(question.Options), Share(Pick(guesser, question)));
+        (RightShare(question.Options), RightShare(Pick(guesser, question)));
 
     private static ChoiceOption[] Pick(Guesser guesser, ChoiceQuestion question)
     {
@@ -116,20 +125,30 @@ public static class TestWiseGuessing
     private static (double Chance, double Right) ScoreClaim(Guesser guesser, TrueFalseQuestion claim, double median)
     {
         var cue = MeasureClaim(guesser, claim);
-        return (0.5, cue == median ? 0.5 : (cue > median == guesser.SpeaksForTrue) == claim.Answer ? 1 : 0);
+        if (cue == median)
+        {
+            return (Chance: 0.5, Right: 0.5);
+        }
+
+        var hasCue = cue > median;
+        var guess = hasCue ? guesser.SpeaksForTrue : !guesser.SpeaksForTrue;
+        return (Chance: 0.5, Right: guess == claim.Answer ? 1 : 0);
     }
 
-    private static double Share(IReadOnlyCollection<ChoiceOption> options) =>
+    private static double RightShare(IReadOnlyCollection<ChoiceOption> options) =>
         (double)options.Count(option => option.IsRight) / options.Count;
 
-    private static double Median(IEnumerable<double> values) =>
-        values.Order().ToArray() is { Length: > 0 } sorted ? sorted[sorted.Length / 2] : 0;
-
-    private static double Shared(string text, string prompt)
+    private static double Median(IEnumerable<double> values)
     {
-        var asked = SplitWords(prompt).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var sorted = values.Order().ToArray();
+        return sorted.Length > 0 ? sorted[sorted.Length / 2] : 0;
+    }
+
+    private static double Overlap(string text, string prompt)
+    {
+        var promptWords = SplitWords(prompt).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var optionWords = SplitWords(text).ToArray();
-        return optionWords.Length == 0 ? 0 : (double)optionWords.Count(asked.Contains) / optionWords.Length;
+        return optionWords.Length == 0 ? 0 : (double)optionWords.Count(promptWords.Contains) / optionWords.Length;
     }
 
     /// <summary>Writers derive wrong options from the right one, which then shares words with all of them.</summary>

@@ -57,7 +57,8 @@ public static class Wording
     /// <remarks>Titles of works in <c>sources.yaml</c>, code and addresses stay as they are.</remarks>
     public static ImmutableArray<Fault> Advice(string folder) =>
         Fault.InOrder(ContentFolders.ListVisibleFiles(folder, "*.*", SearchOption.AllDirectories)
-            .Where(path => Path.GetExtension(path) is ".md" or ".yaml" && Path.GetFileName(path) != "sources.yaml")
+            .Where(path => Path.GetExtension(path) is ".md" or ".yaml")
+            .Where(path => Path.GetFileName(path) != "sources.yaml")
             .Select(path => Path.GetRelativePath(folder, path).Replace('\\', '/'))
             .AsParallel()
             .SelectMany(path => CheckFile(BankFile.Read(folder, path))));
@@ -79,7 +80,11 @@ public static class Wording
         var isTerms = false;
         foreach (var (index, line) in file.Text.Split('\n').Index())
         {
-            isCode ^= line.TrimStart().StartsWith("```", StringComparison.Ordinal);
+            if (line.TrimStart().StartsWith("```", StringComparison.Ordinal))
+            {
+                isCode = !isCode;
+            }
+
             if (!line.StartsWith(' '))
             {
                 isTerms = line.TrimEnd() == "terms:";
@@ -91,7 +96,8 @@ public static class Wording
             }
 
             // A key under a scenario's terms quotes the simulator. Readers see only its value.
-            foreach (var fault in Check(file.Path, index + 1, isTerms ? line.Split(':', 2)[^1] : line))
+            var text = isTerms ? line.Split(':', 2)[^1] : line;
+            foreach (var fault in Check(file.Path, index + 1, text))
             {
                 yield return fault;
             }

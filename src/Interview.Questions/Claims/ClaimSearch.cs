@@ -46,21 +46,33 @@ public sealed record ClaimSearch(Counterexample? Counterexample, int Tried, bool
             verdict => !verdict.Holds && (claim.Invariant is null || verdict.Invariant == claim.Invariant));
 
     /// <summary>Returns the design with every valid combination of the varied settings.</summary>
-    private static IEnumerable<Settings> ListVariants(Claim claim, Settings design) => claim.Varied
-        .Aggregate(
-            (IEnumerable<Variation>)[new Variation([], Changes: 0)],
-            (all, setting) => all.SelectMany(circumstances => circumstances.With(setting)))
-        .OrderBy(circumstances => circumstances.Changes)
-        .Select(circumstances => design.With(circumstances.Values))
-        .Where(reading => reading.Notices.IsEmpty)
-        .Select(reading => reading.Settings);
+    private static IEnumerable<Settings> ListVariants(Claim claim, Settings design)
+    {
+        IEnumerable<Variation> variations = [new Variation([], Changes: 0)];
+        foreach (var setting in claim.Varied)
+        {
+            variations = variations.SelectMany(variation => variation.With(setting));
+        }
+
+        return variations
+            .OrderBy(variation => variation.Changes)
+            .Select(variation => design.With(variation.Values))
+            .Where(reading => reading.Notices.IsEmpty)
+            .Select(reading => reading.Settings);
+    }
 
     /// <summary>Values of the settings that vary, and how many of them are not the mildest.</summary>
     private sealed record Variation(ImmutableArray<KeyValuePair<string, string>> Values, int Changes)
     {
-        public IEnumerable<Variation> With(VariedSetting setting) => setting.Values.Select(
-            (value, place) => new Variation(
-                Values.Add(KeyValuePair.Create(setting.Name, value)), place == 0 ? Changes : Changes + 1));
+        public IEnumerable<Variation> With(VariedSetting setting)
+        {
+            foreach (var (index, value) in setting.Values.Index())
+            {
+                var isMildest = index == 0;
+                var values = Values.Add(KeyValuePair.Create(setting.Name, value));
+                yield return new Variation(values, isMildest ? Changes : Changes + 1);
+            }
+        }
     }
 }
 

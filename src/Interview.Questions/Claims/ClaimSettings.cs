@@ -31,7 +31,8 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     /// <summary>Reads the settings that the search varies, which exclude the claimed ones.</summary>
     public ImmutableArray<VariedSetting> ReadVaried(ImmutableArray<Parameter> claimed)
     {
-        if (fields.Map("varied") is not { } map)
+        var map = fields.Map("varied");
+        if (map is null)
         {
             return [];
         }
@@ -41,7 +42,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
             .Where(entry => Find(entry.Key) is not null)
             .Select(entry => new VariedSetting(entry.Key, ReadValues(varied, entry, Find(entry.Key)!)))
             .ToImmutableArray();
-        if (settings.Aggregate(1.0, (runs, setting) => runs * setting.Values.Length) > Claim.MostRuns)
+        if (CountRuns(settings) > Claim.MostRuns)
         {
             faults.Add(
                 fields.LineOf("varied"),
@@ -57,7 +58,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     {
         var name = fields.OptionalText("invariant");
         var invariant = scenario.Invariants.FirstOrDefault(known => known.Name == name);
-        if (invariant is null && name is { Length: > 0 })
+        if (invariant is null && !string.IsNullOrEmpty(name))
         {
             faults.Add(
                 fields.LineOf("invariant"),
@@ -76,19 +77,30 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
             fields.ReportMissing(key);
         }
 
-        var example = new Fields(
-            fields.Map(key) ?? new YamlMap(fields.LineOf(key), []), faults, claimed.Select(setting => setting.Name));
-        var (settings, notices) = Settings.Read(
-            scenario,
-            claimed.Where(setting => example.Has(setting.Name))
-                .Select(setting => KeyValuePair.Create(setting.Name, example.Text(setting.Name))));
+        var map = fields.Map(key) ?? new YamlMap(fields.LineOf(key), []);
+        var example = new Fields(map, faults, claimed.Select(setting => setting.Name));
+        var values = claimed
+            .Where(setting => example.Has(setting.Name))
+            .Select(setting => KeyValuePair.Create(setting.Name, example.Text(setting.Name)));
+        var (settings, notices) = Settings.Read(scenario, values);
         Report(notices, fields.LineOf(key));
         return settings;
     }
 
+    private static double CountRuns(ImmutableArray<VariedSetting> settings)
+    {
+        var runs = 1.0;
+        foreach (var setting in settings)
+        {
+            runs *= setting.Values.Length;
+        }
+
+        return runs;
+    }
+
     private ImmutableArray<string> ReadValues(Fields varied, YamlEntry entry, Parameter parameter)
     {
-        if (entry.Value is YamlText { Value: "" } && All(parameter) is { IsEmpty: false } all)
+        if (entry.Value is YamlText { Value: "" } && ListAllValues(parameter) is { IsEmpty: false } all)
         {
             return all;
         }
@@ -111,7 +123,7 @@ internal sealed class ClaimSettings(IScenario scenario, Fields fields, FaultList
     }
 
     /// <summary>Every value, the default or the smallest number first; none if there are too many.</summary>
-    private static ImmutableArray<string> All(Parameter parameter) => parameter switch
+    private static ImmutableArray<string> ListAllValues(Parameter parameter) => parameter switch
     {
         WholeNumber number when number.Max - number.Min < Claim.MostRuns =>
             [.. Enumerable.Range(number.Min, number.Max - number.Min + 1).Select(Text)],

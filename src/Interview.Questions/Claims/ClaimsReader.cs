@@ -16,7 +16,13 @@ internal static class ClaimsReader
     /// <summary>Returns the valid claims, in file order.</summary>
     public static ImmutableArray<Claim> Read(BankFile file)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        if (!file.IsReadable)
+        {
+            return [];
+        }
+
+        var root = YamlReader.Read(file.Text, linesBefore: 0, file.Faults);
+        if (root is null)
         {
             return [];
         }
@@ -25,7 +31,8 @@ internal static class ClaimsReader
         foreach (var entry in root.Entries)
         {
             var faults = new FaultList(file.Path);
-            if (ReadClaim(entry, faults) is { } claim && faults.IsEmpty)
+            var claim = ReadClaim(entry, faults);
+            if (claim is not null && faults.IsEmpty)
             {
                 claims.Add(claim);
             }
@@ -54,27 +61,35 @@ internal static class ClaimsReader
         var fields = new Fields(map, faults, Keys);
         var title = fields.Text("title");
         var says = fields.Text("says");
-        var scenario = fields.Text("scenario");
-        if (ScenarioCatalog.Find(scenario) is { } found)
+        var scenario = ReadScenario(fields, faults);
+        if (scenario is null)
         {
-            var settings = new ClaimSettings(found, fields, faults);
-            var claimed = settings.ReadClaimed();
-            return new Claim(
-                entry.Key, title, says, found, claimed, settings.ReadVaried(claimed), settings.ReadInvariant(),
-                fields.OptionalText("asks"),
-                settings.ReadExample("holds", claimed),
-                settings.ReadExample("breaks", claimed))
-            {
-                Line = entry.Line,
-            };
+            return null;
         }
 
-        if (scenario.Length > 0)
+        var settings = new ClaimSettings(scenario, fields, faults);
+        var claimed = settings.ReadClaimed();
+        var varied = settings.ReadVaried(claimed);
+        var invariant = settings.ReadInvariant();
+        var asks = fields.OptionalText("asks");
+        var holds = settings.ReadExample("holds", claimed);
+        var breaks = settings.ReadExample("breaks", claimed);
+        return new Claim(entry.Key, title, says, scenario, claimed, varied, invariant, asks, holds, breaks)
+        {
+            Line = entry.Line,
+        };
+    }
+
+    private static IScenario? ReadScenario(Fields fields, FaultList faults)
+    {
+        var name = fields.Text("scenario");
+        var scenario = ScenarioCatalog.Find(name);
+        if (scenario is null && name.Length > 0)
         {
             faults.Add(
-                fields.LineOf("scenario"), $"There is no scenario \"{scenario}\".", "Choose a name from scenarios/.");
+                fields.LineOf("scenario"), $"There is no scenario \"{name}\".", "Choose a name from scenarios/.");
         }
 
-        return null;
+        return scenario;
     }
 }

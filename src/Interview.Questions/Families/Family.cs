@@ -32,18 +32,14 @@ public sealed class Family
 
     /// <summary>Returns the index of the value combination that a seed draws. Equal variants share an index.</summary>
     /// <param name="seed">Any number.</param>
-    public int IndexOf(ulong seed) =>
-        OptionOrder.Shuffled(seed, _texts.Length).First(index => Variant(index) is not null);
+    public int IndexOf(ulong seed) => Order(seed).First(index => Variant(index) is not null);
 
     /// <summary>Returns the variant for a seed, which is the same on every machine.</summary>
     /// <param name="seed">Any number.</param>
     public Question Draw(ulong seed)
     {
-        if (Order(seed).Select(Variant).OfType<Question>().FirstOrDefault() is not { } question)
-        {
-            throw new InvalidOperationException("No combination of the values makes a question.");
-        }
-
+        var question = Order(seed).Select(Variant).OfType<Question>().FirstOrDefault()
+            ?? throw new InvalidOperationException("No combination of the values makes a question.");
         return question with { Seed = seed };
     }
 
@@ -51,12 +47,15 @@ public sealed class Family
     internal Question? FindMatchingVariant(Family other, ulong seed)
     {
         var values = other._texts[other.IndexOf(seed)].Varied;
-        var same = Enumerable.Range(0, _texts.Length).Where(index => _texts[index].Varied.SequenceEqual(values));
-        return same.Select(Variant).FirstOrDefault() is { } question ? question with { Seed = seed } : null;
+        var match = Enumerable.Range(0, _texts.Length)
+            .Where(index => _texts[index].Varied.SequenceEqual(values))
+            .Select(Variant)
+            .FirstOrDefault();
+        return match is null ? null : match with { Seed = seed };
     }
 
     /// <summary>Returns the variant texts in a seed's draw order. The first valid one is used.</summary>
-    internal IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(place => _texts[place]);
+    internal IEnumerable<VariantText> InOrder(ulong seed) => Order(seed).Select(index => _texts[index]);
 
     private ImmutableArray<int> Order(ulong seed) => OptionOrder.Shuffled(seed, _texts.Length);
 

@@ -42,37 +42,41 @@ internal static class FamilyReader
 
         var scenario = fields.OptionalText("scenario");
         var texts = combinations.Select(varied => new VariantText(template, scenario, varied));
-        return fields.OptionalText(Where) is { } condition
-            ? Filter(condition, texts, fields.LineOf(Where), faults)
-            : [.. texts];
+        var condition = fields.OptionalText(Where);
+        if (condition is null)
+        {
+            return [.. texts];
+        }
+
+        return Filter(condition, texts, fields.LineOf(Where), faults);
     }
 
     private static ImmutableArray<VariantText> Filter(
         string condition, IEnumerable<VariantText> texts, int line, FaultList faults)
     {
-        var meeting = ImmutableArray.CreateBuilder<VariantText>();
+        var matching = ImmutableArray.CreateBuilder<VariantText>();
         foreach (var text in texts)
         {
-            var (isMet, problem) = text.Meets(condition);
-            if (isMet is not ("true" or "false"))
+            var (result, problem) = text.Meets(condition);
+            if (result is not ("true" or "false"))
             {
                 faults.Add(
                     line, $"The condition cannot be computed: {problem ?? "it isn't a comparison"}.", "Correct it.");
                 return [];
             }
 
-            if (isMet == "true")
+            if (result == "true")
             {
-                meeting.Add(text);
+                matching.Add(text);
             }
         }
 
-        if (meeting.Count == 0)
+        if (matching.Count == 0)
         {
             faults.Add(line, "No combination of the values meets the condition.", "Correct it, or give other values.");
         }
 
-        return meeting.ToImmutable();
+        return matching.ToImmutable();
     }
 
     private static ImmutableArray<string> ReadValues(YamlEntry entry, FaultList faults)
@@ -96,15 +100,20 @@ internal static class FamilyReader
     private static ImmutableArray<string> ParseRange(string text)
     {
         var ends = text.Split("..");
-        if (ends.Length == 2
-            && int.TryParse(ends[0], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var first)
-            && int.TryParse(ends[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var last)
-            && last >= first && (long)last - first < MaxCombinations)
+        if (ends.Length != 2 || !TryParseInteger(ends[0], out var first) || !TryParseInteger(ends[1], out var last))
         {
-            var numbers = Enumerable.Range(first, last - first + 1);
-            return [.. numbers.Select(number => number.ToString(CultureInfo.InvariantCulture))];
+            return [];
         }
 
-        return [];
+        var count = (long)last - first + 1;
+        if (count is < 1 or > MaxCombinations)
+        {
+            return [];
+        }
+
+        return [.. Enumerable.Range(first, (int)count).Select(number => number.ToString(CultureInfo.InvariantCulture))];
     }
+
+    private static bool TryParseInteger(string text, out int number) =>
+        int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number);
 }

@@ -27,7 +27,12 @@ internal static class Formula
 
         using var timeout = new CancellationTokenSource(TimeLimit);
         var expression = CreateExpression(formula);
-        return expression.HasErrors(timeout.Token) && expression.Error is { } error ? DescribeError(error) : null;
+        if (expression.HasErrors(timeout.Token) && expression.Error is { } error)
+        {
+            return DescribeError(error);
+        }
+
+        return null;
     }
 
     /// <summary>Evaluates a formula, and returns its value as text or an error.</summary>
@@ -50,9 +55,13 @@ internal static class Formula
         using var timeout = new CancellationTokenSource(TimeLimit);
         try
         {
-            return Text(expression.Evaluate(timeout.Token)) is { } text
-                ? new FormulaResult(text, null)
-                : new FormulaResult(null, "its value isn't a number");
+            var text = Text(expression.Evaluate(timeout.Token));
+            if (text is null)
+            {
+                return new FormulaResult(null, "its value isn't a number");
+            }
+
+            return new FormulaResult(text, null);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -89,7 +98,8 @@ internal static class Formula
             Convert.ToDouble(exponent, CultureInfo.InvariantCulture));
 
         // Converting a double to decimal keeps 15 digits. Converting an integer keeps them all.
-        return Math.Abs(power) <= MaxExact && double.IsInteger(power) ? (long)power : (decimal)power;
+        var isExactInteger = Math.Abs(power) <= MaxExact && double.IsInteger(power);
+        return isExactInteger ? (long)power : (decimal)power;
     }
 
     private static string DescribeError(Exception e) =>
@@ -99,7 +109,7 @@ internal static class Formula
 
     private static string? Text(object? value) => value switch
     {
-        bool isSo => isSo ? "true" : "false",
+        bool isTrue => isTrue ? "true" : "false",
         string text => text,
         double number when !double.IsFinite(number) || Math.Abs(number) > 1e15 => null,
         IConvertible number => Math.Round(number.ToDecimal(CultureInfo.InvariantCulture), 10)

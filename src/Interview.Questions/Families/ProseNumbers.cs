@@ -7,6 +7,7 @@ namespace Interview.Questions.Families;
 internal static partial class ProseNumbers
 {
     private const decimal FirstGrouped = 1000;
+    private const NumberStyles PlainNumber = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
 
     /// <summary>Determines whether a position is in prose rather than code, a URL, or a parsed value.</summary>
     /// <param name="file">The text of the file.</param>
@@ -14,28 +15,26 @@ internal static partial class ProseNumbers
     public static bool IsProse(string file, int place)
     {
         var before = file.AsSpan(0, place);
-        var body = before.IndexOf("\n---", StringComparison.Ordinal);
-        if (body < 0)
+        var bodyStart = before.IndexOf("\n---", StringComparison.Ordinal);
+        var isInFrontMatter = bodyStart < 0;
+        if (isInFrontMatter)
         {
-            return KeysRegex().Matches(file[..place]) is [.., var key]
-                && key.Groups["key"].Value is "title" or "feedback";
+            var lastKey = KeysRegex().Matches(file[..place]).LastOrDefault();
+            return lastKey?.Groups["key"].Value is "title" or "feedback";
         }
 
         var line = before[(before.LastIndexOf('\n') + 1)..];
-        return before[body..].Count('`') % 2 == 0
-            && line.LastIndexOf("](", StringComparison.Ordinal) <= line.LastIndexOf(')')
-            && before[^1] is not ('/' or '=' or '{' or '|');
+        var isInCode = int.IsOddInteger(before[bodyStart..].Count('`'));
+        var isInLinkTarget = line.LastIndexOf("](", StringComparison.Ordinal) > line.LastIndexOf(')');
+        var followsSyntax = before[^1] is '/' or '=' or '{' or '|';
+        return !isInCode && !isInLinkTarget && !followsSyntax;
     }
 
     /// <summary>Adds thousands separators to a number. Other text is unchanged.</summary>
     public static string GroupThousands(string text)
     {
-        if (decimal.TryParse(
-                text,
-                NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-                CultureInfo.InvariantCulture,
-                out var number)
-            && Math.Abs(number) >= FirstGrouped)
+        var isNumber = decimal.TryParse(text, PlainNumber, CultureInfo.InvariantCulture, out var number);
+        if (isNumber && Math.Abs(number) >= FirstGrouped)
         {
             return number.ToString($"N{number.Scale}", CultureInfo.InvariantCulture);
         }

@@ -11,18 +11,19 @@ namespace Interview.Questions.Families;
 internal sealed partial record VariantText(
     string Template, string? Scenario, ImmutableSortedDictionary<string, string> Varied)
 {
-    private const string Placeholder = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
+    private const string PlaceholderPattern = @"\{(=(?<formula>[^{}\n]+(\n[^{}\n]+)*)|(?<name>[a-z][a-z0-9-]*))\}";
 
     /// <summary>Reports the formulas that have syntax errors.</summary>
     /// <param name="template">The text of a family's file.</param>
     /// <param name="faults">Where to report them.</param>
     public static void CheckFormulas(string template, FaultList faults)
     {
-        foreach (var hole in HolesRegex().Matches(template).Where(hole => hole.Groups["formula"].Success))
+        var formulas = PlaceholderRegex().Matches(template).Where(match => match.Groups["formula"].Success);
+        foreach (var placeholder in formulas)
         {
-            if (Formula.Problem(OnOneLine(hole.Groups["formula"].Value)) is { } problem)
+            if (Formula.Problem(OnOneLine(placeholder.Groups["formula"].Value)) is { } problem)
             {
-                Report(template, hole, problem, faults);
+                Report(template, placeholder, problem, faults);
             }
         }
     }
@@ -30,7 +31,7 @@ internal sealed partial record VariantText(
     /// <summary>Removes the placeholders from a template, preserving the line count.</summary>
     /// <param name="template">The text of a family's file.</param>
     public static string StripPlaceholders(string template) =>
-        HolesRegex().Replace(template, hole => new string('\n', hole.ValueSpan.Count('\n')));
+        PlaceholderRegex().Replace(template, placeholder => new string('\n', placeholder.ValueSpan.Count('\n')));
 
     /// <summary>Substitutes the values into the template, and reports unresolved placeholders.</summary>
     /// <remarks>
@@ -40,74 +41,78 @@ internal sealed partial record VariantText(
     public string Fill(FaultList faults)
     {
         var values = Values();
-        var owed = 0;
-        return HolesAndBreaksRegex().Replace(Template, place =>
+        var pendingLineBreaks = 0;
+        return PlaceholderOrBreakRegex().Replace(Template, match =>
         {
-            if (place.Value == "\n")
+            if (match.Value == "\n")
             {
-                var lines = new string('\n', 1 + owed);
-                owed = 0;
-                return lines;
+                var lineBreaks = new string('\n', 1 + pendingLineBreaks);
+                pendingLineBreaks = 0;
+                return lineBreaks;
             }
 
-            var (text, problem) = Value(place, values);
+            pendingLineBreaks += match.ValueSpan.Count('\n');
+            var (text, problem) = Value(match, values);
             if (text is null)
             {
-                Report(Template, place, problem, faults);
-            }
-
-            owed += place.ValueSpan.Count('\n');
-            if (text is null)
-            {
+                Report(Template, match, problem, faults);
                 return "?";
             }
 
-            return ProseNumbers.IsProse(Template, place.Index) ? ProseNumbers.GroupThousands(text) : text;
+            return ProseNumbers.IsProse(Template, match.Index) ? ProseNumbers.GroupThousands(text) : text;
         });
     }
 
     /// <summary>Evaluates a condition against this variant's values.</summary>
     public FormulaResult Meets(string condition) => Formula.Compute(condition, Values().Number);
 
-    private static FormulaResult Value(Match hole, VariantValues values)
+    private static FormulaResult Value(Match placeholder, VariantValues values)
     {
-        if (hole.Groups["formula"] is { Success: true } formula)
+        if (placeholder.Groups["formula"] is { Success: true } formula)
         {
             return Formula.Compute(OnOneLine(formula.Value), values.Number);
         }
 
         return new FormulaResult(
-            values.Text(hole.Groups["name"].Value), "it is neither varied nor a fact of the scenario");
+            values.Text(placeholder.Groups["name"].Value), "it is neither varied nor a fact of the scenario");
     }
 
     /// <summary>Resolves names. The scenario link uses only drawn values, while other text can use facts.</summary>
-    private VariantValues Values()
+    private VariantValues Values() => new(Varied, FillScenarioLink);
+
+    private string? FillScenarioLink()
     {
+        if (Scenario is null)
+        {
+            return null;
+        }
+
         var drawn = new VariantValues(Varied, () => null);
-        return new VariantValues(
-            Varied,
-            () => Scenario is null
-                ? null
-                : HolesRegex().Replace(Scenario, hole => Value(hole, drawn).Text ?? hole.Value));
+        return PlaceholderRegex().Replace(Scenario, placeholder => Value(placeholder, drawn).Text ?? placeholder.Value);
     }
 
-    private static void Report(string template, Match hole, string? problem, FaultList faults) =>
+    private static void Report(string template, Match placeholder, string? problem, FaultList faults) =>
         faults.Add(
-            1 + template.AsSpan(0, hole.Index).Count('\n'),
-            $"{OnOneLine(hole.Value)} has no value: {problem}.",
+            1 + template.AsSpan(0, placeholder.Index).Count('\n'),
+            $"{OnOneLine(placeholder.Value)} has no value: {problem}.",
             "Correct it, or name it under vary:.");
 
     /// <summary>Unwraps a multiline formula, removing any block quote markers.</summary>
-    private static string OnOneLine(string formula) =>
-        formula.Contains('\n', StringComparison.Ordinal)
-            ? string.Join(' ', formula.Split('\n').Select(line => line.Trim().TrimStart('>', ' ')))
-            : formula;
+    private static string OnOneLine(string formula)
+    {
+        if (!formula.Contains('\n', StringComparison.Ordinal))
+        {
+            return formula;
+        }
+
+        return string.Join(' ', formula.Split('\n').Select(line => line.Trim().TrimStart('>', ' ')));
+    }
 
     // No timeout: a replacement may run a scenario, and no input makes the patterns themselves slow.
-    [GeneratedRegex(Placeholder, RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex HolesRegex();
+    [GeneratedRegex(PlaceholderPattern, RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex PlaceholderRegex();
 
     /// <summary>Matches placeholders, and line breaks that precede a blank line.</summary>
-    [GeneratedRegex(Placeholder + @"|\n(?=\n)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex HolesAndBreaksRegex();
+    [GeneratedRegex(PlaceholderPattern + @"|\n(?=\n)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex PlaceholderOrBreakRegex();
 }

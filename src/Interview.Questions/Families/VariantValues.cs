@@ -30,7 +30,8 @@ internal sealed class VariantValues
             return (decimal)fraction.Number.ToDouble();
         }
 
-        if (Text(name) is not { } text)
+        var text = Text(name);
+        if (text is null)
         {
             return null;
         }

@@ -37,7 +37,13 @@ internal static class AnswerSettings
     /// <summary>Applies a query to the question's settings. Null if any value would have to be adjusted.</summary>
     public static string? Apply(Question question, string? changes)
     {
-        if (changes is null or None || question.Scenario is not { } link || !ScenarioLink.FindProblems(link).IsEmpty)
+        if (changes is null or None)
+        {
+            return null;
+        }
+
+        var link = question.Scenario;
+        if (link is null || !ScenarioLink.FindProblems(link).IsEmpty)
         {
             return null;
         }
@@ -53,10 +59,13 @@ internal static class AnswerSettings
     public static string? FindCorrectResponse(Question question) => question switch
     {
         NumericQuestion numeric => numeric.Answer.ToString(),
-        SingleChoiceQuestion choice => $"{choice.Options.TakeWhile(option => !option.IsRight).Count()}",
+        SingleChoiceQuestion choice => $"{FindRightIndex(choice)}",
         FixQuestion { Drill.Fewest: [{ IsEmpty: false } fixes, ..] } => string.Join(',', fixes),
         ScheduleQuestion { Drill: SettingsDrill { Search.Run: { } run } } => RunLink.Write(run),
         ClaimQuestion { Drill.Refutation: SettingsDrill { Search.Run: { } run } } => RunLink.Write(run),
         _ => null,
     };
+
+    private static int FindRightIndex(SingleChoiceQuestion choice) =>
+        choice.Options.TakeWhile(option => !option.IsRight).Count();
 }

@@ -13,15 +13,13 @@ namespace Interview.Questions.Kinds;
 public abstract record ChoiceQuestion : Question
 {
     // A real response has at most nine entries, so longer input is rejected.
-    private const int MaxSubmitted = 100;
+    private const int MaxSubmittedLength = 100;
 
     [SetsRequiredMembers]
     private protected ChoiceQuestion(QuestionHead head, ImmutableArray<ChoiceOption> options)
         : base(head)
     {
-        Options = head.KeepsOrder
-            ? [.. options.Select((option, index) => option with { Letter = (char)('A' + index) })]
-            : options;
+        Options = head.KeepsOrder ? AddLetters(options) : options;
     }
 
     /// <summary>The options in the order of the file; at least two.</summary>
@@ -40,9 +38,12 @@ public abstract record ChoiceQuestion : Question
     public override ResponseReading Read(string submitted)
     {
         var picks = ParsePicks(submitted);
-        return picks is null || !IsComplete(picks.Count)
-            ? new ResponseReading(Response: null, Request)
-            : new ResponseReading(string.Join(',', picks), Problem: null);
+        if (picks is null || !IsComplete(picks.Count))
+        {
+            return new ResponseReading(Response: null, Request);
+        }
+
+        return new ResponseReading(string.Join(',', picks), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -78,7 +79,7 @@ public abstract record ChoiceQuestion : Question
 
     private SortedSet<int>? ParsePicks(string submitted)
     {
-        if (submitted.Length > MaxSubmitted)
+        if (submitted.Length > MaxSubmittedLength)
         {
             return null;
         }
@@ -98,12 +99,15 @@ public abstract record ChoiceQuestion : Question
         return picks;
     }
 
+    private static ImmutableArray<ChoiceOption> AddLetters(ImmutableArray<ChoiceOption> options) =>
+        [.. options.Select((option, index) => option with { Letter = (char)('A' + index) })];
+
     private static RichText JoinOptions(IEnumerable<ChoiceOption> options)
     {
         var texts = options.Select(option => option.Text with { Html = option.LabelHtml }).ToList();
-        if (texts is [var only])
+        if (texts.Count == 1)
         {
-            return only;
+            return texts[0];
         }
 
         return new RichText(
@@ -123,9 +127,9 @@ public sealed record ChoiceOption(RichText Text, bool IsRight, string? Misconcep
     internal char? Letter { get; init; }
 
     /// <summary>The text as it's shown: after its letter, unless the author has typed that.</summary>
-    internal string LabelHtml => Letter is null || (Text.Plain is [var first, '.' or ')', ' ', ..] && first == Letter)
-        ? Text.Html
-        : $"<b>{Letter}.</b> {Text.Html}";
+    internal string LabelHtml => Letter is null || StartsWithLetter ? Text.Html : $"<b>{Letter}.</b> {Text.Html}";
+
+    private bool StartsWithLetter => Text.Plain is [var first, '.' or ')', ' ', ..] && first == Letter;
 
     /// <summary>Returns the option's text without revealing whether it's correct.</summary>
     public override string ToString() => Text.Plain;

@@ -15,29 +15,40 @@ internal sealed record Comment(string? Misconception, RichText Feedback)
     /// <summary>The hint that shows authors the misconception syntax.</summary>
     public const string Advice = "Add the line > Misconception: its name. What is true instead.";
 
-    private const string Mark = "Misconception:";
+    private const string Prefix = "Misconception:";
 
     /// <summary>Parses a block quote. A leading misconception name ends at the first period.</summary>
     public static Comment Take(QuoteBlock quote, QuestionFile file)
     {
-        string? name = null;
-        if (quote.FirstOrDefault() is ParagraphBlock { Inline: { FirstChild: LiteralInline first } words }
-            && first.Content.AsSpan().StartsWith(Mark))
+        var name = TakeMisconception(quote);
+        if (name is "")
         {
-            name = TakeName(words)[Mark.Length..].Trim();
-            if (name.Length == 0)
-            {
-                file.Faults.Add(file.Body.LineOf(quote), "The misconception has no name.", Advice);
-            }
+            file.Faults.Add(file.Body.LineOf(quote), "The misconception has no name.", Advice);
         }
 
         var feedback = file.Body.RenderInline([.. quote]);
-        return new Comment(
-            name, string.IsNullOrEmpty(name) ? feedback : file.Feedback(name, feedback, file.Body.LineOf(quote)));
+        if (!string.IsNullOrEmpty(name))
+        {
+            feedback = file.Feedback(name, feedback, file.Body.LineOf(quote));
+        }
+
+        return new Comment(name, feedback);
+    }
+
+    /// <summary>Removes and returns a quote's leading misconception name, or returns null if it has none.</summary>
+    private static string? TakeMisconception(QuoteBlock quote)
+    {
+        var words = (quote.FirstOrDefault() as ParagraphBlock)?.Inline;
+        if (words?.FirstChild is not LiteralInline first || !first.Content.AsSpan().StartsWith(Prefix))
+        {
+            return null;
+        }
+
+        return TakeFirstSentence(words)[Prefix.Length..].Trim();
     }
 
     // Removes and returns the text through the first period that ends a sentence.
-    private static string TakeName(ContainerInline words)
+    private static string TakeFirstSentence(ContainerInline words)
     {
         var name = new StringBuilder();
         for (var inline = words.FirstChild; inline is not null; inline = words.FirstChild)
@@ -60,6 +71,12 @@ internal sealed record Comment(string? Misconception, RichText Feedback)
     private static int EndOfSentence(string text, Inline? next)
     {
         var end = text.IndexOf(". ", StringComparison.Ordinal);
-        return end < 0 && text.EndsWith('.') && next is null or LineBreakInline ? text.Length - 1 : end;
+        if (end >= 0)
+        {
+            return end;
+        }
+
+        var endsLine = next is null or LineBreakInline;
+        return endsLine && text.EndsWith('.') ? text.Length - 1 : -1;
     }
 }

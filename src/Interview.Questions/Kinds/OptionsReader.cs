@@ -28,18 +28,18 @@ internal static class OptionsReader
             file.Faults.Add(file.Body.LineOf(lists[1]), "A second list of options begins here.", "Make it one list.");
         }
 
-        var after = file.Prompt.IndexOf(lists[0]) + 1;
-        if (after < file.Prompt.Count && lists.Count == 1)
+        var listIndex = file.Prompt.IndexOf(lists[0]);
+        if (listIndex + 1 < file.Prompt.Count && lists.Count == 1)
         {
             file.Faults.Add(
-                file.Body.LineOf(file.Prompt[after]),
+                file.Body.LineOf(file.Prompt[listIndex + 1]),
                 "There is text after the options.",
                 "Put it before them, or indent it by two spaces if it belongs to the last option.");
         }
 
-        file.Prompt.RemoveRange(after - 1, file.Prompt.Count - after + 1);
+        file.Prompt.RemoveRange(listIndex, file.Prompt.Count - listIndex);
         var options = lists[0].OfType<ListItemBlock>().Select(item => ReadOption(item, file)).ToImmutableArray();
-        CheckTogether(options, lists[0], file);
+        CheckOptionList(options, lists[0], file);
         return options;
     }
 
@@ -51,12 +51,12 @@ internal static class OptionsReader
         var line = file.Body.LineOf(item);
         if (!IsTask(item))
         {
-            file.Faults.Add(line, "This option has no checkbox.",
-                "Begin it with - [x] if it's correct, or otherwise with - [ ].");
+            file.Faults.Add(
+                line, "This option has no checkbox.", "Begin it with - [x] if it's correct, or otherwise with - [ ].");
             return new ChoiceOption(RichText.Of(""), IsRight: false, Misconception: null, Feedback: null);
         }
 
-        var isRight = TakeBox((ParagraphBlock)item[0]);
+        var isRight = TakeCheckbox((ParagraphBlock)item[0]);
         file.OptionRuns.Add(TakeRun(item, file));
         var quotes = item.OfType<QuoteBlock>().ToList();
         var text = file.Body.RenderInline([.. item.Where(block => block is not QuoteBlock)]);
@@ -89,7 +89,11 @@ internal static class OptionsReader
             file.Faults.Add(file.Body.LineOf(blocks[1]), "This option has two run blocks.", "Merge them.");
         }
 
-        blocks.ForEach(block => item.Remove(block));
+        foreach (var block in blocks)
+        {
+            item.Remove(block);
+        }
+
         return YamlReader.Read(blocks[0].Lines.ToString(), file.Body.LineOf(blocks[0]), file.Faults);
     }
 
@@ -105,7 +109,7 @@ internal static class OptionsReader
         }
     }
 
-    private static void CheckTogether(ImmutableArray<ChoiceOption> options, ListBlock list, QuestionFile file)
+    private static void CheckOptionList(ImmutableArray<ChoiceOption> options, ListBlock list, QuestionFile file)
     {
         var line = file.Body.LineOf(list);
         if (options.Length is < MinOptions or > MaxOptions)
@@ -130,7 +134,7 @@ internal static class OptionsReader
         }
     }
 
-    private static bool TakeBox(ParagraphBlock paragraph)
+    private static bool TakeCheckbox(ParagraphBlock paragraph)
     {
         var box = (TaskList)paragraph.Inline!.FirstChild!;
         if (box.NextSibling is LiteralInline literal)

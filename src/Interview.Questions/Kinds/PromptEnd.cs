@@ -14,22 +14,23 @@ internal static class PromptEnd
     public static T? Take<T>(QuestionFile file, Predicate<T> fits, string name, string advice)
         where T : Block
     {
-        var place = file.Prompt.FindLastIndex(block => block is T known && fits(known));
-        if (place < 0)
+        var index = file.Prompt.FindLastIndex(block => block is T candidate && fits(candidate));
+        if (index < 0)
         {
             file.Faults.Add(file.BodyLine, $"The prompt does not end in a {name}.", advice);
             return null;
         }
 
-        if (place + 1 < file.Prompt.Count)
+        if (index + 1 < file.Prompt.Count)
         {
             file.Faults.Add(
-                file.Body.LineOf(file.Prompt[place + 1]), $"There is text after the {name}.",
-                    "Move the text above it.");
+                file.Body.LineOf(file.Prompt[index + 1]),
+                $"There is text after the {name}.",
+                "Move the text above it.");
         }
 
-        var block = (T)file.Prompt[place];
-        file.Prompt.RemoveRange(place, file.Prompt.Count - place);
+        var block = (T)file.Prompt[index];
+        file.Prompt.RemoveRange(index, file.Prompt.Count - index);
         return block;
     }
 

@@ -11,22 +11,30 @@ internal static class CapacitiesReader
 
     public static ImmutableArray<SourcedCapacity> Read(BankFile file, Registers registers)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        if (!file.IsReadable)
         {
             return [];
         }
 
-        return
-        [
-            .. from map in new Fields(root, file.Faults, ["capacities"]).Maps("capacities")
-               let fields = new Fields(map, file.Faults, ["kind", "unit", "worst", "best", "basis", "sources"])
-               let worst = fields.ParseNumber("worst", fields.Text("worst"), min: 1)
-               let best = fields.ParseNumber("best", fields.Text("best"), min: worst)
-               select new SourcedCapacity(
-                   new(fields.OneOf<BoxKind>("kind"), fields.OneOf<LoadUnit>("unit"), new(best, worst)),
-                   fields.Text("basis"),
-                   fields.Has("sources") ? registers.ReadCitations(fields, file.Faults) : []),
-        ];
+        var root = YamlReader.Read(file.Text, linesBefore: 0, file.Faults);
+        if (root is null)
+        {
+            return [];
+        }
+
+        var maps = new Fields(root, file.Faults, ["capacities"]).Maps("capacities");
+        return [.. maps.Select(map => ReadCapacity(map, registers, file.Faults))];
+    }
+
+    private static SourcedCapacity ReadCapacity(YamlMap map, Registers registers, FaultList faults)
+    {
+        var fields = new Fields(map, faults, ["kind", "unit", "worst", "best", "basis", "sources"]);
+        var worst = fields.ParseNumber("worst", fields.Text("worst"), min: 1);
+        var best = fields.ParseNumber("best", fields.Text("best"), min: worst);
+        var capacity = new Capacity(fields.OneOf<BoxKind>("kind"), fields.OneOf<LoadUnit>("unit"), new(best, worst));
+        var basis = fields.Text("basis");
+        var sources = fields.Has("sources") ? registers.ReadCitations(fields, faults) : [];
+        return new SourcedCapacity(capacity, basis, sources);
     }
 }
 

@@ -6,6 +6,7 @@ namespace Interview.Questions.Mocks;
 internal static class DerivedDiagram
 {
     private const int MaxLabelLength = 32;
+    private const int MaxWordsInPartName = 3;
 
     /// <summary>The last word of a name tells its shape.</summary>
     private static readonly ImmutableArray<(PartShape Shape, string[] Words)> Shapes =
@@ -25,7 +26,7 @@ internal static class DerivedDiagram
         {
             foreach (var path in stage.Text.OfType<FlowPart>().SelectMany(flow => flow.Paths))
             {
-                var title = path.Words is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : stage.Name;
+                var title = path.Words.Length > 0 ? Capitalize(path.Words) : stage.Name;
                 diagram.Begin(index, 0, title);
                 diagram.AddSentence(string.Join(" to ", path.Boxes));
                 Join(diagram, path.Boxes);
@@ -55,14 +56,24 @@ internal static class DerivedDiagram
         return diagram.Build();
     }
 
+    private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+
     private static void Add(DiagramBuilder diagram, SequencePart sequence)
     {
         var lanes = sequence.Trace.Lanes;
         var events = sequence.Trace.Events;
-        foreach (var happened in events)
+        foreach (var traceEvent in events)
         {
-            var place = lanes[happened.Lane].Id;
-            Join(diagram, happened.Cause is { } cause ? [lanes[events[cause].Lane].Id, place] : [place]);
+            var name = lanes[traceEvent.Lane].Id;
+            if (traceEvent.Cause is { } cause)
+            {
+                var sender = lanes[events[cause].Lane].Id;
+                Join(diagram, [sender, name]);
+            }
+            else
+            {
+                Join(diagram, [name]);
+            }
         }
 
         foreach (var sentence in sequence.Sentences)
@@ -83,7 +94,8 @@ internal static class DerivedDiagram
     private static PartShape GetShape(string name)
     {
         // A longer name is usually an action, such as "Replay its own log".
-        var last = name.Split(' ') is { Length: <= 3 } words ? words[^1].ToLowerInvariant() : "";
+        var words = name.Split(' ');
+        var last = words.Length <= MaxWordsInPartName ? words[^1].ToLowerInvariant() : "";
         return Shapes.FirstOrDefault(known => known.Words.Any(word => last == word || last == word + "s")).Shape;
     }
 }

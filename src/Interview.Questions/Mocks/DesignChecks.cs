@@ -5,11 +5,12 @@ namespace Interview.Questions.Mocks;
 /// <summary>Proves that a mock's run tells its worked design from the wrong ones.</summary>
 internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> capacities)
 {
-    private const string CorrectRun = "Correct the flows or boxes.";
+    private const string CorrectRunAdvice = "Correct the flows or boxes.";
 
     public static IEnumerable<Fault> Verify(ReadMock read, IReadOnlyList<Capacity> capacities)
     {
-        if (read.Mock?.Workload is not { } run)
+        var run = read.Mock?.Workload;
+        if (run is null)
         {
             return [];
         }
@@ -20,7 +21,9 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
         }
 
         var checks = new DesignChecks(run, capacities);
-        return checks.CheckWorkedDesign().Concat(checks.CheckWrongDesigns()).Concat(checks.CheckChallenge())
+        return checks.CheckWorkedDesign()
+            .Concat(checks.CheckWrongDesigns())
+            .Concat(checks.CheckChallenge())
             .Select(found => new Fault(read.File.Path, run.Line, found.Problem, found.Advice));
     }
 
@@ -31,10 +34,14 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
     {
         foreach (var finding in Model(run.GetWorkedDesign()).Findings)
         {
-            var place = (finding.Flow?.Name ?? finding.Box?.Name) is { } name ? $", at {name}" : "";
-            yield return (
-                $"The worked design doesn't pass the rule {finding.Rule} in the check {finding.Check}{place}.",
-                CorrectRun);
+            var problem = $"The worked design doesn't pass the rule {finding.Rule} in the check {finding.Check}";
+            var location = finding.Flow?.Name ?? finding.Box?.Name;
+            if (location is not null)
+            {
+                problem += $", at {location}";
+            }
+
+            yield return ($"{problem}.", CorrectRunAdvice);
         }
     }
 
@@ -42,10 +49,11 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
     {
         if (Model(run.SingleServer).FirstFault is null)
         {
-            yield return ("One server and one database pass this run.", CorrectRun);
+            yield return ("One server and one database pass this run.", CorrectRunAdvice);
         }
 
-        if (run.Tempting is not { } tempting)
+        var tempting = run.Tempting;
+        if (tempting is null)
         {
             yield break;
         }
@@ -53,7 +61,7 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
         var design = run.GetTemptingDesign(tempting);
         if (!Fails(Model(design), tempting.Rule))
         {
-            yield return ($"The tempting design doesn't fail the rule {tempting.Rule} at the peak.", CorrectRun);
+            yield return ($"The tempting design doesn't fail the rule {tempting.Rule} at the peak.", CorrectRunAdvice);
             yield break;
         }
 
@@ -96,10 +104,13 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
         {
             // An autoscaled server takes the smallest share of the budget.
             var starter = run.GetSingleServer(choice) with { ServersForward = true };
-            var machines = run.Workload.Budget - (int)(Model(Resize(starter, shards: 1, copies: 1)).Machines - 1);
+            var smallest = Model(Resize(starter, shards: 1, copies: 1));
+            var machinesBesidesDatabase = (int)(smallest.Machines - 1);
+            var machines = run.Workload.Budget - machinesBesidesDatabase;
             var copies = 1;
             while (copies <= machines)
             {
+                // For each number of shards, only the most copies that fit need to be tried.
                 var shards = machines / copies;
                 copies = machines / shards;
                 yield return Resize(starter, shards, copies);

@@ -27,40 +27,51 @@ internal sealed class DiagramBuilder
     /// <summary>Adds a part to the current step and returns its index. An existing part keeps its shape.</summary>
     public int AddPart(string name, PartShape shape, string note = "", bool isBroken = false)
     {
-        if (Find(name) < 0)
+        var index = Find(name);
+        if (index < 0)
         {
+            index = _parts.Count;
             _parts.Add(new DiagramPart(name, shape, []));
         }
 
-        var index = Find(name);
-        _parts[index] = _parts[index] with { Mentions = With(_parts[index].Mentions, note, isBroken) };
+        _parts[index] = _parts[index] with { Mentions = AddMention(_parts[index].Mentions, note, isBroken) };
         return index;
     }
 
     /// <summary>Adds an arrow to the current step. An existing arrow keeps its style.</summary>
     public void AddArrow(DiagramArrow arrow, string label = "", bool isBroken = false)
     {
-        var index = _arrows.FindIndex(known => (known.From, known.To) == (arrow.From, arrow.To)
-            || (known.IsTwoWay && (known.To, known.From) == (arrow.From, arrow.To)));
+        var index = _arrows.FindIndex(known => Connects(known, arrow.From, arrow.To));
         if (index < 0)
         {
             index = _arrows.Count;
             _arrows.Add(arrow);
         }
 
-        _arrows[index] = _arrows[index] with { Mentions = With(_arrows[index].Mentions, label, isBroken) };
+        _arrows[index] = _arrows[index] with { Mentions = AddMention(_arrows[index].Mentions, label, isBroken) };
     }
 
     public MockDiagram Build() => new([.. _parts], [.. _arrows], [.. _steps]);
 
-    /// <summary>Adds a mention, merging it with any earlier mention in the current step.</summary>
-    private ImmutableArray<DiagramMention> With(ImmutableArray<DiagramMention> known, string words, bool isBroken)
+    private static bool Connects(DiagramArrow arrow, int from, int to)
     {
-        if (known is [.. var earlier, var last] && last.Step == _steps.Count - 1)
+        var pointsForward = arrow.From == from && arrow.To == to;
+        var pointsBack = arrow.From == to && arrow.To == from;
+        return pointsForward || (arrow.IsTwoWay && pointsBack);
+    }
+
+    /// <summary>Adds a mention, merging it with any earlier mention in the current step.</summary>
+    private ImmutableArray<DiagramMention> AddMention(
+        ImmutableArray<DiagramMention> mentions, string words, bool isBroken)
+    {
+        var step = _steps.Count - 1;
+        var last = mentions.LastOrDefault();
+        if (last is null || last.Step != step)
         {
-            return earlier.Add(new(last.Step, words.Length > 0 ? words : last.Words, isBroken || last.IsBroken));
+            return mentions.Add(new DiagramMention(step, words, isBroken));
         }
 
-        return known.Add(new(_steps.Count - 1, words, isBroken));
+        var merged = new DiagramMention(step, words.Length > 0 ? words : last.Words, isBroken || last.IsBroken);
+        return mentions.SetItem(mentions.Length - 1, merged);
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Interview.Questions.Reading;
 
@@ -45,7 +46,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             }
             else if (line.Length > 0)
             {
-                ReadLine(line.TrimStart('!', ' ').Split(':', 2, StringSplitOptions.TrimEntries), line[0] == '!');
+                ReadLine(line);
             }
         }
 
@@ -71,7 +72,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         {
             AddFault($"\"{name}\" has no question or list item {item}.", $"It has {stages[stage].Items}.");
         }
-        else if (_diagram.Steps is [.., var last] && (stage, item).CompareTo((last.Stage, last.Item)) <= 0)
+        else if (!ComesAfterLastStep(stage, item))
         {
             AddFault("This step doesn't come after the one above it.", "Write the steps in the order of the text.");
         }
@@ -84,7 +85,18 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         _stepLines.Add(_line);
     }
 
-    private void ReadLine(string[] halves, bool isBroken)
+    private bool ComesAfterLastStep(int stage, int item)
+    {
+        if (_diagram.Steps.Count == 0)
+        {
+            return true;
+        }
+
+        var last = _diagram.Steps[^1];
+        return stage > last.Stage || (stage == last.Stage && item > last.Item);
+    }
+
+    private void ReadLine(string line)
     {
         if (_diagram.Steps.Count == 0)
         {
@@ -93,9 +105,10 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             return;
         }
 
-        var pieces = Arrows.Split(halves[0]);
+        var isBroken = line.StartsWith('!');
+        var halves = line.TrimStart('!', ' ').Split(':', 2, StringSplitOptions.TrimEntries);
         var words = halves.ElementAtOrDefault(1) ?? "";
-        var boxes = pieces.Where((_, index) => index % 2 == 0).Select(box => Box.Match(box.Trim())).ToArray();
+        var (boxes, signs) = SplitPath(halves[0]);
         if (!boxes.All(box => box.Success))
         {
             AddFault(
@@ -109,23 +122,43 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
             AddFault($"\"{words}\" is too long for a phone.", $"Use {MaxNoteLength} characters at most.");
         }
 
-        var parts = boxes is [var only]
-            ? [ReadPart(only, words, isBroken)]
+        var parts = boxes.Length == 1
+            ? [ReadPart(boxes[0], words, isBroken)]
             : boxes.Select(box => ReadPart(box)).ToArray();
-        for (var i = 1; i < parts.Length; i++)
+        AddArrows(parts, signs, words, isBroken);
+        _diagram.AddSentence(DescribeLine(parts, signs, words, isBroken));
+    }
+
+    /// <summary>Splits a path such as <c>A -> B ~> C</c> into its boxes and the arrow signs between them.</summary>
+    private static (Match[] Boxes, string[] Signs) SplitPath(string path)
+    {
+        var pieces = Arrows.Split(path);
+        var boxes = pieces.Where((_, index) => int.IsEvenInteger(index)).Select(box => Box.Match(box.Trim()));
+        var signs = pieces.Where((_, index) => int.IsOddInteger(index));
+        return ([.. boxes], [.. signs]);
+    }
+
+    /// <summary>Adds a path's arrows. Only the last one gets the label, and only it can be broken.</summary>
+    private void AddArrows(int[] parts, string[] signs, string label, bool isBroken)
+    {
+        foreach (var (index, sign) in signs.Index())
         {
-            var sign = pieces[(2 * i) - 1];
-            var isLast = i == parts.Length - 1;
-            if (parts[i - 1] == parts[i])
+            var arrow = new DiagramArrow(
+                parts[index], parts[index + 1], IsDashed: sign == "~>", IsTwoWay: sign == "<->", Mentions: []);
+            if (arrow.From == arrow.To)
             {
                 AddFault("An arrow can't point at its own part.", "Say it in the part's note.");
             }
 
-            _diagram.AddArrow(
-                new(parts[i - 1], parts[i], sign == "~>", sign == "<->", []), isLast ? words : "", isLast && isBroken);
+            if (index == signs.Length - 1)
+            {
+                _diagram.AddArrow(arrow, label, isBroken);
+            }
+            else
+            {
+                _diagram.AddArrow(arrow);
+            }
         }
-
-        _diagram.AddSentence(Sentence(parts, pieces, words, isBroken));
     }
 
     private int ReadPart(Match box, string note = "", bool isBroken = false)
@@ -152,22 +185,43 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         return _diagram.AddPart(name, shape, note, isBroken);
     }
 
-    private string Sentence(int[] parts, string[] pieces, string words, bool isBroken)
+    private string DescribeLine(int[] parts, string[] signs, string words, bool isBroken)
     {
-        var path = pieces.Select((piece, index) => index % 2 == 0 ? Named(_diagram.Parts[parts[index / 2]])
-            : piece switch { "<->" => " to and from ", "~>" => ", in the background, to ", _ => " to " });
-        return $"{(isBroken ? "Trouble at " : "")}{string.Concat(path)}{(words.Length > 0 ? $": {words}" : "")}";
-    }
-
-    private string Named(DiagramPart part)
-    {
-        if (part.Shape is PartShape.Service or PartShape.Client || part.Mentions[0].Step < _diagram.Steps.Count - 1
-            || part.Name.Contains(Word(part.Shape), StringComparison.OrdinalIgnoreCase))
+        var sentence = new StringBuilder();
+        if (isBroken)
         {
-            return part.Name;
+            sentence.Append("Trouble at ");
         }
 
-        return $"{part.Name} ({Word(part.Shape)})";
+        sentence.Append(DescribePart(parts[0]));
+        foreach (var (sign, part) in signs.Zip(parts.Skip(1)))
+        {
+            sentence.Append(DescribeArrow(sign)).Append(DescribePart(part));
+        }
+
+        if (words.Length > 0)
+        {
+            sentence.Append(": ").Append(words);
+        }
+
+        return sentence.ToString();
+    }
+
+    private static string DescribeArrow(string sign) => sign switch
+    {
+        "<->" => " to and from ",
+        "~>" => ", in the background, to ",
+        _ => " to ",
+    };
+
+    /// <summary>Names a part, and adds its shape in the step that introduces it, unless that's obvious.</summary>
+    private string DescribePart(int index)
+    {
+        var part = _diagram.Parts[index];
+        var wasIntroduced = part.Mentions[0].Step < _diagram.Steps.Count - 1;
+        var isShapeObvious = part.Shape is PartShape.Service or PartShape.Client
+            || part.Name.Contains(Word(part.Shape), StringComparison.OrdinalIgnoreCase);
+        return wasIntroduced || isShapeObvious ? part.Name : $"{part.Name} ({Word(part.Shape)})";
     }
 
     private void CheckWhole(MockDiagram diagram, int line)

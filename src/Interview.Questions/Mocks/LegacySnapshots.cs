@@ -30,7 +30,12 @@ internal sealed partial class LegacySnapshots(QuestionBank bank, string shippedF
         var current = bank.Scripts.CreateSnapshot(id) is { } snapshot ? MockSource.Deserialize(snapshot) : null;
         var mock = FindText(MockSource.MockPath(id), current?.Mock);
         var script = FindText(MockSource.ScriptPath(id), current?.Script);
-        return mock is null ? null : new MockSource(mock, script ?? MockSource.EmptyScript).Serialize();
+        if (mock is null)
+        {
+            return null;
+        }
+
+        return new MockSource(mock, script ?? MockSource.EmptyScript).Serialize();
     }
 
     private string? FindText(string path, string? current)

@@ -10,7 +10,7 @@ internal static class MockChecks
     public static IEnumerable<Fault> Verify(ReadMock read) =>
         from link in read.Links
         where read.Mock is not null && link.Proof is not null
-            && link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
+        where link.Address.StartsWith(ScenarioLink.Folder, StringComparison.Ordinal)
         let run = link.Address[ScenarioLink.Folder.Length..]
         where ScenarioLink.FindProblems(run).IsEmpty
         from problem in CheckFacts(run, link.Proof!)
@@ -23,7 +23,9 @@ internal static class MockChecks
         var run = scenario.Run(settings, seed: 1);
         foreach (var claim in proof.Split(LinkUse.FactSeparator))
         {
-            var (name, expected) = claim.Split('=', 2) is [var left, var right] ? (left, right) : (claim, "");
+            var sides = claim.Split('=', 2);
+            var name = sides[0];
+            var expected = sides.ElementAtOrDefault(1) ?? "";
             var value = run.Find(name)?.Value;
             if (value?.IsSaidBy(expected) != true)
             {

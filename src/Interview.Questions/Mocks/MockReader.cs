@@ -33,10 +33,16 @@ internal sealed class MockReader
     /// <summary>Parses a mock interview file. The result has no interview if the file has errors.</summary>
     /// <param name="slug">The file name without its extension.</param>
     /// <param name="registers">The topics that it may name.</param>
-    public static ReadMock Read(string slug, BankFile file, Registers registers) =>
-        MarkdownFile.Read(file, MarkdownBody.WholePage) is { } markdown
-            ? new MockReader(slug, file, markdown).Read(registers)
-            : new ReadMock(slug, file, Mock: null, Links: []);
+    public static ReadMock Read(string slug, BankFile file, Registers registers)
+    {
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WholePage);
+        if (markdown is null)
+        {
+            return new ReadMock(slug, file, Mock: null, Links: []);
+        }
+
+        return new MockReader(slug, file, markdown).Read(registers);
+    }
 
     private ReadMock Read(Registers registers)
     {
@@ -95,10 +101,15 @@ internal sealed class MockReader
     }
 
     /// <summary>Counts the anchors for diagram steps: a stage's questions, or its first list's items.</summary>
-    private int CountItems(Section section) =>
-        section.Name is MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf
-            ? SplitSections(section.Blocks, PromptHeading).Count()
-            : section.Blocks.OfType<ListBlock>().FirstOrDefault()?.Count ?? 0;
+    private int CountItems(Section section)
+    {
+        if (section.Name is MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf)
+        {
+            return SplitSections(section.Blocks, PromptHeading).Count();
+        }
+
+        return section.Blocks.OfType<ListBlock>().FirstOrDefault()?.Count ?? 0;
+    }
 
     private MockPlan ReadPlan()
     {
@@ -135,16 +146,17 @@ internal sealed class MockReader
     /// <summary>Reports the first unexpected heading, and any empty sections.</summary>
     private void CheckHeadings(ImmutableArray<Section> sections)
     {
-        var due = _plan.Headings;
-        var right = sections.Zip(due).TakeWhile(pair => pair.First.Name == pair.Second).Count();
-        if (right < due.Length || right < sections.Length)
+        var expected = _plan.Headings;
+        var matchCount = sections.Zip(expected).TakeWhile(pair => pair.First.Name == pair.Second).Count();
+        var unexpected = sections.ElementAtOrDefault(matchCount);
+        var advice = $"Write {string.Join(", ", expected.Select(name => $"\"## {name}\""))}, in this order.";
+        if (matchCount < expected.Length)
         {
-            _file.Faults.Add(
-                right < sections.Length ? sections[right].Line : 1,
-                right < due.Length
-                    ? $"The heading \"{due[right]}\" is missing."
-                    : $"The heading \"{sections[right].Name}\" isn't allowed here.",
-                $"Write {string.Join(", ", due.Select(name => $"\"## {name}\""))}, in this order.");
+            _file.Faults.Add(unexpected?.Line ?? 1, $"The heading \"{expected[matchCount]}\" is missing.", advice);
+        }
+        else if (unexpected is not null)
+        {
+            _file.Faults.Add(unexpected.Line, $"The heading \"{unexpected.Name}\" isn't allowed here.", advice);
         }
 
         foreach (var section in sections.Where(section => section.Blocks.Count == 0))
@@ -156,29 +168,33 @@ internal sealed class MockReader
     private MockStage ReadStage(string name, int minutes, ImmutableArray<Section> sections)
     {
         var section = FindSection(sections, name);
-        var isWorkedOut =
-            name is not (MockPlan.Clarify or MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf);
-        var prompts = isWorkedOut ? [] : ReadPrompts(section).ToImmutableArray();
-        if (!isWorkedOut && prompts.IsEmpty)
+        var rubric = FindSection(sections, MockPlan.Rubric);
+        var hasPrompts = name is MockPlan.Clarify or MockPlan.DeepDive or MockPlan.FollowUps or MockPlan.WhatIf;
+        if (hasPrompts)
         {
-            _file.Faults.Add(
-                section.Line, $"There are no questions under \"{name}\".", "Write the questions and their answers.");
+            var prompts = ReadPrompts(section).ToImmutableArray();
+            if (prompts.IsEmpty)
+            {
+                _file.Faults.Add(
+                    section.Line,
+                    $"There are no questions under \"{name}\".",
+                    "Write the questions and their answers.");
+            }
+
+            return new MockStage(name, minutes, Text: [], prompts, ReadPoints(rubric, name));
         }
 
-        var text = isWorkedOut ? DocumentParts.Split(_body, section.Blocks, _file.Faults) : [];
-        if (name is MockPlan.HighLevelDesign or MockPlan.Answer && text.All(part => part is TextPart)
-            && !sections.Any(other => other.Name == MockPlan.Diagram))
+        var text = DocumentParts.Split(_body, section.Blocks, _file.Faults);
+        var needsPicture = name is MockPlan.HighLevelDesign or MockPlan.Answer;
+        var hasPicture = text.Any(part => part is not TextPart)
+            || sections.Any(other => other.Name == MockPlan.Diagram);
+        if (needsPicture && !hasPicture)
         {
             _file.Faults.AddGap(
                 section.Line, $"There is no picture under \"{name}\".", "Add a section \"## Diagram\".");
         }
 
-        return new MockStage(
-            name,
-            minutes,
-            text,
-            prompts,
-            ReadPoints(FindSection(sections, MockPlan.Rubric), name));
+        return new MockStage(name, minutes, text, Prompts: [], ReadPoints(rubric, name));
     }
 
     private IEnumerable<MockPrompt> ReadPrompts(Section section) => section.Name switch
@@ -218,16 +234,12 @@ internal sealed class MockReader
                 $"Add a list: {string.Join(", ", MockPlan.Levels.Select(level => $"- **{level}:** …"))}.");
         }
 
-        return new MockPrompt(
-            section.Name,
-            Text(section.Blocks.TakeWhile(block => block != list)),
-            levels,
-            Run: null,
-            Text(section.Blocks.SkipWhile(block => block != list).Skip(1)));
+        var beforeList = RenderOrNull([.. section.Blocks.TakeWhile(block => block != list)]);
+        var afterList = RenderOrNull([.. section.Blocks.SkipWhile(block => block != list).Skip(1)]);
+        return new MockPrompt(section.Name, Answer: beforeList, levels, Run: null, More: afterList);
     }
 
-    private RichText? Text(IEnumerable<Block> blocks) =>
-        blocks.ToArray() is { Length: > 0 } text ? _body.Render(text) : null;
+    private RichText? RenderOrNull(Block[] blocks) => blocks.Length > 0 ? _body.Render(blocks) : null;
 
     /// <summary>Takes the level off an item such as <c>**Senior:** Weighs both.</c></summary>
     private LevelAnswer ReadLevel(ListItemBlock item)
@@ -247,7 +259,7 @@ internal sealed class MockReader
     {
         if (section.Blocks is [ParagraphBlock { Inline: { } first }, ..] && first.All(IsCodeOrSpace))
         {
-            return ReadSimulatedCurveball(section);
+            return ReadSimulatedCurveball(section, first);
         }
 
         if (section.Blocks.Count < 2)
@@ -258,20 +270,21 @@ internal sealed class MockReader
                 "Write a paragraph on what happens, and one on the fix.");
         }
 
-        return new MockPrompt(
-            section.Name, Text(section.Blocks.Take(1)), Levels: [], Run: null, Text(section.Blocks.Skip(1)));
+        var outcome = RenderOrNull([.. section.Blocks.Take(1)]);
+        var fix = RenderOrNull([.. section.Blocks.Skip(1)]);
+        return new MockPrompt(section.Name, Answer: outcome, Levels: [], Run: null, More: fix);
     }
 
     private static bool IsCodeOrSpace(Inline inline) => inline is CodeInline or LineBreakInline
         || (inline is LiteralInline literal && literal.Content.IsEmptyOrWhitespace());
 
     /// <summary>Reads a curveball that begins with a run and its facts, in backquotes.</summary>
-    private MockPrompt ReadSimulatedCurveball(Section section)
+    private MockPrompt ReadSimulatedCurveball(Section section, ContainerInline firstLine)
     {
-        var codes = section.Blocks is [ParagraphBlock { Inline: { } line }, _, _, ..]
-            ? line.OfType<CodeInline>().Select(code => code.Content).ToArray()
-            : [];
-        var facts = codes.Skip(1).Where(code => code.StartsWith(LinkUse.FactKey, StringComparison.Ordinal))
+        var hasOutcomeAndFix = section.Blocks.Count >= 3;
+        var codes = hasOutcomeAndFix ? firstLine.OfType<CodeInline>().Select(code => code.Content).ToArray() : [];
+        var facts = codes.Skip(1)
+            .Where(code => code.StartsWith(LinkUse.FactKey, StringComparison.Ordinal))
             .Select(code => code[LinkUse.FactKey.Length..])
             .ToArray();
         var run = ScenarioLink.Folder + codes.FirstOrDefault();

@@ -15,7 +15,7 @@ internal sealed record MockSource(string Mock, string Script)
     public static string ScriptPath(string slug) => $"interviewer/answers/{slug}.yaml";
 
     /// <summary>Tells a mock's snapshot from an exercise's, which is Markdown with front matter.</summary>
-    public static bool IsSerialized(string? snapshot) => snapshot is ['{', ..];
+    public static bool IsSerialized(string? snapshot) => snapshot is not null && snapshot.StartsWith('{');
 
     public static MockSource Deserialize(string snapshot) => JsonSerializer.Deserialize<MockSource>(snapshot)!;
 

@@ -27,20 +27,17 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
     /// <summary>One server in front of one database.</summary>
     public Design SingleServer => GetSingleServer(Worked.Choice);
 
-    public Design GetSingleServer(string? choice) => new(
+    public Design GetSingleServer(string? choice)
+    {
+        DesignBox[] boxes =
         [
             new("client", "Client", BoxKind.Client),
             new("server", "Server", BoxKind.Service) { Copies = 1 },
             new("database", "Database", BoxKind.Database) { Shards = 1, Copies = 1 },
-        ],
-        [("client", "server"), ("server", "database")],
-        ListPaths(choice, flow => flow switch
-        {
-            { Connections: > 0 } => ["server"],
-            { After: not null } => ["server", "database"],
-            _ => ["client", "server", "database"],
-        }))
-    { Choice = choice };
+        ];
+        var paths = ListPaths(choice, GetSingleServerPath);
+        return new Design([.. boxes], [("client", "server"), ("server", "database")], paths) { Choice = choice };
+    }
 
     public Design GetWorkedDesign(string? choice = null)
     {
@@ -61,6 +58,13 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
         var boxes = design.Boxes.Select(box => tempting.Boxes.FirstOrDefault(changed => changed.Id == box.Id) ?? box);
         return design with { Boxes = [.. boxes], Paths = paths };
     }
+
+    private static string[] GetSingleServerPath(Flow flow) => flow switch
+    {
+        { Connections: > 0 } => ["server"],
+        { After: not null } => ["server", "database"],
+        _ => ["client", "server", "database"],
+    };
 
     private Dictionary<string, IReadOnlyList<string>> ListPaths(
         string? choice, Func<Flow, IReadOnlyList<string>> getPath) =>

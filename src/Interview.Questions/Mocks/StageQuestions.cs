@@ -14,27 +14,33 @@ internal static class StageQuestions
     /// <summary>The questions, in order; a stage with too few points for a rubric gives none.</summary>
     public static IEnumerable<Question> Generate(ReadMock read, Registers registers)
     {
-        if (read.Mock is not { } mock)
+        var mock = read.Mock;
+        if (mock is null)
         {
             return [];
         }
 
         // The file is valid, so its front matter ends, and each heading is there once.
-        var parts = read.File.Text.Split("\n---", 2)[^1].Split("\n## ");
-        var sections = parts.Skip(1).Select(part => part.Split('\n', 2))
+        var body = read.File.Text.Split("\n---", 2)[^1];
+        var parts = body.Split("\n## ");
+        var opening = parts[0].Trim();
+        var sections = parts.Skip(1)
+            .Select(part => part.Split('\n', 2))
             .ToDictionary(part => part[0].Trim(), part => part[^1].Trim(), StringComparer.Ordinal);
         return mock.Stages
             .Select(stage =>
             {
                 var id = $"{Module}/{mock.Slug}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
-                var text = Text(id, mock, stage.Name, parts[0].Trim(), sections);
+                var text = WriteSource(id, mock, stage.Name, opening, sections);
                 return QuestionReader.Read(id, BankFile.FromText($"questions/{id}.md", text), registers).Question;
             })
             .OfType<OpenQuestion>()
-            .Where(question => question is { HasAnswer: true } and not { HasRubric: true, Rubric.Length: 1 });
+            .Where(question => question.HasAnswer && !HasOnePointRubric(question));
     }
 
-    private static string Text(
+    private static bool HasOnePointRubric(OpenQuestion question) => question.HasRubric && question.Rubric.Length == 1;
+
+    private static string WriteSource(
         string id, MockInterview mock, string stage, string opening, Dictionary<string, string> sections) =>
         $"""
         ---
@@ -47,9 +53,9 @@ internal static class StageQuestions
 
         {opening}
 
-        {(stage == MockPlan.Clarify ? "" : $"What you know so far:\n\n{sections[MockPlan.Clarify]}")}
+        {WriteKnownFacts(stage, sections)}
 
-        {Asking(stage, sections[stage])}
+        {WriteTask(stage, sections[stage])}
 
         ## Model answer
 
@@ -61,19 +67,22 @@ internal static class StageQuestions
 
         """;
 
+    private static string WriteKnownFacts(string stage, Dictionary<string, string> sections) =>
+        stage == MockPlan.Clarify ? "" : $"What you know so far:\n\n{sections[MockPlan.Clarify]}";
+
     private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
-    private static string Asking(string stage, string section) => stage switch
+    private static string WriteTask(string stage, string section) => stage switch
     {
         MockPlan.Clarify => "What do you ask before you start? Say why each answer matters.",
         MockPlan.Sizing => "Estimate what the system has to handle. Show how you get there.",
         MockPlan.HighLevelDesign => "Describe your design: its parts, how data moves between them, and why.",
-        MockPlan.DeepDive or MockPlan.FollowUps => $"Answer these questions:\n\n{Asked(section)}",
-        MockPlan.WhatIf => $"What happens in each case, and what do you change?\n\n{Asked(section)}",
+        MockPlan.DeepDive or MockPlan.FollowUps => $"Answer these questions:\n\n{ListQuestions(section)}",
+        MockPlan.WhatIf => $"What happens in each case, and what do you change?\n\n{ListQuestions(section)}",
         _ => "Answer as you would in an interview.",
     };
 
-    private static string Asked(string section) => JoinLines(section
+    private static string ListQuestions(string section) => JoinLines(section
         .Split('\n')
         .Where(line => line.StartsWith(PromptHeading, StringComparison.Ordinal))
         .Select(line => $"- {line[PromptHeading.Length..]}"));

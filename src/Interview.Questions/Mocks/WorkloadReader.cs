@@ -40,7 +40,8 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     {
         var fields = new Fields(map, faults, RunKeys);
         _flows = [.. fields.Maps("flows")];
-        if (_flows.Length == 0 || _flows.DistinctBy(GetId, StringComparer.Ordinal).Count() < _flows.Length)
+        var hasDuplicateIds = _flows.DistinctBy(GetId, StringComparer.Ordinal).Count() < _flows.Length;
+        if (_flows.Length == 0 || hasDuplicateIds)
         {
             faults.Add(fields.LineOf("flows"), "A run needs flows with different IDs.", "List each flow once.");
         }
@@ -80,12 +81,17 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
         var fields = new Fields(map, faults, ["id", "name", "flows"]);
         var changes = fields.Maps("flows").ToLookup(
             change => RequireKnown(GetId(change), _flows.Select(GetId), change.Line), StringComparer.Ordinal);
-        var flows =
-            from flow in _flows
-            let entries = changes[GetId(flow)].Append(flow).SelectMany(source => source.Entries)
-                .DistinctBy(entry => entry.Key, StringComparer.Ordinal)
-            select ReadFlow(flow with { Entries = [.. entries] });
+        var flows = _flows.Select(flow => ApplyChanges(flow, changes[GetId(flow)])).Select(ReadFlow);
         return new(fields.Text("id"), fields.Text("name"), [.. flows]);
+    }
+
+    private static YamlMap ApplyChanges(YamlMap flow, IEnumerable<YamlMap> changes)
+    {
+        // The first entry for a key wins, so the changes come before the flow's own entries.
+        var entries = changes.Append(flow)
+            .SelectMany(source => source.Entries)
+            .DistinctBy(entry => entry.Key, StringComparer.Ordinal);
+        return flow with { Entries = [.. entries] };
     }
 
     private TemptingDesign ReadTempting(YamlMap map, WorkloadOption[] options)

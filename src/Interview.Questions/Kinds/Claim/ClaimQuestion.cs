@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Reading;
+using Interview.Simulation.Kernel;
 using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Claim;
@@ -13,6 +14,8 @@ public sealed record ClaimQuestion : DrillQuestion
 {
     /// <summary>The response that accepts the claim as true.</summary>
     public const string Holds = "holds";
+
+    private const int MaxHoldsLength = 16;
 
     [SetsRequiredMembers]
     internal ClaimQuestion(QuestionHead head, int line, ClaimDrill drill)
@@ -33,43 +36,67 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override RichText RightAnswer => Refutation.Search switch
     {
-        { CanBreak: true, Run: { } run } => RunDescriber.Describe(Refutation, run, this) is var words
-            ? new RichText($"<p>The claim is false. This refutes it:</p>{words.Html}", $"It is false: {words.Plain}")
-            : words,
-        { CanBreak: false } => RichText.Of($"The claim holds. {None}"),
-        _ => RichText.Of(Unknown),
+        { CanBreak: true, Run: { } run } => DescribeCounterexample(run),
+        { CanBreak: false } => RichText.Of($"The claim holds. {NoneRefutesText}"),
+        _ => RichText.Of(UnknownText),
     };
 
     private BreakDrill Refutation => Drill.Refutation;
 
-    private string None => $"The simulator checked all {RunGrader.FormatSearchSize(Refutation)}, and none refutes it.";
+    private string NoneRefutesText =>
+        $"The simulator checked all {RunGrader.FormatSearchSize(Refutation)}, and none refutes it.";
 
-    private string Unknown => $"The simulator cannot tell after {RunGrader.FormatSearchSize(Refutation)}.";
+    private string UnknownText => $"The simulator cannot tell after {RunGrader.FormatSearchSize(Refutation)}.";
 
     /// <inheritdoc/>
     public override void Prepare() => RunGrader.Prepare(Refutation);
 
     /// <inheritdoc/>
-    public override ResponseReading Read(string submitted) =>
-        submitted.Length <= 16 && submitted.Trim().Equals(Holds, StringComparison.OrdinalIgnoreCase)
-            ? new ResponseReading(Holds, Problem: null)
-            : RunResponse.Read(Refutation, submitted);
-
-    /// <inheritdoc/>
-    public override Grade Mark(string response) => (response, Drill.IsTrue) switch
+    public override ResponseReading Read(string submitted)
     {
-        (Holds, true) => Grade.Of(1, "It holds.", None),
-        (Holds, false) => Grade.Of(0, "The claim is false: the simulator finds a counterexample."),
-        (Holds, null) => Grade.Of(0, Unknown),
-        (_, true) when RunGrader.GradeRun(Refutation, RunResponse.Run(response), Phrases) is { Score: < 1 } grade =>
-            grade with { Findings = grade.Findings.Add(RichText.Of($"The claim holds. {None}")) },
-        _ => RunGrader.GradeRun(Refutation, RunResponse.Run(response), Phrases),
-    };
+        var acceptsClaim = submitted.Length <= MaxHoldsLength
+            && submitted.Trim().Equals(Holds, StringComparison.OrdinalIgnoreCase);
+        if (acceptsClaim)
+        {
+            return new ResponseReading(Holds, Problem: null);
+        }
+
+        return RunResponse.Read(Refutation, submitted);
+    }
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => response == Holds
-        ? RichText.Of("The claim holds")
-        : RunDescriber.Describe(Refutation, RunResponse.Run(response), this);
+    public override Grade Mark(string response)
+    {
+        var isClaimTrue = Drill.IsTrue;
+        if (response == Holds)
+        {
+            return isClaimTrue switch
+            {
+                true => Grade.Of(1, "It holds.", NoneRefutesText),
+                false => Grade.Of(0, "The claim is false: the simulator finds a counterexample."),
+                null => Grade.Of(0, UnknownText),
+            };
+        }
+
+        var grade = RunGrader.GradeRun(Refutation, RunResponse.Run(response), Phrases);
+        if (isClaimTrue == true && grade.Score < 1)
+        {
+            return grade with { Findings = grade.Findings.Add(RichText.Of($"The claim holds. {NoneRefutesText}")) };
+        }
+
+        return grade;
+    }
+
+    /// <inheritdoc/>
+    public override RichText Describe(string response)
+    {
+        if (response == Holds)
+        {
+            return RichText.Of("The claim holds");
+        }
+
+        return RunDescriber.Describe(Refutation, RunResponse.Run(response), this);
+    }
 
     /// <inheritdoc/>
     public bool Equals(ClaimQuestion? other) => base.Equals(other);
@@ -77,15 +104,25 @@ public sealed record ClaimQuestion : DrillQuestion
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    internal override DrillProof Prove() => new(
-        Refutation.Promise.Name,
-        "true or false",
-        Drill.IsTrue switch
+    internal override DrillProof Prove()
+    {
+        var actual = Drill.IsTrue switch
         {
             true => $"true: {RunGrader.FormatSearchSize(Refutation)} checked",
             false => "false: a run refutes it",
             null => $"unknown after {RunGrader.FormatSearchSize(Refutation)}",
-        },
-        Drill.IsTrue is not null,
-        "Use smaller values or fewer adjustable settings, so that the simulator can check every case.");
+        };
+        return new DrillProof(
+            Claim: Refutation.Promise.Name,
+            Expected: "true or false",
+            Actual: actual,
+            Holds: Drill.IsTrue is not null,
+            Advice: "Use smaller values or fewer adjustable settings, so that the simulator can check every case.");
+    }
+
+    private RichText DescribeCounterexample(RunId run)
+    {
+        var steps = RunDescriber.Describe(Refutation, run, this);
+        return new RichText($"<p>The claim is false. This refutes it:</p>{steps.Html}", $"It is false: {steps.Plain}");
+    }
 }

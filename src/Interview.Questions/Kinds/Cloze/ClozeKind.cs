@@ -10,7 +10,7 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
 
     private const string Words = "words";
     private const int MaxGaps = 6;
-    private const int MinTooMany = 2;
+    private const int MinDistractors = 2;
     private const int WordsAroundGap = 4;
 
     public override string Name => KindName;
@@ -64,10 +64,10 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
     {
         // A gap has no text of its own, so the words around it identify it.
         var between = question.Prompt.Plain.Split(ClozeQuestion.Blank).Select(SplitWords).ToList();
-        for (var place = 0; place < question.Gaps.Length; place++)
+        for (var index = 0; index < question.Gaps.Length; index++)
         {
-            var before = between[place].TakeLast(WordsAroundGap);
-            var after = between[place + 1].Take(WordsAroundGap);
+            var before = between[index].TakeLast(WordsAroundGap);
+            var after = between[index + 1].Take(WordsAroundGap);
             yield return string.Join(' ', before.Append(ClozeQuestion.Blank).Concat(after));
         }
     }
@@ -81,9 +81,9 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
 
     private static void CheckWords(ImmutableArray<YamlText> words, ImmutableArray<Gap> gaps, QuestionFile file)
     {
-        foreach (var (place, word) in words.Index())
+        foreach (var (index, word) in words.Index())
         {
-            if (words.Take(place).Any(before => Gap.IsSame(before.Value, word.Value)))
+            if (words.Take(index).Any(before => Gap.IsSame(before.Value, word.Value)))
             {
                 file.Faults.Add(word.Line, $"The word \"{word.Value}\" appears twice.", "Keep one of the two.");
             }
@@ -98,10 +98,11 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
             }
         }
 
-        if (words.Count(word => !gaps.Any(gap => gap.Takes(word.Value))) < MinTooMany)
+        var distractorCount = words.Count(word => !gaps.Any(gap => gap.Takes(word.Value)));
+        if (distractorCount < MinDistractors)
         {
             file.Faults.AddGap(
-                line, "There are too few distractors.", $"Add words until at least {MinTooMany} fit no gap.");
+                line, "There are too few distractors.", $"Add words until at least {MinDistractors} fit no gap.");
         }
     }
 }

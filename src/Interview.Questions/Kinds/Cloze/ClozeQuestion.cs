@@ -49,18 +49,20 @@ public sealed record ClozeQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var isShort = submitted.Length <= 2 * Gaps.Length * Gap.MaxLength;
-        var texts = isShort ? submitted.Split(Separator).Select(Clean).ToList() : [];
-        if (texts.Count == Gaps.Length && texts.All(text => text is not null) && texts.Any(text => text!.Length > 0))
+        var maxLength = 2 * Gaps.Length * Gap.MaxLength;
+        if (submitted.Length > maxLength)
         {
-            return new ResponseReading(string.Join(Separator, texts), Problem: null);
+            return Reject();
         }
 
-        return new ResponseReading(
-            Response: null,
-            Words.IsEmpty
-                ? $"Fill in the gaps. Each can have up to {Gap.MaxLength} characters."
-                : "Choose a word for each gap.");
+        var texts = submitted.Split(Separator).Select(Clean).ToList();
+        var hasInvalidText = texts.Exists(text => text is null);
+        if (texts.Count != Gaps.Length || hasInvalidText || texts.TrueForAll(string.IsNullOrEmpty))
+        {
+            return Reject();
+        }
+
+        return new ResponseReading(string.Join(Separator, texts), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -83,6 +85,14 @@ public sealed record ClozeQuestion : Question
 
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
+
+    private ResponseReading Reject()
+    {
+        var problem = Words.IsEmpty
+            ? $"Fill in the gaps. Each can have up to {Gap.MaxLength} characters."
+            : "Choose a word for each gap.";
+        return new ResponseReading(Response: null, problem);
+    }
 
     /// <summary>Normalizes a gap's value, or returns null if it's invalid.</summary>
     private string? Clean(string text)
@@ -112,7 +122,12 @@ public sealed record ClozeQuestion : Question
     private static string Fill(string text, string gap, IEnumerable<string> words)
     {
         var parts = text.Split(gap);
-        return parts.Skip(1).Zip(words).Aggregate(
-            new StringBuilder(parts[0]), (filled, next) => filled.Append(next.Second).Append(next.First)).ToString();
+        var filled = new StringBuilder(parts[0]);
+        foreach (var (textAfter, word) in parts.Skip(1).Zip(words))
+        {
+            filled.Append(word).Append(textAfter);
+        }
+
+        return filled.ToString();
     }
 }

@@ -26,8 +26,8 @@ public sealed record Gap(ImmutableArray<string> Answers)
         var answers = written.Split('|', StringSplitOptions.TrimEntries);
         if (answers.Any(answer => Normalize(answer).Length == 0))
         {
-            faults.Add(line, $"The gap {{{{{written}}}}} has an empty answer.",
-                "Write it, or remove the vertical bar.");
+            faults.Add(
+                line, $"The gap {{{{{written}}}}} has an empty answer.", "Write it, or remove the vertical bar.");
         }
         else if (answers.Any(answer => answer.Length > MaxLength))
         {
@@ -44,16 +44,22 @@ public sealed record Gap(ImmutableArray<string> Answers)
 
     private bool IsSameNumber(string answer, string text)
     {
-        if (WrittenNumber.Read(answer) is not { } right || WrittenNumber.Read(text) is not { } typed)
+        var right = WrittenNumber.Read(answer);
+        var typed = WrittenNumber.Read(text);
+        if (right is null || typed is null || right.Values.IsEmpty)
         {
             return false;
         }
 
         // What follows the number in the answer is part of it, as in "2PC", unless it's a unit.
-        var unit = right.Rest.Length > 0 ? new AskedUnit(right.Rest, "") : AskedUnit.Before(NextWord);
-        return right.Values is [var value, ..]
-            && (right.Rest.Length == 0 || typed.Rest.Length > 0 || AskedUnit.IsKnown(right.Rest))
-            && unit.Interpret(typed).Contains(value);
+        var hasSuffix = right.Rest.Length > 0;
+        if (hasSuffix && typed.Rest.Length == 0 && !AskedUnit.IsKnown(right.Rest))
+        {
+            return false;
+        }
+
+        var unit = hasSuffix ? new AskedUnit(right.Rest, "") : AskedUnit.Before(NextWord);
+        return unit.Interpret(typed).Contains(right.Values[0]);
     }
 
     private static string Normalize(string text) =>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using System.Text.RegularExpressions;
 using Interview.Questions.Reading;
 using Interview.Questions.Rendering;
@@ -22,8 +21,8 @@ internal static partial class GapReader
                 Replace(run, gaps, file);
             }
 
-            if (PlainText.Extract([block]) is var left
-                && (left.Contains("{{", StringComparison.Ordinal) || left.Contains("}}", StringComparison.Ordinal)))
+            var rest = PlainText.Extract([block]);
+            if (rest.Contains("{{", StringComparison.Ordinal) || rest.Contains("}}", StringComparison.Ordinal))
             {
                 file.Faults.Add(
                     file.Body.LineOf(block),
@@ -38,10 +37,13 @@ internal static partial class GapReader
     /// <summary>Returns runs of text without markup, which the parser may have split anywhere.</summary>
     private static IEnumerable<List<Inline>> Runs(Block block)
     {
-        foreach (var container in block.Descendants().Prepend(block).OfType<LeafBlock>()
+        var containers = block.Descendants()
+            .Prepend(block)
+            .OfType<LeafBlock>()
             .Select(leaf => leaf.Inline)
             .OfType<ContainerInline>()
-            .SelectMany(words => words.Descendants<ContainerInline>().Prepend(words)))
+            .SelectMany(root => root.Descendants<ContainerInline>().Prepend(root));
+        foreach (var container in containers)
         {
             var run = new List<Inline>();
             foreach (var inline in container)
@@ -66,10 +68,9 @@ internal static partial class GapReader
 
     private static void Replace(List<Inline> run, ImmutableArray<Gap>.Builder gaps, QuestionFile file)
     {
-        var text =
-            run.Aggregate(new StringBuilder(), (words, inline) => words.Append(PlainText.Extract(inline))).ToString();
+        var text = string.Concat(run.Select(inline => PlainText.Extract(inline)));
         var end = 0;
-        foreach (System.Text.RegularExpressions.Match match in WrittenRegex().Matches(text))
+        foreach (System.Text.RegularExpressions.Match match in GapRegex().Matches(text))
         {
             Insert(new LiteralInline(text[end..match.Index]));
             Insert(new HtmlInline(ClozeQuestion.GapStart));
@@ -91,5 +92,5 @@ internal static partial class GapReader
 
     [GeneratedRegex(
         @"\{\{(?<answers>[^{}]*)\}\}(?=\s*(?<next>%|\p{L}*))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex WrittenRegex();
+    private static partial Regex GapRegex();
 }

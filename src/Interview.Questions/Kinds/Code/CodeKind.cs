@@ -38,6 +38,7 @@ internal sealed class CodeKind : FreeResponseKind<CodeQuestion>
         var sections = new CodeSections(file);
         if (!fields.Has("minutes"))
         {
+            // This reports the missing key, which only the bank requires.
             _ = fields.TextForBank("minutes");
         }
 
@@ -52,8 +53,12 @@ internal sealed class CodeKind : FreeResponseKind<CodeQuestion>
         var solutions = sections.ReadSolutions();
         var (say, followUp) = sections.ReadTalkingPoints();
         var exercise = new Exercise(check.Code) { Without = [.. fields.Texts("without").Select(name => name.Value)] };
-        var why = head.Explanation.Plain.Length == 0 && solutions is [var model, ..] ? model.Text : head.Explanation;
-        return new CodeQuestion(head with { Explanation = why }, start.Code, exercise)
+        if (head.Explanation.Plain.Length == 0 && !solutions.IsEmpty)
+        {
+            head = head with { Explanation = solutions[0].Text };
+        }
+
+        return new CodeQuestion(head, start.Code, exercise)
         {
             Minutes = head.SuggestedMinutes ?? DefaultMinutes,
             Solutions = solutions,

@@ -14,7 +14,7 @@ namespace Interview.Questions.Kinds.Code;
 /// </remarks>
 public sealed record CodeQuestion : Question
 {
-    private readonly ConcurrentDictionary<CodeMistake, Judgment> _mistakes = [];
+    private readonly ConcurrentDictionary<CodeMistake, Judgment> _judgmentsByMistake = [];
 
     [SetsRequiredMembers]
     internal CodeQuestion(QuestionHead head, string start, Exercise exercise)
@@ -79,15 +79,11 @@ public sealed record CodeQuestion : Question
     /// <exception cref="OperationCanceledException">It was canceled.</exception>
     public CodeMistake? MistakeOf(Judgment judgment, CancellationToken cancel = default)
     {
-        if (Mistakes
-            .Where(mistake => mistake.Verdict == judgment.Verdict
-                && _mistakes.GetOrAdd(mistake, named => Judge(named.Code, cancel)).FailsLike(judgment))
-            .ToList() is [var only])
-        {
-            return only;
-        }
-
-        return null;
+        var matches = Mistakes
+            .Where(mistake => mistake.Verdict == judgment.Verdict)
+            .Where(mistake => JudgeMistake(mistake, cancel).FailsLike(judgment))
+            .ToList();
+        return matches.Count == 1 ? matches[0] : null;
     }
 
     /// <summary>
@@ -101,8 +97,11 @@ public sealed record CodeQuestion : Question
     public override ResponseReading Read(string submitted)
     {
         // Not ReplaceLineEndings: to Python, a form feed or a line separator in a string ends no line.
-        var code = submitted.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')
-            .Replace("\0", "", StringComparison.Ordinal).TrimEnd();
+        var code = submitted
+            .Replace("\r\n", "\n", StringComparison.Ordinal)
+            .Replace('\r', '\n')
+            .Replace("\0", "", StringComparison.Ordinal)
+            .TrimEnd();
         return code.Length switch
         {
             0 => new ResponseReading(Response: null, "Write your code first."),
@@ -118,11 +117,14 @@ public sealed record CodeQuestion : Question
         RequireCanonical(response);
         var judgment = Judge(response);
         var score = judgment.IsUnsupported ? null : ScoreOf(judgment.Verdict);
-        return Grade.Of(score ?? 0, judgment.Message) with
+        var grade = Grade.Of(score ?? 0, judgment.Message) with { IsUndecided = score is null };
+        var mistake = MistakeOf(judgment);
+        if (mistake is null)
         {
-            IsUndecided = score is null,
-            Remarks = MistakeOf(judgment) is { } mistake ? [new(RichText.Of(mistake.Title), null, mistake.Text)] : [],
-        };
+            return grade;
+        }
+
+        return grade with { Remarks = [new Remark(RichText.Of(mistake.Title), Misconception: null, mistake.Text)] };
     }
 
     /// <inheritdoc/>
@@ -137,6 +139,9 @@ public sealed record CodeQuestion : Question
 
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
+
+    private Judgment JudgeMistake(CodeMistake mistake, CancellationToken cancel) =>
+        _judgmentsByMistake.GetOrAdd(mistake, named => Judge(named.Code, cancel));
 
     private static RichText Listing(string code) =>
         new($"<pre><code class=\"language-python\">{WebUtility.HtmlEncode(code)}</code></pre>", code);

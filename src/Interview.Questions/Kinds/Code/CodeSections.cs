@@ -52,7 +52,7 @@ internal sealed class CodeSections(QuestionFile file)
 
         return
         [
-            .. Cut<FencedCodeBlock>(blocks).Select(part =>
+            .. SplitAt<FencedCodeBlock>(blocks).Select(part =>
                 new CodeSolution(GetText(part.First), file.Body.Render(part.After)) { Line = GetLine(part.First) }),
         ];
     }
@@ -61,12 +61,13 @@ internal sealed class CodeSections(QuestionFile file)
     public ImmutableArray<CodeMistake> ReadNamedMistakes()
     {
         var blocks = file.Sections[Mistakes];
-        if (blocks is [not HeadingBlock and var first, ..])
+        if (blocks.Count > 0 && blocks[0] is not HeadingBlock)
         {
-            file.Faults.Add(GetLine(first), "A mistake has no name.", "Begin each mistake with ### and its name.");
+            file.Faults.Add(GetLine(blocks[0]), "A mistake has no name.", "Begin each mistake with ### and its name.");
         }
 
-        return [.. Cut<HeadingBlock>(blocks).Select(part => ReadMistake(part.First, part.After)).OfType<CodeMistake>()];
+        var mistakes = SplitAt<HeadingBlock>(blocks).Select(part => ReadMistake(part.First, part.After));
+        return [.. mistakes.OfType<CodeMistake>()];
     }
 
     /// <summary>The text of each list item.</summary>
@@ -81,36 +82,42 @@ internal sealed class CodeSections(QuestionFile file)
     public (RichText? Say, CodeFollowUp? FollowUp) ReadTalkingPoints()
     {
         var blocks = file.Sections[Say];
-        var at = blocks.FindIndex(block => FindFollowUp(block) is not null);
-        var sayBlocks = at < 0 ? blocks : blocks[..at];
+        var followUpIndex = blocks.FindIndex(block => FindFollowUp(block) is not null);
+        var hasFollowUp = followUpIndex >= 0;
+        var sayBlocks = hasFollowUp ? blocks[..followUpIndex] : blocks;
         var say = sayBlocks.Count > 0 ? file.Body.Render(sayBlocks) : null;
-        if (at < 0)
+        if (hasFollowUp)
         {
-            if (say is not null)
-            {
-                file.Faults.AddGap(
-                    GetLine(blocks[^1]),
-                    "There is no follow-up question.",
-                    $"Add a paragraph: **{FollowUpKey} the question?** and a good reply.");
-            }
-
-            return (say, null);
+            return (say, ReadFollowUp(blocks[followUpIndex..]));
         }
 
-        var bold = FindFollowUp(blocks[at])!;
+        if (say is not null)
+        {
+            file.Faults.AddGap(
+                GetLine(blocks[^1]),
+                "There is no follow-up question.",
+                $"Add a paragraph: **{FollowUpKey} the question?** and a good reply.");
+        }
+
+        return (say, null);
+    }
+
+    private CodeFollowUp? ReadFollowUp(List<Block> blocks)
+    {
+        var bold = FindFollowUp(blocks[0])!;
         var question = PlainText.Extract(bold).ReplaceLineEndings(" ")[FollowUpKey.Length..].Trim();
         bold.Remove();
-        var reply = file.Body.Render(blocks[at..]);
+        var reply = file.Body.Render(blocks);
         if (question.Length == 0 || reply.Plain.Trim().Length == 0)
         {
             file.Faults.Add(
-                GetLine(blocks[at]),
+                GetLine(blocks[0]),
                 "The follow-up needs a question and a reply.",
                 $"Write **{FollowUpKey} the question?** and a good reply.");
-            return (say, null);
+            return null;
         }
 
-        return (say, new CodeFollowUp(char.ToUpperInvariant(question[0]) + question[1..], reply));
+        return new CodeFollowUp(char.ToUpperInvariant(question[0]) + question[1..], reply);
     }
 
     private static EmphasisInline? FindFollowUp(Block block)
@@ -126,18 +133,26 @@ internal sealed class CodeSections(QuestionFile file)
 
     private static string GetText(FencedCodeBlock code) => code.Lines.ToString().TrimEnd() + "\n";
 
-    private static IEnumerable<(T First, List<Block> After)> Cut<T>(List<Block> blocks)
-        where T : Block =>
-        from each in blocks.Index()
-        where each.Item is T
-        select ((T)each.Item, blocks.Skip(each.Index + 1).TakeWhile(block => block is not T).ToList());
+    /// <summary>Pairs each block of a type with the blocks that follow it, up to the next of that type.</summary>
+    private static IEnumerable<(T First, List<Block> After)> SplitAt<T>(List<Block> blocks)
+        where T : Block
+    {
+        foreach (var (index, block) in blocks.Index())
+        {
+            if (block is T first)
+            {
+                yield return (first, blocks.Skip(index + 1).TakeWhile(next => next is not T).ToList());
+            }
+        }
+    }
+
+    private static bool IsVerdictLine(ParagraphBlock paragraph) =>
+        PlainText.Extract([paragraph]).StartsWith(VerdictKey, StringComparison.OrdinalIgnoreCase);
 
     private CodeMistake? ReadMistake(HeadingBlock heading, List<Block> blocks)
     {
         var title = PlainText.Extract([heading]);
-        if (blocks is not [ParagraphBlock first, FencedCodeBlock code, .. var text]
-            || PlainText.Extract([first]) is var line
-                && !line.StartsWith(VerdictKey, StringComparison.OrdinalIgnoreCase))
+        if (blocks is not [ParagraphBlock first, FencedCodeBlock code, .. var text] || !IsVerdictLine(first))
         {
             file.Faults.Add(
                 GetLine(heading),
@@ -146,15 +161,16 @@ internal sealed class CodeSections(QuestionFile file)
             return null;
         }
 
-        var word = line[VerdictKey.Length..].Trim();
-        if (VerdictWords.Find(word) is not ({ } verdict and (Verdict.Broken or Verdict.Stuck or Verdict.TooStrict)))
+        var word = PlainText.Extract([first])[VerdictKey.Length..].Trim();
+        var verdict = VerdictWords.Find(word);
+        if (verdict is not (Verdict.Broken or Verdict.Stuck or Verdict.TooStrict))
         {
             file.Faults.Add(
                 GetLine(first), $"\"{word}\" isn't the verdict of a mistake.", "Write broken, stuck, or too-strict.");
             return null;
         }
 
-        return new CodeMistake(title, verdict, GetText(code), file.Body.Render(text)) { Line = GetLine(code) };
+        return new CodeMistake(title, verdict.Value, GetText(code), file.Body.Render(text)) { Line = GetLine(code) };
     }
 
     private int GetLine(Block? block) => block is null ? file.BodyLine : file.Body.LineOf(block);

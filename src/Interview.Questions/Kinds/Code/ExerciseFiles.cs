@@ -13,10 +13,11 @@ public static class ExerciseFiles
     /// <exception cref="UnreadableQuestionException">The text isn't a valid question.</exception>
     public static CodeQuestion? Read(string path, string text)
     {
-        var declared = MarkdownFile.Read(BankFile.FromText(path, text), MarkdownBody.WithinPage)
-            ?.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "id")?.Value as YamlText;
+        var markdown = MarkdownFile.Read(BankFile.FromText(path, text), MarkdownBody.WithinPage);
+        var idEntry = markdown?.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "id");
+        var id = (idEntry?.Value as YamlText)?.Value ?? "code/exercise";
         var file = BankFile.FromText(path, text);
-        var question = QuestionReader.Read(declared?.Value ?? "code/exercise", file, Registers.None).Question
+        var question = QuestionReader.Read(id, file, Registers.None).Question
             ?? throw new UnreadableQuestionException(file.Faults.ToImmutableArray()[0]);
         return question as CodeQuestion;
     }

@@ -6,6 +6,8 @@ namespace Interview.Questions.Kinds.Code;
 /// <summary>Verifies that solutions pass, mistakes get their verdicts, and the starter code fails.</summary>
 internal static partial class ExerciseProof
 {
+    private const string CorrectLineAdvice = "Correct that line.";
+
     /// <summary>Returns an error, with its line in the file, for each unexpected verdict.</summary>
     public static IEnumerable<Fault> FindFaults(CodeQuestion exercise, CancellationToken cancel)
     {
@@ -13,18 +15,24 @@ internal static partial class ExerciseProof
         if (model is { Verdict: Verdict.Refused, Place: { Source: Judge.Source.Check } place })
         {
             // With a broken check, all other code would get the same verdict.
-            return [CreateFault(
-                exercise, exercise.Lines.Check + place.Line, $"The check can't be run. {Explain(model)}", "")];
+            var line = exercise.Lines.Check + place.Line;
+            return [CreateFault(exercise, line, $"The check can't be run. {Explain(model)}", CorrectLineAdvice)];
         }
 
-        return
-        [
-            .. exercise.Solutions.SelectMany((solution, index) =>
-                CheckSolution(exercise, solution, index == 0 ? model : exercise.Judge(solution.Code, cancel))),
-            .. exercise.Mistakes.SelectMany(
-                mistake => CheckMistake(exercise, mistake, exercise.Judge(mistake.Code, cancel))),
-            .. CheckStarter(exercise, exercise.Judge(exercise.Start, cancel)),
-        ];
+        var faults = new List<Fault>();
+        foreach (var (index, solution) in exercise.Solutions.Index())
+        {
+            var judgment = index == 0 ? model : exercise.Judge(solution.Code, cancel);
+            faults.AddRange(CheckSolution(exercise, solution, judgment));
+        }
+
+        foreach (var mistake in exercise.Mistakes)
+        {
+            faults.AddRange(CheckMistake(exercise, mistake, exercise.Judge(mistake.Code, cancel)));
+        }
+
+        faults.AddRange(CheckStarter(exercise, exercise.Judge(exercise.Start, cancel)));
+        return faults;
     }
 
     private static IEnumerable<Fault> CheckSolution(CodeQuestion exercise, CodeSolution solution, Judgment judgment)
@@ -34,16 +42,11 @@ internal static partial class ExerciseProof
             return [];
         }
 
-        return
-        [
-            CreateFault(
-                exercise,
-                GetLine(judgment, solution.Line),
-                $"The solution has to hold, but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}",
-                judgment.Verdict == Verdict.Unknown
-                    ? "Give the check fewer threads or rounds."
-                    : "Correct the solution or the check."),
-        ];
+        var problem = $"The solution has to hold, but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}";
+        var advice = judgment.Verdict == Verdict.Unknown
+            ? "Give the check fewer threads or rounds."
+            : "Correct the solution or the check.";
+        return [CreateFault(exercise, GetLine(judgment, solution.Line), problem, advice)];
     }
 
     private static IEnumerable<Fault> CheckMistake(CodeQuestion exercise, CodeMistake mistake, Judgment judgment)
@@ -53,55 +56,45 @@ internal static partial class ExerciseProof
             return [];
         }
 
-        return
-        [
-            CreateFault(
-                exercise,
-                GetLine(judgment, mistake.Line),
-                $"The mistake \"{mistake.Title}\" has to be {mistake.Verdict.Word()}, "
-                + $"but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}",
-                judgment.Verdict == Verdict.Holds
-                    ? "Make the check catch it, or remove it."
-                    : "Correct its verdict or its code."),
-        ];
+        var problem = $"The mistake \"{mistake.Title}\" has to be {mistake.Verdict.Word()}, "
+            + $"but its verdict is {judgment.Verdict.Word()}. {Explain(judgment)}";
+        var advice = judgment.Verdict == Verdict.Holds
+            ? "Make the check catch it, or remove it."
+            : "Correct its verdict or its code.";
+        return [CreateFault(exercise, GetLine(judgment, mistake.Line), problem, advice)];
     }
 
-    private static IEnumerable<Fault> CheckStarter(CodeQuestion exercise, Judgment judgment) => judgment.Verdict switch
+    private static IEnumerable<Fault> CheckStarter(CodeQuestion exercise, Judgment judgment)
     {
-        Verdict.Holds =>
-        [
-            CreateFault(
-                exercise, exercise.Lines.Start, "The starter code already passes.", "Remove some code, or check more."),
-        ],
-        Verdict.Refused =>
-        [
-            CreateFault(
-                exercise,
-                GetLine(judgment, exercise.Lines.Start),
-                $"The starter code can't be run. {Explain(judgment)}",
-                ""),
-        ],
-        _ => [],
-    };
+        if (judgment.Verdict == Verdict.Holds)
+        {
+            yield return CreateFault(
+                exercise, exercise.Lines.Start, "The starter code already passes.", "Remove some code, or check more.");
+        }
+        else if (judgment.Verdict == Verdict.Refused)
+        {
+            var line = GetLine(judgment, exercise.Lines.Start);
+            yield return CreateFault(
+                exercise, line, $"The starter code can't be run. {Explain(judgment)}", CorrectLineAdvice);
+        }
+    }
 
     /// <summary>Rewords the judge's message, whose line numbers refer to the code rather than the file.</summary>
     private static string Explain(Judgment judgment)
     {
-        var why = judgment is { Verdict: Verdict.Refused, Place: not null }
+        var explanation = judgment is { Verdict: Verdict.Refused, Place: not null }
             ? judgment.Message.Split(": ", 2)[^1]
             : OwnLineRegex().Replace(judgment.Message, "$0 of that code");
-        return why is [.., not ('.' or '?' or '!')] ? $"{why}." : why;
+        var needsPeriod = explanation.Length > 0 && explanation[^1] is not ('.' or '?' or '!');
+        return needsPeriod ? $"{explanation}." : explanation;
     }
 
     [GeneratedRegex(@"\b[Ll]ine \d+\b(?! of the check)", RegexOptions.None, 1000)]
     private static partial Regex OwnLineRegex();
 
-    private static int GetLine(Judgment judgment, int fence) =>
-        fence + (judgment.Place is { Source: Judge.Source.Code } place ? place.Line : 0);
+    private static int GetLine(Judgment judgment, int fenceLine) =>
+        judgment.Place is { Source: Judge.Source.Code } place ? fenceLine + place.Line : fenceLine;
 
-    private static Fault CreateFault(CodeQuestion exercise, int line, string problem, string advice) => new(
-        QuestionIds.GetFilePath(exercise.Id),
-        line,
-        problem.TrimEnd(),
-        advice.Length > 0 ? advice : "Correct that line.");
+    private static Fault CreateFault(CodeQuestion exercise, int line, string problem, string advice) =>
+        new(QuestionIds.GetFilePath(exercise.Id), line, problem.TrimEnd(), advice);
 }

@@ -18,12 +18,14 @@ internal sealed record MutationReport(
             .ToLookup(mutant => exercise.Judge(mutant.Code, cancel).Verdict, mutant => mutant.Description);
         var holding = mutants[Verdict.Holds].ToList();
         var survivors = holding.FindAll(mutant => !exercise.EquivalentMutants.Any(entry => Explains(entry, mutant)));
+        var killed = mutants[Verdict.Broken].Concat(mutants[Verdict.Stuck]).Concat(mutants[Verdict.TooStrict]);
+        var stale = exercise.EquivalentMutants.Where(entry => !holding.Exists(mutant => Explains(entry, mutant)));
         return new MutationReport(
-            mutants[Verdict.Broken].Count() + mutants[Verdict.Stuck].Count() + mutants[Verdict.TooStrict].Count(),
-            mutants[Verdict.Unknown].Count(),
-            holding.Count - survivors.Count,
-            survivors,
-            [.. exercise.EquivalentMutants.Where(entry => !holding.Exists(mutant => Explains(entry, mutant)))]);
+            Killed: killed.Count(),
+            Undecided: mutants[Verdict.Unknown].Count(),
+            Equivalent: holding.Count - survivors.Count,
+            Survivors: survivors,
+            StaleEntries: [.. stale]);
     }
 
     /// <summary>An entry is the mutant's description, followed by a reason.</summary>

@@ -13,6 +13,8 @@ internal static class BreakReader
     public const string Budget = "budget";
     public const string Steps = "steps";
 
+    private const int MaxFaultsOfKind = 99;
+
     private static readonly ImmutableArray<string> Faults = ["drop", "duplicate", "crash", "partition", "pause"];
 
     /// <summary>Reads the drill, or reports an error and returns null.</summary>
@@ -22,22 +24,28 @@ internal static class BreakReader
         var name = file.Fields.Text(key);
         var limits = ReadLimits(file);
         var maySet = file.Fields.ReadNames(MaySet);
-        if (ScenarioReader.Read(file) is not var (scenario, settings) || name.Length == 0)
+        var setup = ScenarioReader.Read(file);
+        if (setup is null || name.Length == 0)
         {
             return null;
         }
 
-        if (Promise.Find(scenario, settings, name) is not { } promise)
+        var (scenario, settings) = setup.Value;
+        var promise = Promise.Find(scenario, settings, name);
+        if (promise is null)
         {
-            var known = Promise.All(scenario, settings).Select(promise => promise.Name);
+            var known = Promise.All(scenario, settings).Select(other => other.Name);
             ScenarioReader.ReportUnknown(file, key, name, $"invariant of {scenario.Id}", known);
             return null;
         }
 
         CheckSteps(file, maySet);
-        return maySet.IsEmpty
-            ? CreateRunDrill(file, key, scenario, settings, promise, limits)
-            : CreateSettingsDrill(file, scenario, settings, promise, maySet, limits);
+        if (maySet.IsEmpty)
+        {
+            return CreateRunDrill(file, key, scenario, settings, promise, limits);
+        }
+
+        return CreateSettingsDrill(file, scenario, settings, promise, maySet, limits);
     }
 
     private static RunDrill? CreateRunDrill(
@@ -64,11 +72,11 @@ internal static class BreakReader
         DrillLimits limits)
     {
         var parameters = scenario.Parameters.Select(parameter => parameter.Name).ToList();
-        var isGood = true;
+        var isValid = true;
         foreach (var unknown in maySet.Except(parameters, StringComparer.Ordinal))
         {
             ScenarioReader.ReportUnknown(file, MaySet, unknown, $"setting of {scenario.Id}", parameters);
-            isGood = false;
+            isValid = false;
         }
 
         if (!promise.IsInvariant)
@@ -77,10 +85,10 @@ internal static class BreakReader
                 file.Fields.LineOf(MaySet),
                 $"\"{promise.Name}\" is shown by steered runs only.",
                 $"Remove {MaySet}:, or name an invariant of {scenario.Id}.");
-            isGood = false;
+            isValid = false;
         }
 
-        return isGood ? new SettingsDrill(scenario, settings, promise, maySet, limits.Faults) : null;
+        return isValid ? new SettingsDrill(scenario, settings, promise, maySet, limits.Faults) : null;
     }
 
     private static void CheckSteps(QuestionFile file, ImmutableArray<string> maySet)
@@ -95,20 +103,17 @@ internal static class BreakReader
     private static DrillLimits ReadLimits(QuestionFile file)
     {
         int? steps = file.Fields.Has(Steps) ? file.Fields.Integer(Steps, 1, RunDrill.MostSteps) : null;
-        if (file.Fields.Map(Budget) is not { } map)
+        var map = file.Fields.Map(Budget);
+        if (map is null)
         {
             return new DrillLimits(FaultBudget.Any, steps);
         }
 
         var fields = new Fields(map, file.Faults, Faults);
-        return new DrillLimits(
-            new FaultBudget(
-                ReadLimit("drop"),
-                ReadLimit("duplicate"),
-                ReadLimit("crash"),
-                ReadLimit("partition"),
-                ReadLimit("pause")), steps);
+        var budget = new FaultBudget(
+            ReadLimit("drop"), ReadLimit("duplicate"), ReadLimit("crash"), ReadLimit("partition"), ReadLimit("pause"));
+        return new DrillLimits(budget, steps);
 
-        int ReadLimit(string fault) => fields.Has(fault) ? fields.Integer(fault, 0, 99) : 0;
+        int ReadLimit(string fault) => fields.Has(fault) ? fields.Integer(fault, 0, MaxFaultsOfKind) : 0;
     }
 }

@@ -15,27 +15,33 @@ internal static class RunDescriber
     /// <summary>A run of a drill: the settings that were changed, or the steps one by one.</summary>
     public static RichText Describe(BreakDrill drill, RunId run, DrillQuestion question)
     {
-        var words = drill.Refuse(run) is null ? DescribeParts(drill, run, question) : [$"A run of {run.Scenario}"];
+        var fitsDrill = drill.Refuse(run) is null;
+        var parts = fitsDrill ? DescribeParts(drill, run, question) : [$"A run of {run.Scenario}"];
         var link = $"/scenarios/{Uri.EscapeDataString(run.Scenario)}?run={RunLink.Write(run)}";
         var items = string.Concat(
-            words.Select(question.Phrases.DescribeStep).Select(word => $"<li>{WebUtility.HtmlEncode(word)}</li>"));
+            parts.Select(question.Phrases.DescribeStep).Select(part => $"<li>{WebUtility.HtmlEncode(part)}</li>"));
         return new RichText(
             $"<ol class=\"run-steps\">{items}</ol><p><a href=\"{WebUtility.HtmlEncode(link)}\">Play this run</a></p>",
-            string.Join('\n', words));
+            string.Join('\n', parts));
     }
 
     /// <summary>A count with its noun, such as "1 step".</summary>
     public static string FormatCount(long number, string singular, string plural) => string.Create(
         CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? singular : plural)}");
 
-    private static IEnumerable<string> DescribeParts(BreakDrill drill, RunId run, DrillQuestion question)
+    private static List<string> DescribeParts(BreakDrill drill, RunId run, DrillQuestion question)
     {
         var parts = drill is RunDrill
             ? DescribeSteps((IPlayableScenario)drill.Scenario, drill.Settings, run).Select(question.Phrases.Reword)
             : DescribeChanges(drill, run, question.SettingWords);
         var shown = parts.Take(MaxShown).ToList();
         var rest = run.Choices.Length - MaxShown;
-        return rest > 0 ? shown.Append($"and {FormatCount(rest, "more step", "more steps")}") : shown;
+        if (rest > 0)
+        {
+            shown.Add($"and {FormatCount(rest, "more step", "more steps")}");
+        }
+
+        return shown;
     }
 
     private static IEnumerable<string> DescribeSteps(IPlayableScenario scenario, Settings settings, RunId run)
@@ -48,12 +54,12 @@ internal static class RunDescriber
         }
     }
 
-    private static List<string> DescribeChanges(BreakDrill drill, RunId run, SettingWords named)
+    private static List<string> DescribeChanges(BreakDrill drill, RunId run, SettingWords settingWords)
     {
         var settings = Settings.Read(drill.Scenario, run.Parameters).Settings;
         var changes = drill.Scenario.Parameters
             .Where(parameter => settings.Text(parameter.Name) != drill.Settings.Text(parameter.Name))
-            .Select(parameter => named.Describe(parameter, settings.Text(parameter.Name)))
+            .Select(parameter => settingWords.Describe(parameter, settings.Text(parameter.Name)))
             .ToList();
         return changes.Count > 0 ? changes : ["Nothing changed"];
     }

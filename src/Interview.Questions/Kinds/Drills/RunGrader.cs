@@ -28,14 +28,22 @@ internal static class RunGrader
             return Grade.Of(1, explanation, CompareWithMinimum(drill, judged), DescribeShare(drill));
         }
 
-        return Grade.Of(0, explanation, judged.Breaks ? DescribeOverBudget(drill.Limits, judged) : string.Empty);
+        if (judged.Breaks)
+        {
+            return Grade.Of(0, explanation, DescribeOverBudget(drill.Limits, judged));
+        }
+
+        return Grade.Of(0, explanation);
     }
 
     /// <summary>Precomputes the data needed for grading.</summary>
     public static void Prepare(BreakDrill drill)
     {
         _ = drill.Search;
-        _ = (drill as RunDrill)?.Runs;
+        if (drill is RunDrill runDrill)
+        {
+            _ = runDrill.Runs;
+        }
     }
 
     /// <summary>Formats the size of the search, such as "12 states".</summary>
@@ -43,25 +51,35 @@ internal static class RunGrader
         ? RunDescriber.FormatCount(drill.Search.Tried, "state", "states")
         : RunDescriber.FormatCount(drill.Search.Tried, "setting", "settings");
 
-    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged) =>
-        (drill, drill.Search.Least) switch
+    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged)
+    {
+        var min = drill.Search.Least;
+        if (min is null)
         {
-            (_, null) => "The minimum is unknown: the search reached its limit.",
-            (RunDrill, { } min) when judged.Length > min =>
-                $"It takes {RunDescriber.FormatCount(judged.Length, "step", "steps")}; the minimum is {min}.",
-            (RunDrill, _) => "No run does it in fewer steps.",
-            (_, { } min) when judged.Length > min =>
-                $"You changed {RunDescriber.FormatCount(judged.Length, "setting", "settings")}; {min} would do.",
-            _ => "It can't be done with fewer changes.",
-        };
+            return "The minimum is unknown: the search reached its limit.";
+        }
+
+        if (judged.Length <= min)
+        {
+            return drill is RunDrill ? "No run does it in fewer steps." : "It can't be done with fewer changes.";
+        }
+
+        if (drill is RunDrill)
+        {
+            return $"It takes {RunDescriber.FormatCount(judged.Length, "step", "steps")}; the minimum is {min}.";
+        }
+
+        return $"You changed {RunDescriber.FormatCount(judged.Length, "setting", "settings")}; {min} would do.";
+    }
 
     private static string DescribeShare(BreakDrill drill)
     {
-        if (drill is not RunDrill { Runs: var (total, broken) })
+        if (drill is not RunDrill { Runs: { } runs })
         {
             return string.Empty;
         }
 
+        var (total, broken) = runs;
         if (total < MaxExactCount)
         {
             return string.Create(CultureInfo.InvariantCulture, $"Of all {total:N0} runs, {broken:N0} break it.");
@@ -74,18 +92,18 @@ internal static class RunGrader
 
     private static string DescribeOverBudget(DrillLimits limits, BreakJudgement judged)
     {
-        var words = ImmutableArray.CreateBuilder<string>();
+        var sentences = ImmutableArray.CreateBuilder<string>();
         if (!judged.Faults.IsWithin(limits.Faults))
         {
-            words.Add(
+            sentences.Add(
                 $"It uses {FaultCount.InWords(judged.Faults)}; the limit is {FaultCount.InWords(limits.Faults)}.");
         }
 
         if (judged.Length > limits.Steps)
         {
-            words.Add($"It takes {judged.Length} steps; the limit is {limits.Steps}.");
+            sentences.Add($"It takes {judged.Length} steps; the limit is {limits.Steps}.");
         }
 
-        return string.Join(' ', words);
+        return string.Join(' ', sentences);
     }
 }

@@ -32,15 +32,18 @@ internal sealed class FixKind : UnshuffledKind<FixQuestion>
         if (offered.IsEmpty)
         {
             file.Faults.Add(
-                file.Fields.LineOf(Fixes), "There are no fixes to choose from.",
-                    "Add fixes: with a set: and a label: each.");
+                file.Fields.LineOf(Fixes),
+                "There are no fixes to choose from.",
+                "Add fixes: with a set: and a label: each.");
         }
 
-        if (ScenarioReader.Read(file) is not var (scenario, settings) || offered.IsEmpty)
+        var setup = ScenarioReader.Read(file);
+        if (setup is null || offered.IsEmpty)
         {
             return null;
         }
 
+        var (scenario, settings) = setup.Value;
         try
         {
             var drill = new FixDrill(
@@ -54,16 +57,9 @@ internal sealed class FixKind : UnshuffledKind<FixQuestion>
                 Phrases = file.Registers.GetPhrases(scenario),
             };
         }
-        catch (ArgumentException impossible)
+        catch (ArgumentException invalid)
         {
-            var problem = impossible.Message.Split(" (Parameter", 2)[0];
-            var isKeeps = impossible.ParamName == "keeps";
-            file.Faults.Add(
-                file.Fields.LineOf(isKeeps ? Keeps : Fixes),
-                problem,
-                isKeeps
-                    ? $"Invariants are {string.Join(", ", scenario.Invariants.Select(invariant => invariant.Name))}."
-                    : "Correct the fixes.");
+            ReportInvalidDrill(invalid, scenario, file);
             return null;
         }
     }
@@ -85,6 +81,21 @@ internal sealed class FixKind : UnshuffledKind<FixQuestion>
 
     protected override string? MapResponse(FixQuestion corrected, string response, PartMap parts) =>
         Enumerable.Range(0, parts.Count).All(parts.WasAsked) ? parts.MapPositions(response) : null;
+
+    private static void ReportInvalidDrill(ArgumentException invalid, IScenario scenario, QuestionFile file)
+    {
+        // The runtime appends the parameter's name to the message, which means nothing to an author.
+        var problem = invalid.Message.Split(" (Parameter", 2)[0];
+        if (invalid.ParamName == "keeps")
+        {
+            var names = string.Join(", ", scenario.Invariants.Select(invariant => invariant.Name));
+            file.Faults.Add(file.Fields.LineOf(Keeps), problem, $"Invariants are {names}.");
+        }
+        else
+        {
+            file.Faults.Add(file.Fields.LineOf(Fixes), problem, "Correct the fixes.");
+        }
+    }
 
     private static (Mitigation Mitigation, RichText Label) ReadOffered(YamlMap map, QuestionFile file)
     {

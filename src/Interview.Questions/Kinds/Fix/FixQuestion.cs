@@ -15,7 +15,7 @@ namespace Interview.Questions.Kinds.Fix;
 public sealed record FixQuestion : DrillQuestion
 {
     // A real response lists at most all mitigations, so longer input is rejected.
-    private const int MaxSubmitted = 100;
+    private const int MaxSubmittedLength = 100;
 
     [SetsRequiredMembers]
     internal FixQuestion(QuestionHead head, int line, FixDrill drill, ImmutableArray<RichText> labels)
@@ -48,53 +48,51 @@ public sealed record FixQuestion : DrillQuestion
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var set = new SortedSet<int>();
-        var text = submitted.Length > MaxSubmitted ? "" : submitted;
-        foreach (var part in text.Split(',', StringSplitOptions.TrimEntries))
+        var picks = ParsePicks(submitted);
+        if (picks is null)
         {
-            if (!int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var place)
-                || place >= Labels.Length)
-            {
-                return Problem("Switch on at least one of these.");
-            }
-
-            set.Add(place);
+            return Problem("Switch on at least one of these.");
         }
 
-        return Drill.Refuse([.. set]) is { } reason
-            ? Problem(reason)
-            : new ResponseReading(string.Join(',', set), Problem: null);
+        if (Drill.Refuse([.. picks]) is { } reason)
+        {
+            return Problem(reason);
+        }
+
+        return new ResponseReading(string.Join(',', picks), Problem: null);
     }
 
     /// <inheritdoc/>
     public override Grade Mark(string response)
     {
-        var set = Set(response);
-        var judged = Drill.Judge(set);
-        return judged switch
+        var picked = GetPicked(response);
+        var judged = Drill.Judge(picked);
+        if (judged.IsFewest)
         {
-            { IsFewest: true } => Grade.Of(1,
-                "Everything holds, the work gets done, and no smaller set of fixes works."),
-            { Solves: true } => Grade.Of(
-                0.5,
-                $"Everything holds and the work gets done, with {set.Length} switched on; {Drill.Fewest[0].Length} "
-                + "would do."),
-            _ => Grade.Of(
-                0,
-                judged.Broken.Select(verdict => $"Still broken: {verdict.Invariant.Text} {verdict.Reason}")
-                    .Select(Phrases.Replace)
-                    .Concat(judged.Unmet.Select(unmet =>
-                        $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}."))),
-        };
+            return Grade.Of(1, "Everything holds, the work gets done, and no smaller set of fixes works.");
+        }
+
+        if (judged.Solves)
+        {
+            var fewest = Drill.Fewest[0].Length;
+            return Grade.Of(
+                0.5, $"Everything holds and the work gets done, with {picked.Length} switched on; {fewest} would do.");
+        }
+
+        var broken = judged.Broken
+            .Select(verdict => $"Still broken: {verdict.Invariant.Text} {verdict.Reason}")
+            .Select(Phrases.Replace);
+        var needed = judged.Unmet.Select(unmet => $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}.");
+        return Grade.Of(0, broken.Concat(needed));
     }
 
     /// <summary>The link of the scenario with the chosen mitigations switched on.</summary>
     /// <param name="response">A canonical response.</param>
     public string ScenarioAfter(string response) =>
-        $"{Drill.Scenario.Id}?{Drill.Judge(Set(response)).Settings.Query}";
+        $"{Drill.Scenario.Id}?{Drill.Judge(GetPicked(response)).Settings.Query}";
 
     /// <inheritdoc/>
-    public override RichText Describe(string response) => JoinAlternatives([Set(response)]);
+    public override RichText Describe(string response) => JoinAlternatives([GetPicked(response)]);
 
     /// <inheritdoc/>
     public bool Equals(FixQuestion? other) => base.Equals(other);
@@ -102,26 +100,52 @@ public sealed record FixQuestion : DrillQuestion
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    internal override DrillProof Prove() => new(
-        string.Join(", ", Drill.Keeps.Select(invariant => invariant.Name)),
-        "a set of fixes that is necessary and sufficient",
-        Drill.Fewest switch
-        {
-            [] => "none of them is enough",
-            [[], ..] => "none of them is needed",
-            var sets => $"the smallest set is {string.Join(" or ", sets.Select(SetOff))}",
-        },
-        Drill.Fewest is [not [], ..],
-        "Change the scenario's settings, or offer another fix.");
-
-    private ImmutableArray<int> Set(string response)
+    internal override DrillProof Prove()
     {
-        RequireCanonical(response);
-        return [.. response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))];
+        var (actual, holds) = Drill.Fewest switch
+        {
+            [] => ("none of them is enough", false),
+            [{ IsEmpty: true }, ..] => ("none of them is needed", false),
+            _ => ($"the smallest set is {string.Join(" or ", Drill.Fewest.Select(JoinChanges))}", true),
+        };
+        return new DrillProof(
+            Claim: string.Join(", ", Drill.Keeps.Select(invariant => invariant.Name)),
+            Expected: "a set of fixes that is necessary and sufficient",
+            Actual: actual,
+            Holds: holds,
+            Advice: "Change the scenario's settings, or offer another fix.");
     }
 
-    private string SetOff(ImmutableArray<int> set) =>
-        string.Join(" + ", set.Select(place => Drill.Offered[place].Change));
+    private SortedSet<int>? ParsePicks(string submitted)
+    {
+        if (submitted.Length > MaxSubmittedLength)
+        {
+            return null;
+        }
+
+        var picks = new SortedSet<int>();
+        foreach (var part in submitted.Split(',', StringSplitOptions.TrimEntries))
+        {
+            if (!int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var index)
+                || index >= Labels.Length)
+            {
+                return null;
+            }
+
+            picks.Add(index);
+        }
+
+        return picks;
+    }
+
+    private ImmutableArray<int> GetPicked(string response)
+    {
+        RequireCanonical(response);
+        return [.. response.Split(',').Select(index => int.Parse(index, CultureInfo.InvariantCulture))];
+    }
+
+    private string JoinChanges(ImmutableArray<int> set) =>
+        string.Join(" + ", set.Select(index => Drill.Offered[index].Change));
 
     private RichText JoinAlternatives(ImmutableArray<ImmutableArray<int>> sets)
     {
@@ -136,5 +160,5 @@ public sealed record FixQuestion : DrillQuestion
     }
 
     private string JoinFixes(ImmutableArray<int> set, Func<RichText, string> text) =>
-        string.Join(" + ", set.Select(place => text(Labels[place])));
+        string.Join(" + ", set.Select(index => text(Labels[index])));
 }

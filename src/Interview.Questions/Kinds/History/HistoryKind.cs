@@ -16,6 +16,7 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
     private const string Linearizable = "linearizable";
     private const string Consistency = "consistency";
     private const string Anomaly = "anomaly";
+    private const string BlockAdvice = $"Write one block that begins with ```{Block} and ends with ```.";
 
     public override string Name => KindName;
 
@@ -37,19 +38,14 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
             file.Faults.Add(line, $"\"{asks}\" cannot be asked.", $"Write {Linearizable}, {Consistency} or {Anomaly}.");
         }
 
-        var blocks = file.Prompt.OfType<FencedCodeBlock>().Where(block => block.Info == Block).ToList();
-        if (blocks is not [var history])
+        var history = FindHistoryBlock(file);
+        if (history is null || asks.Length == 0)
         {
-            file.Faults.Add(
-                blocks.Count > 1 ? file.Body.LineOf(blocks[1]) : file.BodyLine,
-                $"The prompt has {(blocks.Count > 1 ? "several histories" : "no history")}.",
-                $"Write one block that begins with ```{Block} and ends with ```.");
             return null;
         }
 
-        return asks.Length > 0 && Drill(asks, history, file) is { } drill
-            ? new HistoryQuestion(head, line, drill)
-            : null;
+        var drill = CreateDrill(asks, history, file);
+        return drill is null ? null : new HistoryQuestion(head, line, drill);
     }
 
     protected override int EstimateMinutes(HistoryQuestion question) => DrillQuestion.UsualMinutes;
@@ -68,7 +64,26 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
 
     protected override string? MapResponse(HistoryQuestion corrected, string response, PartMap parts) => response;
 
-    private static HistoryDrill? Drill(string asks, FencedCodeBlock history, QuestionFile file)
+    /// <summary>Returns the prompt's only history, or reports an error and returns null.</summary>
+    private static FencedCodeBlock? FindHistoryBlock(QuestionFile file)
+    {
+        var blocks = file.Prompt.OfType<FencedCodeBlock>().Where(block => block.Info == Block).ToList();
+        if (blocks.Count == 0)
+        {
+            file.Faults.Add(file.BodyLine, "The prompt has no history.", BlockAdvice);
+            return null;
+        }
+
+        if (blocks.Count > 1)
+        {
+            file.Faults.Add(file.Body.LineOf(blocks[1]), "The prompt has several histories.", BlockAdvice);
+            return null;
+        }
+
+        return blocks[0];
+    }
+
+    private static HistoryDrill? CreateDrill(string asks, FencedCodeBlock history, QuestionFile file)
     {
         try
         {

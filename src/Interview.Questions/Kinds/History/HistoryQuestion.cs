@@ -9,7 +9,7 @@ namespace Interview.Questions.Kinds.History;
 /// <remarks>The canonical response is the classification's name, such as <c>write-skew</c>.</remarks>
 public sealed record HistoryQuestion : DrillQuestion
 {
-    private const int MaxSubmitted = 40;
+    private const int MaxSubmittedLength = 40;
 
     [SetsRequiredMembers]
     internal HistoryQuestion(QuestionHead head, int line, HistoryDrill drill)
@@ -31,8 +31,7 @@ public sealed record HistoryQuestion : DrillQuestion
     public override int MostTries => Math.Min(base.MostTries, Drill.Words.Length - 1);
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => RichText.Of(
-        string.Join(" or ", Drill.Finding.Right.Select(name => Drill.Words.First(word => word.Name == name).Label)));
+    public override RichText RightAnswer => RichText.Of(string.Join(" or ", Drill.Finding.Right.Select(GetLabel)));
 
     /// <inheritdoc/>
     public override void Prepare() => _ = Drill.Finding;
@@ -44,10 +43,13 @@ public sealed record HistoryQuestion : DrillQuestion
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var name = submitted.Length <= MaxSubmitted ? submitted.Trim().ToLowerInvariant() : "";
-        return Drill.Words.Any(word => word.Name == name)
-            ? new ResponseReading(name, Problem: null)
-            : Problem("Choose one of these.");
+        var name = submitted.Length <= MaxSubmittedLength ? submitted.Trim().ToLowerInvariant() : "";
+        if (!Drill.Words.Any(word => word.Name == name))
+        {
+            return Problem("Choose one of these.");
+        }
+
+        return new ResponseReading(name, Problem: null);
     }
 
     /// <inheritdoc/>
@@ -61,7 +63,7 @@ public sealed record HistoryQuestion : DrillQuestion
     public override RichText Describe(string response)
     {
         RequireCanonical(response);
-        return RichText.Of(Word(response).Label);
+        return RichText.Of(GetLabel(response));
     }
 
     /// <inheritdoc/>
@@ -70,12 +72,16 @@ public sealed record HistoryQuestion : DrillQuestion
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    internal override DrillProof Prove() => new(
-        "history",
-        "an option that describes the history",
-        Drill.Finding.Right.IsEmpty ? "the checker can't classify it" : string.Join(" or ", Drill.Finding.Right),
-        !Drill.Finding.Right.IsEmpty,
-        "Use a shorter history, or one whose anomaly is among the options.");
+    internal override DrillProof Prove()
+    {
+        var rightWords = Drill.Finding.Right;
+        return new DrillProof(
+            Claim: "history",
+            Expected: "an option that describes the history",
+            Actual: rightWords.IsEmpty ? "the checker can't classify it" : string.Join(" or ", rightWords),
+            Holds: !rightWords.IsEmpty,
+            Advice: "Use a shorter history, or one whose anomaly is among the options.");
+    }
 
-    private HistoryWord Word(string name) => Drill.Words.First(word => word.Name == name);
+    private string GetLabel(string name) => Drill.Words.First(word => word.Name == name).Label;
 }

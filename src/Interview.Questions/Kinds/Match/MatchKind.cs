@@ -9,8 +9,8 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
 {
     public const string KindName = "match";
 
-    private const int Min = 2;
-    private const int Max = 9;
+    private const int MinEntries = 2;
+    private const int MaxEntries = 9;
 
     public override string Name => KindName;
 
@@ -50,15 +50,15 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
         var partners = entries.Select(entry => entry.Right)
             .DistinctBy(text => text.Plain, StringComparer.Ordinal)
             .ToImmutableArray();
-        var placed = entries.Where(entry => entry.Left.Plain.Length > 0).ToList();
-        PromptEnd.CheckTexts(placed.Select(entry => (entry.Left, entry.Line)), "left cell", file.Faults);
-        PromptEnd.CheckCount(placed.Count, Min, Max, "rows to match", line, file.Faults);
-        PromptEnd.CheckCount(partners.Length, Min, Max, "different right cells", line, file.Faults);
-        CheckExtras(entries, file.Faults);
+        var items = entries.Where(entry => entry.Left.Plain.Length > 0).ToList();
+        PromptEnd.CheckTexts(items.Select(entry => (entry.Left, entry.Line)), "left cell", file.Faults);
+        PromptEnd.CheckCount(items.Count, MinEntries, MaxEntries, "rows to match", line, file.Faults);
+        PromptEnd.CheckCount(partners.Length, MinEntries, MaxEntries, "different right cells", line, file.Faults);
+        CheckDistractors(entries, file.Faults);
         return new MatchQuestion(
             head,
             rows[0].Right.Plain,
-            [.. placed.Select(entry => entry.AsRow(partners))],
+            [.. items.Select(entry => entry.AsRow(partners))],
             partners);
     }
 
@@ -98,7 +98,7 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
         return parts.Reorder(parts.MapPositions(response), ',', parts.Asked.OptionCount, corrected.OptionCount);
     }
 
-    private static void CheckExtras(List<Entry> entries, FaultList faults)
+    private static void CheckDistractors(List<Entry> entries, FaultList faults)
     {
         foreach (var extra in entries.Where(entry => entry.Left.Plain.Length == 0))
         {
@@ -124,7 +124,8 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
         public MatchRow AsRow(ImmutableArray<RichText> partners)
         {
             var reason = Texts.Length > 2 && Texts[2].Plain.Length > 0 ? Texts[2] : null;
-            return new MatchRow(Left, partners.Select(text => text.Plain).ToList().IndexOf(Right.Plain), reason);
+            var partnerIndex = partners.Select(text => text.Plain).ToList().IndexOf(Right.Plain);
+            return new MatchRow(Left, partnerIndex, reason);
         }
     }
 }

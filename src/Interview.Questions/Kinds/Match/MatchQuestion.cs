@@ -13,7 +13,7 @@ namespace Interview.Questions.Kinds.Match;
 public sealed record MatchQuestion : Question
 {
     // A real response has at most nine entries, so longer input is rejected.
-    private const int MaxSubmitted = 100;
+    private const int MaxSubmittedLength = 100;
 
     [SetsRequiredMembers]
     internal MatchQuestion(
@@ -49,11 +49,8 @@ public sealed record MatchQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var parts = submitted.Length > MaxSubmitted ? [] : submitted.Split(',', StringSplitOptions.TrimEntries);
-        var partners = parts.Select(Partner).ToList();
-        if (parts.Length != Rows.Length
-            || partners.All(partner => partner is null)
-            || parts.Zip(partners).Any(part => part.First.Length > 0 && !(part.Second < Partners.Length)))
+        var partners = ParseSubmitted(submitted);
+        if (partners is null || partners.Count != Rows.Length || partners.TrueForAll(partner => partner is null))
         {
             return new ResponseReading(Response: null, "Choose a match for each row.");
         }
@@ -64,10 +61,8 @@ public sealed record MatchQuestion : Question
     /// <inheritdoc/>
     public override Grade Mark(string response)
     {
-        var wrong = Rows.Zip(ParseChosen(response))
-            .Where(placed => placed.First.Partner != placed.Second)
-            .Select(placed => placed.First)
-            .ToList();
+        var chosen = ParseChosen(response);
+        var wrong = Rows.Where((row, index) => row.Partner != chosen[index]).ToList();
         var remarks =
             from row in wrong
             where row.Reason is not null
@@ -84,18 +79,43 @@ public sealed record MatchQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    private static int? Partner(string text) =>
+    private static int? ParseIndex(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var partner) ? partner : null;
+
+    /// <summary>Returns each entry's partner, with null for an open row. The list is null if it's invalid.</summary>
+    private List<int?>? ParseSubmitted(string submitted)
+    {
+        if (submitted.Length > MaxSubmittedLength)
+        {
+            return null;
+        }
+
+        var partners = new List<int?>();
+        foreach (var part in submitted.Split(',', StringSplitOptions.TrimEntries))
+        {
+            var partner = ParseIndex(part);
+            var isOpen = part.Length == 0;
+            var isKnown = partner is not null && partner < Partners.Length;
+            if (!isOpen && !isKnown)
+            {
+                return null;
+            }
+
+            partners.Add(partner);
+        }
+
+        return partners;
+    }
 
     private RichText FormatPairs(IEnumerable<int?> partners)
     {
-        var pairs = Rows.Zip(partners, (row, partner) => (row.Text, To: partner is { } known ? Partners[known] : null));
         var html = new List<string>();
         var plain = new List<string>();
-        foreach (var (text, to) in pairs)
+        foreach (var (row, partner) in Rows.Zip(partners))
         {
-            html.Add($"<tr><th scope=\"row\">{text.Html}</th><td>{to?.Html ?? "–"}</td></tr>");
-            plain.Add($"{text.Plain}: {to?.Plain ?? "–"}");
+            var match = partner is null ? null : Partners[partner.Value];
+            html.Add($"<tr><th scope=\"row\">{row.Text.Html}</th><td>{match?.Html ?? "–"}</td></tr>");
+            plain.Add($"{row.Text.Plain}: {match?.Plain ?? "–"}");
         }
 
         return new RichText($"<table><tbody>{string.Concat(html)}</tbody></table>", string.Join('\n', plain));
@@ -104,7 +124,7 @@ public sealed record MatchQuestion : Question
     private ImmutableArray<int?> ParseChosen(string response)
     {
         RequireCanonical(response);
-        return [.. response.Split(',').Select(Partner)];
+        return [.. response.Split(',').Select(ParseIndex)];
     }
 }
 

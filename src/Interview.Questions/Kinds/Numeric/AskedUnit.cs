@@ -20,16 +20,20 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     public static AskedUnit Of(string unit, RichText prompt)
     {
         var asking = string.Join(' ', QuestionsRegex().Matches(prompt.Plain).Select(question => question.Value));
-        var named =
-            NamedUnitRegex().Matches(asking).Select(match => match.Groups["unit"].Value).FirstOrDefault(IsKnown);
-        return new AskedUnit(unit.Length > 0 ? unit : named ?? "", asking);
+        if (unit.Length > 0)
+        {
+            return new AskedUnit(unit, asking);
+        }
+
+        var namedUnits = NamedUnitRegex().Matches(asking).Select(match => match.Groups["unit"].Value);
+        return new AskedUnit(namedUnits.FirstOrDefault(IsKnown) ?? "", asking);
     }
 
     /// <summary>Infers a number's unit from the word that follows it.</summary>
     public static AskedUnit Before(string word) => new(IsKnown(word) ? word : "", word);
 
     /// <summary>Whether a word is a unit of time, or one such as <c>%</c> or <c>million</c>.</summary>
-    public static bool IsKnown(string word) => (Units.Seconds(word) ?? Units.Factor(word)) is not null;
+    public static bool IsKnown(string word) => Units.Seconds(word) is not null || Units.Factor(word) is not null;
 
     /// <summary>Returns a number's possible values in this unit, likeliest first, or none on a mismatch.</summary>
     public ImmutableArray<decimal> Interpret(WrittenNumber number)
@@ -52,18 +56,19 @@ internal sealed partial record AskedUnit(string Name, string Asking)
             return [value];
         }
 
-        if ((Units.Seconds(rest), Units.Seconds(Name)) is ({ } typed, { } asked))
+        if (Units.Seconds(rest) is { } typedSeconds && Units.Seconds(Name) is { } askedSeconds)
         {
-            return [value * typed / asked];
+            return [value * typedSeconds / askedSeconds];
         }
 
-        var first = FirstWordRegex().Match(rest).Value;
-        if (Units.Factor(first) is { } factor)
+        var firstWord = FirstWordRegex().Match(rest).Value;
+        if (Units.Factor(firstWord) is { } factor)
         {
-            return Repeats(rest[first.Length..].Trim()) ? Multiply(value, first, factor) : [];
+            var afterFactor = rest[firstWord.Length..].Trim();
+            return IsAllowedSuffix(afterFactor) ? Multiply(value, firstWord, factor) : [];
         }
 
-        return Repeats(rest) ? Bare(value, number.IsFraction) : [];
+        return IsAllowedSuffix(rest) ? InterpretBare(value, number.IsFraction) : [];
     }
 
     /// <summary>Applies a multiplier. A percentage can't be seconds, and <c>2M</c> may mean <c>2 MB</c>.</summary>
@@ -88,7 +93,7 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     }
 
     /// <summary>Interprets a bare number, which may be a fraction for a percentage, or millions written out.</summary>
-    private decimal[] Bare(decimal value, bool isFraction) => Scale switch
+    private decimal[] InterpretBare(decimal value, bool isFraction) => Scale switch
     {
         Units.Percent when value > 1 => [value],
         Units.Percent when isFraction => [value * 100, value],
@@ -97,15 +102,28 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     };
 
     /// <summary>Whether a text is the unit, or else names what is counted in the words of the question.</summary>
-    private bool Repeats(string text) =>
-        text.Length == 0 || Units.AreSame(text, Name) || ((Name.Length == 0 || Scale is not null) && IsAsked(text));
-
-    private bool IsAsked(string text)
+    private bool IsAllowedSuffix(string text)
     {
-        var asked = WordsRegex().Matches(Asking).Select(word => Units.Singular(word.Value)).ToList();
-        var known = asked.Contains("second", StringComparer.OrdinalIgnoreCase) ? asked.Concat(RateWords) : asked;
-        return text.Split([' ', '/'], StringSplitOptions.RemoveEmptyEntries).All(word =>
-            !WrittenNumber.IsNumber(word) && known.Contains(Units.Singular(word), StringComparer.OrdinalIgnoreCase));
+        if (text.Length == 0 || Units.AreSame(text, Name))
+        {
+            return true;
+        }
+
+        var isCount = Name.Length == 0 || Scale is not null;
+        return isCount && UsesWordsOfQuestion(text);
+    }
+
+    private bool UsesWordsOfQuestion(string text)
+    {
+        var allowed = WordsRegex().Matches(Asking).Select(word => Units.Singular(word.Value)).ToList();
+        if (allowed.Contains("second", StringComparer.OrdinalIgnoreCase))
+        {
+            allowed.AddRange(RateWords);
+        }
+
+        var words = text.Split([' ', '/'], StringSplitOptions.RemoveEmptyEntries);
+        return !words.Any(WrittenNumber.IsNumber)
+            && words.All(word => allowed.Contains(Units.Singular(word), StringComparer.OrdinalIgnoreCase));
     }
 
     [GeneratedRegex(@"([^.?!]|\.[0-9])*\?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

@@ -38,52 +38,65 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     /// Returns the possible values. The last separator may be decimal, and the others group thousands: <c>2,300</c> is
     /// 2300 or 2.3. <c>1.2.3</c> and numbers beyond 28 digits have no value.
     /// </summary>
-    public IEnumerable<decimal> Values() => Plain().Select(Value).OfType<decimal>();
+    public IEnumerable<decimal> Values() => ListReadings().Select(Parse).OfType<decimal>();
 
     /// <summary>Parses the authoring format (decimal point, no grouping), or returns null if invalid.</summary>
-    public decimal? StrictValue() =>
-        !Digits.Contains(',', StringComparison.Ordinal) && Plain() is [var plain] ? Value(plain) : null;
-
-    private decimal? Value(string? plain)
+    public decimal? StrictValue()
     {
-        if (plain is not null
-            && decimal.TryParse(Sign + plain + Exponent, NumberStyles.Float, CultureInfo.InvariantCulture, out var value))
+        if (Digits.Contains(',', StringComparison.Ordinal))
         {
-            return value;
+            return null;
         }
 
-        return null;
+        return ListReadings() is [var plain] ? Parse(plain) : null;
     }
 
-    private string?[] Plain()
+    private decimal? Parse(string? plain)
     {
-        var last = Digits.LastIndexOfAny(['.', ',']);
-        if (last < 0)
+        if (plain is null)
+        {
+            return null;
+        }
+
+        var text = Sign + plain + Exponent;
+        return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) ? value : null;
+    }
+
+    /// <summary>Returns each reading of the digits with only a decimal point, or null for an invalid one.</summary>
+    private string?[] ListReadings()
+    {
+        var lastIndex = Digits.LastIndexOfAny(['.', ',']);
+        if (lastIndex < 0)
         {
             return [Digits];
         }
 
-        var (mark, other) = Digits[last] == '.' ? ('.', ',') : (',', '.');
-        var whole = Digits[..last];
-        var decimals = Digits[(last + 1)..];
+        var mark = Digits[lastIndex];
+        var otherMark = mark == '.' ? ',' : '.';
+        var whole = Digits[..lastIndex];
+        var decimals = Digits[(lastIndex + 1)..];
+
+        // A mark that repeats can only group thousands.
         if (whole.Contains(mark, StringComparison.Ordinal))
         {
             return [StripGrouping(Digits, mark)];
         }
 
-        if (whole.Contains(other, StringComparison.Ordinal))
+        if (whole.Contains(otherMark, StringComparison.Ordinal))
         {
-            return [StripGrouping(whole, other) is { } ungrouped ? $"{ungrouped}.{decimals}" : null];
+            var ungrouped = StripGrouping(whole, otherMark);
+            return [ungrouped is null ? null : $"{ungrouped}.{decimals}"];
         }
 
+        // A single comma is ambiguous, but a single period is a decimal point.
         return mark == ',' ? [StripGrouping(Digits, ','), $"{whole}.{decimals}"] : [Digits];
     }
 
     private static string? StripGrouping(string digits, char mark)
     {
         var groups = digits.Split(mark);
-        var isGrouped = groups[0].Length is >= 1 and <= 3
-            && groups[0][0] != '0'
+        var isFirstGroupValid = groups[0].Length is >= 1 and <= 3 && !groups[0].StartsWith('0');
+        var isGrouped = isFirstGroupValid
             && groups.Skip(1).All(group => group.Length == 3)
             && groups.All(group => group.All(char.IsAsciiDigit));
         return isGrouped ? string.Concat(groups) : null;

@@ -31,7 +31,9 @@ internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
             : new Quantity(0, answer.Unit);
         if (tolerance.Value < 0)
         {
-            faults.Add(fields.LineOf("tolerance"), "The tolerance is below 0.",
+            faults.Add(
+                fields.LineOf("tolerance"),
+                "The tolerance is below 0.",
                 "Specify how far off a correct answer can be.");
         }
 
@@ -66,13 +68,14 @@ internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
     private static Quantity ReadQuantity(string text, int line, string? unit, FaultList faults)
     {
         var number = NumberText.Cut(text);
-        var quantity = new Quantity(number?.StrictValue() ?? 0, number?.Unit ?? unit ?? "");
+        var value = number?.StrictValue();
+        var quantity = new Quantity(value ?? 0, number?.Unit ?? unit ?? "");
         if (text.Length == 0)
         {
             return quantity;
         }
 
-        if (number?.StrictValue() is null)
+        if (value is null)
         {
             faults.Add(line, $"\"{text}\" isn't a number with a unit.", "Write it like 12.5 ms, with a decimal point.");
         }

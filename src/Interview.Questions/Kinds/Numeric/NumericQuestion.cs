@@ -16,7 +16,8 @@ namespace Interview.Questions.Kinds.Numeric;
 /// </remarks>
 public sealed record NumericQuestion : Question
 {
-    private const int EndlessScale = 18;
+    /// <summary>A value with this many decimals is taken to be a nonterminating quotient.</summary>
+    private const int NonterminatingScale = 18;
 
     [SetsRequiredMembers]
     internal NumericQuestion(
@@ -54,7 +55,8 @@ public sealed record NumericQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        if (WrittenNumber.Read(submitted) is not { } number)
+        var number = WrittenNumber.Read(submitted);
+        if (number is null)
         {
             return Problem(Unit.Length == 0 ? "Write a number." : $"Write a number in {Unit}.");
         }
@@ -65,15 +67,23 @@ public sealed record NumericQuestion : Question
         }
 
         var meanings = AskedUnit.Of(Unit, Prompt).Interpret(number).Select(Shorten).ToList();
-        if (meanings is not [var first, ..])
+        if (meanings.Count == 0)
         {
             return Problem(Unit.Length == 0 ? "Write the number without a unit." : $"Give the number in {Unit}.");
         }
 
-        var meant = meanings.MinBy(value => (!IsRight(value), !IsMistake(value), Distance(value, number)));
-        return meant != first && IsMistake(first)
-            ? Problem($"Do you mean {Canonical(first)} or {Canonical(meant)}? Write it that way.")
-            : new ResponseReading(Canonical(meant), Problem: null);
+        var likeliest = meanings[0];
+        var bestFit = meanings
+            .OrderByDescending(IsRight)
+            .ThenByDescending(IsMistake)
+            .ThenBy(value => Distance(value, number))
+            .First();
+        if (bestFit != likeliest && IsMistake(likeliest))
+        {
+            return Problem($"Do you mean {Canonical(likeliest)} or {Canonical(bestFit)}? Write it that way.");
+        }
+
+        return new ResponseReading(Canonical(bestFit), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -84,14 +94,13 @@ public sealed record NumericQuestion : Question
     public override string Reread(string response)
     {
         var value = Value(response);
-        var hasLostComma = (Answer.Value.Scale > 0 || Tolerance.Value.Scale > 0)
-            && Math.Abs(value) is >= 1 and < 1000 && value == Math.Round(value, 3);
-        var typed = hasLostComma
-            ? value.ToString("F3", CultureInfo.InvariantCulture).Replace('.', ',')
-            : new Quantity(value, "").ToString();
-        return !IsRight(value) && !IsMistake(value) && Read(typed).Response is { } meant && IsRight(Value(meant))
-            ? meant
-            : response;
+        if (IsRight(value) || IsMistake(value))
+        {
+            return response;
+        }
+
+        var reread = Read(GuessTypedText(value)).Response;
+        return reread is not null && IsRight(Value(reread)) ? reread : response;
     }
 
     /// <inheritdoc/>
@@ -107,8 +116,12 @@ public sealed record NumericQuestion : Question
         var mistake = Mistakes
             .Where(mistake => IsNear(value, mistake.Value.Value))
             .MinBy(mistake => Math.Abs(value - mistake.Value.Value));
-        return new Grade(
-            0, mistake is null ? [] : Remark.Of(Describe(response), mistake.Misconception, mistake.Feedback));
+        if (mistake is null)
+        {
+            return new Grade(0, []);
+        }
+
+        return new Grade(0, Remark.Of(Describe(response), mistake.Misconception, mistake.Feedback));
     }
 
     /// <inheritdoc/>
@@ -125,7 +138,7 @@ public sealed record NumericQuestion : Question
     /// <summary>Rounds a nonterminating quotient to ten significant digits.</summary>
     private static decimal Shorten(decimal value)
     {
-        if (value.Scale < EndlessScale)
+        if (value.Scale < NonterminatingScale)
         {
             return value;
         }
@@ -135,9 +148,30 @@ public sealed record NumericQuestion : Question
     }
 
     /// <summary>Returns the orders of magnitude between a value and the answer, if a comma is ambiguous.</summary>
-    private double Distance(decimal value, WrittenNumber number) => number.Values.Length > 1 && Answer.Value != 0
-        ? Math.Abs(Math.Log10(Math.Abs((double)value / (double)Answer.Value)))
-        : 0;
+    private double Distance(decimal value, WrittenNumber number)
+    {
+        var isAmbiguous = number.Values.Length > 1;
+        if (!isAmbiguous || Answer.Value == 0)
+        {
+            return 0;
+        }
+
+        var ratio = Math.Abs((double)value / (double)Answer.Value);
+        return Math.Abs(Math.Log10(ratio));
+    }
+
+    /// <summary>Reconstructs what a learner may have typed for a stored value, such as <c>2,000</c> for 2.</summary>
+    private string GuessTypedText(decimal value)
+    {
+        var questionHasDecimals = Answer.Value.Scale > 0 || Tolerance.Value.Scale > 0;
+        var couldBeThousands = Math.Abs(value) is >= 1 and < 1000 && value == Math.Round(value, 3);
+        if (questionHasDecimals && couldBeThousands)
+        {
+            return value.ToString("F3", CultureInfo.InvariantCulture).Replace('.', ',');
+        }
+
+        return new Quantity(value, "").ToString();
+    }
 
     private string Canonical(decimal value) => new Quantity(value, Unit).ToString();
 

@@ -22,7 +22,8 @@ public sealed record Quantity(decimal Value, string Unit)
 
     private string Format(string format)
     {
-        var number = (Value == 0 ? 0 : Value).ToString(format, CultureInfo.InvariantCulture);
+        var withoutNegativeZero = Value == 0 ? 0 : Value;
+        var number = withoutNegativeZero.ToString(format, CultureInfo.InvariantCulture);
         return Unit.Length == 0 ? number : $"{number} {Unit}";
     }
 }

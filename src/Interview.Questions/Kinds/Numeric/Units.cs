@@ -9,21 +9,21 @@ internal static class Units
     public const decimal Percent = 0.01m;
 
     private static readonly FrozenDictionary<string, decimal> Durations = Table(
-        (1e-9m, "ns nanosecond"),
-        (1e-6m, "µs μs us microsecond"),
-        (1e-3m, "ms msec millisecond"),
-        (1, "s sec second"),
-        (60, "m min minute"),
-        (3600, "h hr hour"),
-        (86_400, "d day"));
+        (1e-9m, ["ns", "nanosecond"]),
+        (1e-6m, ["µs", "μs", "us", "microsecond"]),
+        (1e-3m, ["ms", "msec", "millisecond"]),
+        (1, ["s", "sec", "second"]),
+        (60, ["m", "min", "minute"]),
+        (3600, ["h", "hr", "hour"]),
+        (86_400, ["d", "day"]));
 
     private static readonly FrozenDictionary<string, decimal> Factors = Table(
-        (Percent, "% percent percentage"),
-        (100, "hundred"),
-        (1e3m, "k thousand"),
-        (1e6m, "m mn mio million"),
-        (1e9m, "b bn billion"),
-        (1e12m, "trillion"));
+        (Percent, ["%", "percent", "percentage"]),
+        (100, ["hundred"]),
+        (1e3m, ["k", "thousand"]),
+        (1e6m, ["m", "mn", "mio", "million"]),
+        (1e9m, ["b", "bn", "billion"]),
+        (1e12m, ["trillion"]));
 
     private static readonly FrozenDictionary<string, string> Symbols =
         new Dictionary<string, string>(StringComparer.Ordinal)
@@ -49,8 +49,13 @@ internal static class Units
     {
         var typedSymbol = Symbol(typed);
         var unitSymbol = Symbol(unit);
-        return typedSymbol.Equals(unitSymbol, StringComparison.OrdinalIgnoreCase)
-            && (!typedSymbol.Any(char.IsUpper) || typedSymbol.Count('b') == unitSymbol.Count('b'));
+        if (!typedSymbol.Equals(unitSymbol, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
+
+        var isTypedInLowerCase = !typedSymbol.Any(char.IsUpper);
+        return isTypedInLowerCase || typedSymbol.Count('b') == unitSymbol.Count('b');
     }
 
     /// <summary>Removes a plural suffix, except from words as short as <c>ms</c>.</summary>
@@ -61,7 +66,8 @@ internal static class Units
             return $"{word[..^3]}y";
         }
 
-        if (word is [_, .., not '/', 's'])
+        var isPlural = word.Length > 2 && word.EndsWith('s') && !word.EndsWith("/s", StringComparison.Ordinal);
+        if (isPlural)
         {
             return word[..^1];
         }
@@ -75,7 +81,7 @@ internal static class Units
     private static decimal? Find(FrozenDictionary<string, decimal> table, string word) =>
         table.TryGetValue(Singular(word), out var size) ? size : null;
 
-    private static FrozenDictionary<string, decimal> Table(params (decimal Size, string Words)[] rows) => rows
-        .SelectMany(row => row.Words.Split(' '), (row, word) => KeyValuePair.Create(word, row.Size))
+    private static FrozenDictionary<string, decimal> Table(params (decimal Size, string[] Words)[] rows) => rows
+        .SelectMany(row => row.Words, (row, word) => KeyValuePair.Create(word, row.Size))
         .ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 }

@@ -16,13 +16,21 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
         | RegexOptions.CultureInvariant;
 
     private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻";
-    private const string Vulgar = "½⅓⅔¼¾⅕⅖⅗⅘⅙⅚⅛⅜⅝⅞⅒";
+    private const string PlainDigits = "0123456789-";
+    private const string VulgarFractions = "½⅓⅔¼¾⅕⅖⅗⅘⅙⅚⅛⅜⅝⅞⅒";
 
-    private static readonly string[] Quotients = "1/2 1/3 2/3 1/4 3/4 1/5 2/5 3/5 4/5 1/6 5/6 1/8 3/8 5/8 7/8 1/10"
-        .Split(' ');
+    /// <summary>The quotient for each of <see cref="VulgarFractions"/>, in the same order.</summary>
+    private static readonly string[] Quotients =
+    [
+        "1/2", "1/3", "2/3", "1/4", "3/4", "1/5", "2/5", "3/5", "4/5", "1/6", "5/6", "1/8", "3/8", "5/8", "7/8", "1/10",
+    ];
 
-    private static readonly string[] Words = ("zero one two three four five six seven eight nine ten eleven twelve "
-        + "thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty").Split(' ');
+    /// <summary>The number words, each at the index of its value.</summary>
+    private static readonly string[] Words =
+    [
+        "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
+        "thirteen", "fourteen", "fifteen", "sixteen", "seventeen", "eighteen", "nineteen", "twenty",
+    ];
 
     /// <summary>Reads a text; null if it does not begin with a number.</summary>
     public static WrittenNumber? Read(string text)
@@ -38,9 +46,8 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
             return new WrittenNumber(Quotient(fraction.Groups), IsFraction: true, fraction.Groups["rest"].Value);
         }
 
-        return NumberText.Cut(plain) is { } number
-            ? new WrittenNumber([.. number.Values()], IsFraction: false, number.Unit)
-            : null;
+        var number = NumberText.Cut(plain);
+        return number is null ? null : new WrittenNumber([.. number.Values()], IsFraction: false, number.Unit);
     }
 
     /// <summary>Whether a word is a number.</summary>
@@ -49,29 +56,47 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     /// <summary>Converts a number to plain digits, and strips filler such as "about".</summary>
     private static string InDigits(string text)
     {
-        var plain = HedgeRegex().Replace(text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/'), "");
-        plain = FirstWordRegex().Replace(plain, word =>
-            Array.IndexOf(Words, word.Value.ToLowerInvariant()) is >= 0 and var number
-                ? number.ToString(CultureInfo.InvariantCulture)
-                : word.Value);
-        plain = RaisedRegex().Replace(plain, power =>
-            $"^{string.Concat(power.Value.Select(sign => "0123456789-"[Superscripts.IndexOf(sign)]))}");
-        plain = string.Concat(GapsRegex().Replace(plain, "").Select(
-            sign => Vulgar.IndexOf(sign) is >= 0 and var place ? $" {Quotients[place]}" : $"{sign}"));
-        return PowerOfTenRegex().Replace(plain.Trim(), power => power.Index == 0 ? "1e" : "e");
+        var plain = text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/');
+        plain = HedgeRegex().Replace(plain, "");
+        plain = FirstWordRegex().Replace(plain, match => ConvertNumberWord(match.Value));
+        plain = RaisedRegex().Replace(plain, match => ConvertSuperscript(match.Value));
+        plain = GapsRegex().Replace(plain, "");
+        plain = string.Concat(plain.Select(ExpandVulgarFraction)).Trim();
+
+        // A power of ten at the very start has no factor before it.
+        return PowerOfTenRegex().Replace(plain, power => power.Index == 0 ? "1e" : "e");
+    }
+
+    private static string ConvertNumberWord(string word)
+    {
+        var number = Array.IndexOf(Words, word.ToLowerInvariant());
+        return number >= 0 ? number.ToString(CultureInfo.InvariantCulture) : word;
+    }
+
+    private static string ConvertSuperscript(string exponent)
+    {
+        var digits = exponent.Select(character => PlainDigits[Superscripts.IndexOf(character)]);
+        return $"^{string.Concat(digits)}";
+    }
+
+    private static string ExpandVulgarFraction(char character)
+    {
+        var index = VulgarFractions.IndexOf(character);
+        return index >= 0 ? $" {Quotients[index]}" : $"{character}";
     }
 
     private static ImmutableArray<decimal> Quotient(GroupCollection parts)
     {
         var whole = Part("whole");
-        var above = Part("above");
-        var below = Part("below");
-        if (below == 0)
+        var numerator = Part("above");
+        var denominator = Part("below");
+        if (denominator == 0)
         {
             return [];
         }
 
-        return [(parts["minus"].Success ? -1 : 1) * (whole + (above / below))];
+        var sign = parts["minus"].Success ? -1 : 1;
+        return [sign * (whole + (numerator / denominator))];
 
         decimal Part(string name) => parts[name] is { Success: true } part
             ? decimal.Parse(part.Value, NumberStyles.Number, CultureInfo.InvariantCulture)

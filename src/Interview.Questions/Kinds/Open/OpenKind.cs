@@ -101,7 +101,8 @@ internal sealed class OpenKind : FreeResponseKind<OpenQuestion>
         var text = file.Body.RenderInline([.. item.Where(block => block is not QuoteBlock)]);
         var quotes = item.OfType<QuoteBlock>().ToList();
         var written = PlainText.Extract(quotes).ReplaceLineEndings(" ");
-        if (quotes.Count > 0 && (quotes.Count > 1 || !written.StartsWith(Terms, StringComparison.Ordinal)))
+        var isTermList = quotes.Count == 1 && written.StartsWith(Terms, StringComparison.Ordinal);
+        if (quotes.Count > 0 && !isTermList)
         {
             file.Faults.Add(
                 file.Body.LineOf(quotes[^1]),
@@ -110,7 +111,7 @@ internal sealed class OpenKind : FreeResponseKind<OpenQuestion>
             return new RubricPoint(text, []);
         }
 
-        var terms = written.Length > 0 ? written[Terms.Length..].Split(',', StringSplitOptions.TrimEntries) : [];
+        var terms = isTermList ? written[Terms.Length..].Split(',', StringSplitOptions.TrimEntries) : [];
         if (terms.Any(term => RubricPoint.Bare(term).Length == 0))
         {
             file.Faults.Add(file.Body.LineOf(quotes[0]), "A term is empty.", "Write it, or remove the comma.");

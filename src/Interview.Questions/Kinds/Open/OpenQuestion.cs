@@ -19,7 +19,7 @@ public sealed record OpenQuestion : Question
     public const int MaxLength = 10_000;
 
     // Eight points with commas.
-    private const int MaxPoints = 40;
+    private const int MaxFirstLineLength = 40;
 
     [SetsRequiredMembers]
     internal OpenQuestion(QuestionHead head, RichText modelAnswer, ImmutableArray<RubricPoint> rubric)
@@ -55,17 +55,29 @@ public sealed record OpenQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var end = submitted.IndexOf('\n', StringComparison.Ordinal);
-        if (end is < 0 or > MaxPoints || submitted.Length > MaxPoints + (2 * MaxLength))
+        var firstLineEnd = submitted.IndexOf('\n', StringComparison.Ordinal);
+        var isTooLong = submitted.Length > MaxFirstLineLength + (2 * MaxLength);
+        if (isTooLong || firstLineEnd is < 0 or > MaxFirstLineLength)
         {
             return Problem();
         }
 
-        var found = submitted[..end].Split(',', StringSplitOptions.RemoveEmptyEntries).Select(ParsePlace).ToList();
-        var text = string.Concat(submitted[(end + 1)..].ReplaceLineEndings("\n").Where(IsText)).Trim();
-        return text.Length is 0 or > MaxLength || found.Any(place => !(place < Rubric.Length))
-            ? Problem()
-            : new ResponseReading(Submission(string.Join(',', found.Distinct().Order()), text), Problem: null);
+        var firstLine = submitted[..firstLineEnd];
+        var found = firstLine.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(ParseIndex).ToList();
+        if (found.Exists(index => index is null || index >= Rubric.Length))
+        {
+            return Problem();
+        }
+
+        var typed = submitted[(firstLineEnd + 1)..].ReplaceLineEndings("\n");
+        var text = string.Concat(typed.Where(IsText)).Trim();
+        if (text.Length is 0 or > MaxLength)
+        {
+            return Problem();
+        }
+
+        var indexes = string.Join(',', found.Distinct().Order());
+        return new ResponseReading(Submission(indexes, text), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -96,14 +108,14 @@ public sealed record OpenQuestion : Question
 
     private static bool IsText(char letter) => letter is '\n' || !char.IsControl(letter);
 
-    private static int? ParsePlace(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+    private static int? ParseIndex(string text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null;
 
     private (ImmutableArray<int> Found, string Text) ParseParts(string response)
     {
         RequireCanonical(response);
         var lines = response.Split('\n', 2);
         var found = lines[0].Split(',', StringSplitOptions.RemoveEmptyEntries);
-        return ([.. found.Select(place => ParsePlace(place)!.Value)], lines[1]);
+        return ([.. found.Select(index => ParseIndex(index)!.Value)], lines[1]);
     }
 }

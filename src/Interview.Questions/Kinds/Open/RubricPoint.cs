@@ -15,8 +15,9 @@ public sealed record RubricPoint(RichText Text, ImmutableArray<string> Terms)
     }
 
     /// <summary>Collapses each run of non-alphanumeric characters to one space.</summary>
-    internal static string Bare(string text) => string.Join(
-        ' ',
-        string.Concat(text.Select(letter => char.IsLetterOrDigit(letter) ? letter : ' '))
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries));
+    internal static string Bare(string text)
+    {
+        var spaced = string.Concat(text.Select(letter => char.IsLetterOrDigit(letter) ? letter : ' '));
+        return string.Join(' ', spaced.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+    }
 }

@@ -16,7 +16,7 @@ namespace Interview.Questions.Kinds.Order;
 public sealed record OrderQuestion : Question
 {
     // A real response has at most nine entries, so longer input is rejected.
-    private const int MaxSubmitted = 100;
+    private const int MaxSubmittedLength = 100;
 
     [SetsRequiredMembers]
     internal OrderQuestion(QuestionHead head, ImmutableArray<OrderStep> steps, StepPairs pairs)
@@ -44,24 +44,38 @@ public sealed record OrderQuestion : Question
         get
         {
             var order = FormatList(Steps);
-            var isOnlyOne = Pairs.All.Length == Steps.Length * (Steps.Length - 1) / 2;
-            return isOnlyOne ? order : new RichText($"<p>One of several correct orders:</p>{order.Html}", order.Plain);
+            var possiblePairs = Steps.Length * (Steps.Length - 1) / 2;
+            var isOnlyCorrectOrder = Pairs.All.Length == possiblePairs;
+            if (isOnlyCorrectOrder)
+            {
+                return order;
+            }
+
+            return new RichText($"<p>One of several correct orders:</p>{order.Html}", order.Plain);
         }
     }
 
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var places = submitted.Length > MaxSubmitted ? [] : submitted.Split(',').Select(ParsePlace).ToList();
-        if (places.Count != Steps.Length || places.Any(place => place is null || place < 1 || place > Steps.Length))
+        if (submitted.Length > MaxSubmittedLength)
         {
-            return new ResponseReading(Response: null, $"Give every step a position from 1 to {Steps.Length}.");
+            return AskForAllPositions();
         }
 
-        var twice = places.GroupBy(place => place).FirstOrDefault(same => same.Skip(1).Any())?.Key;
-        return twice is null
-            ? new ResponseReading(string.Join(',', places), Problem: null)
-            : new ResponseReading(Response: null, $"Several steps are in position {twice}. Give each its own.");
+        var places = submitted.Split(',').Select(ParsePlace).ToList();
+        if (places.Count != Steps.Length || !places.TrueForAll(place => place >= 1 && place <= Steps.Length))
+        {
+            return AskForAllPositions();
+        }
+
+        var shared = places.GroupBy(place => place).FirstOrDefault(group => group.Count() > 1)?.Key;
+        if (shared is not null)
+        {
+            return new ResponseReading(Response: null, $"Several steps are in position {shared}. Give each its own.");
+        }
+
+        return new ResponseReading(string.Join(',', places), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -71,9 +85,10 @@ public sealed record OrderQuestion : Question
             from step in Misplaced(response).Select(step => Steps[step])
             where step.Reason is not null
             select new Remark(step.Text, step.Misconception, step.Reason!);
-        var all = Pairs.All.Length;
+        var pairCount = Pairs.All.Length;
         var wrong = Pairs.FindViolations(ParsePlaces(response)).Length;
-        return new Grade(Math.Max(0, (double)(all - (2 * wrong)) / all), [.. remarks]);
+        var right = pairCount - wrong;
+        return new Grade(Math.Max(0, (double)(right - wrong) / pairCount), [.. remarks]);
     }
 
     /// <summary>Returns the fewest steps that must move to fix the order, preferring steps with feedback.</summary>
@@ -82,10 +97,11 @@ public sealed record OrderQuestion : Question
     public ImmutableArray<int> Misplaced(string response)
     {
         var wrong = Pairs.FindViolations(ParsePlaces(response));
-        return Enumerable.Range(0, 1 << Steps.Length)
-            .Select(set => Enumerable.Range(0, Steps.Length).Where(step => (set >> step & 1) != 0).ToImmutableArray())
-            .Where(set => wrong.All(pair => set.Contains(pair.Earlier) || set.Contains(pair.Later)))
-            .MinBy(set => (set.Length, set.Count(step => Steps[step].Reason is null)));
+        return ListSubsets(Steps.Length)
+            .Where(moved => wrong.All(pair => moved.Contains(pair.Earlier) || moved.Contains(pair.Later)))
+            .OrderBy(moved => moved.Length)
+            .ThenBy(moved => moved.Count(step => Steps[step].Reason is null))
+            .First();
     }
 
     /// <inheritdoc/>
@@ -98,6 +114,11 @@ public sealed record OrderQuestion : Question
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
+    /// <summary>Lists every subset of the indexes below a count. Each bit of a mask stands for one index.</summary>
+    private static IEnumerable<ImmutableArray<int>> ListSubsets(int count) =>
+        from mask in Enumerable.Range(0, 1 << count)
+        select Enumerable.Range(0, count).Where(index => (mask & (1 << index)) != 0).ToImmutableArray();
+
     private static RichText FormatList(IEnumerable<OrderStep> steps)
     {
         var texts = steps.Select(step => step.Text).ToList();
@@ -108,6 +129,9 @@ public sealed record OrderQuestion : Question
 
     private static int? ParsePlace(string text) =>
         int.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+
+    private ResponseReading AskForAllPositions() =>
+        new(Response: null, $"Give every step a position from 1 to {Steps.Length}.");
 
     private ImmutableArray<int> ParsePlaces(string response)
     {

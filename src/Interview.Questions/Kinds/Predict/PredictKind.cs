@@ -26,11 +26,13 @@ internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
     {
         var fact = file.Fields.Text(Ask);
         var head = file.Head(file);
-        if (ScenarioReader.Read(file) is not var (scenario, settings) || fact.Length == 0)
+        var setup = ScenarioReader.Read(file);
+        if (setup is null || fact.Length == 0)
         {
             return null;
         }
 
+        var (scenario, settings) = setup.Value;
         var facts = scenario.Facts.Select(known => known.Name).ToList();
         if (!facts.Contains(fact, StringComparer.Ordinal))
         {

@@ -46,9 +46,7 @@ public sealed record PredictQuestion : DrillQuestion
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var prediction = submitted.Length <= 2 * MaxLength
-            ? string.Join(' ', submitted.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToLowerInvariant()
-            : "";
+        var prediction = submitted.Length <= 2 * MaxLength ? Normalize(submitted) : "";
         if (prediction.Length is 0 or > MaxLength || prediction.Any(char.IsControl))
         {
             return Problem($"Enter your prediction, in at most {MaxLength} characters.");
@@ -68,9 +66,9 @@ public sealed record PredictQuestion : DrillQuestion
         RequireCanonical(response);
         var answer = Drill.Answer;
         var steps = answer.Steps.Take(MaxSteps).Select(step => $"{step.Text} {step.Formula}");
-        return Grade.Of(
-            Drill.IsRight(response) || Meanings(response).Any(Drill.IsRight) ? 1 : 0,
-            steps.Prepend($"{Drill.Asked.Label}: {WithUnit(answer.Value.Text)}. {Drill.Asked.Meaning}"));
+        var isRight = Drill.IsRight(response) || ListMeanings(response).Any(Drill.IsRight);
+        var summary = $"{Drill.Asked.Label}: {WithUnit(answer.Value.Text)}. {Drill.Asked.Meaning}";
+        return Grade.Of(isRight ? 1 : 0, steps.Prepend(summary));
     }
 
     /// <inheritdoc/>
@@ -89,23 +87,39 @@ public sealed record PredictQuestion : DrillQuestion
     internal override DrillProof Prove() =>
         new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
 
+    private static string Normalize(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).ToLowerInvariant();
+
     /// <summary>Returns a response's possible numeric values, preserving its precision.</summary>
-    private IEnumerable<string> Meanings(
-        string prediction)
+    private IEnumerable<string> ListMeanings(string prediction)
     {
-        if (Drill.Choices.IsEmpty && WrittenNumber.Read(prediction) is { } number)
+        if (!Drill.Choices.IsEmpty)
         {
-            return AskedUnit.Of(Drill.Asked.Unit, Prompt).Interpret(number).Select(value => value.ToString(
-                number.IsFraction || value.Scale > MaxDecimals ? $"F{MaxDecimals}" : null, CultureInfo.InvariantCulture));
+            yield break;
         }
 
-        return [];
+        var number = WrittenNumber.Read(prediction);
+        if (number is null)
+        {
+            yield break;
+        }
+
+        foreach (var value in AskedUnit.Of(Drill.Asked.Unit, Prompt).Interpret(number))
+        {
+            var usesMaxDecimals = number.IsFraction || value.Scale > MaxDecimals;
+            var format = usesMaxDecimals ? $"F{MaxDecimals}" : null;
+            yield return value.ToString(format, CultureInfo.InvariantCulture);
+        }
     }
 
-    private string WithUnit(string value) => Drill.Asked.Unit switch
+    private string WithUnit(string value)
     {
-        _ when WrittenNumber.Read(value) is null => value,
-        "" or "%" => value + Drill.Asked.Unit,
-        _ => $"{value} {Drill.Asked.UnitOf(value)}",
-    };
+        if (WrittenNumber.Read(value) is null)
+        {
+            return value;
+        }
+
+        var unit = Drill.Asked.Unit;
+        return unit is "" or "%" ? value + unit : $"{value} {Drill.Asked.UnitOf(value)}";
+    }
 }

@@ -54,22 +54,21 @@ public sealed record ScheduleQuestion : DrillQuestion
     internal override DrillProof Prove()
     {
         var search = Drill.Search;
-        var looked = RunGrader.FormatSearchSize(Drill);
+        var searchSize = RunGrader.FormatSearchSize(Drill);
         var actual = (search.CanBreak, search.Least) switch
         {
             (true, 0) => "it's already true at the start",
-            (true, { } min) => Drill is RunDrill
-                ? $"it takes {RunDescriber.FormatCount(min, "step", "steps")}"
-                : $"it takes {RunDescriber.FormatCount(min, "change", "changes")}",
+            (true, { } min) when Drill is RunDrill => $"it takes {RunDescriber.FormatCount(min, "step", "steps")}",
+            (true, { } min) => $"it takes {RunDescriber.FormatCount(min, "change", "changes")}",
             (true, _) => "a run of the scenario reaches the goal",
-            (false, _) => $"no run reaches the goal: {looked} checked",
-            _ => $"unknown after {looked}",
+            (false, _) => $"no run reaches the goal: {searchSize} checked",
+            _ => $"unknown after {searchSize}",
         };
         return new DrillProof(
-            Drill.Promise.Name,
-            "a run that reaches the goal",
-            actual,
-            search is { CanBreak: true, Least: not 0 },
-            "Change the scenario's settings, or allow more, so that the simulator finds a run.");
+            Claim: Drill.Promise.Name,
+            Expected: "a run that reaches the goal",
+            Actual: actual,
+            Holds: search is { CanBreak: true, Least: not 0 },
+            Advice: "Change the scenario's settings, or allow more, so that the simulator finds a run.");
     }
 }

@@ -31,5 +31,5 @@ internal sealed class SingleChoiceKind : ChoiceKind<SingleChoiceQuestion>
     }
 
     protected override double ComputeGuessChance(SingleChoiceQuestion question) =>
-        question.Options.Average(option => option.IsRight ? 1 : 0);
+        (double)question.Options.Count(option => option.IsRight) / question.Options.Length;
 }

@@ -28,12 +28,12 @@ public sealed record SingleChoiceQuestion : ChoiceQuestion
     {
         get
         {
-            if (Run is not { Options.IsEmpty: false } run)
+            if (Run is null || Run.Options.IsEmpty)
             {
                 return !OptionSettings.IsEmpty;
             }
 
-            var runnable = run.Options.Where(option => !option.Cases.IsEmpty).ToList();
+            var runnable = Run.Options.Where(option => !option.Cases.IsEmpty).ToList();
             return runnable.Count > 0 && runnable.TrueForAll(option => option.Role == OptionRole.Fix);
         }
     }

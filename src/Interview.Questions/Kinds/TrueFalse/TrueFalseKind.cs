@@ -52,7 +52,7 @@ internal sealed class TrueFalseKind : UnshuffledKind<TrueFalseQuestion>
     private static Comment ReadComment(QuestionFile file)
     {
         var comment = new Comment(Misconception: null, RichText.Of(""));
-        if (file.Prompt is [_, .., QuoteBlock quote])
+        if (file.Prompt.Count > 1 && file.Prompt[^1] is QuoteBlock quote)
         {
             file.Prompt.Remove(quote);
             comment = Kinds.Comment.Take(quote, file);

@@ -9,6 +9,7 @@ public sealed record TrueFalseQuestion : Question
 {
     private const string True = "true";
     private const string False = "false";
+    private const int MaxSubmittedLength = 16;
 
     [SetsRequiredMembers]
     internal TrueFalseQuestion(QuestionHead head, bool answer, string misconception, RichText feedback)
@@ -40,7 +41,7 @@ public sealed record TrueFalseQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
-        var word = submitted.Length <= 16 ? submitted.Trim() : "";
+        var word = submitted.Length <= MaxSubmittedLength ? submitted.Trim() : "";
         if (word.Equals(True, StringComparison.OrdinalIgnoreCase))
         {
             return new ResponseReading(True, Problem: null);
@@ -58,9 +59,13 @@ public sealed record TrueFalseQuestion : Question
     public override Grade Mark(string response)
     {
         RequireCanonical(response);
-        return response == True == Answer
-            ? new Grade(1, [])
-            : new Grade(0, Remark.Of(Describe(response), Misconception, Feedback));
+        var rightResponse = Answer ? True : False;
+        if (response == rightResponse)
+        {
+            return new Grade(1, []);
+        }
+
+        return new Grade(0, Remark.Of(Describe(response), Misconception, Feedback));
     }
 
     /// <inheritdoc/>
