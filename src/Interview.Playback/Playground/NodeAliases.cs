@@ -8,6 +8,8 @@ internal sealed class NodeAliases
     public const int MaxLanes = 10;
 
     private const int MaxNameLength = 16;
+    private const int PrefixLength = 6;
+    private const int SuffixLength = MaxNameLength - PrefixLength - 1;
 
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
@@ -19,18 +21,25 @@ internal sealed class NodeAliases
     public NodeAliases(IEnumerable<string> names, int maxNodes, string others, params ImmutableArray<string> taken)
     {
         var counted = names.CountBy(name => name, StringComparer.Ordinal).ToArray();
-        var own =
-            counted.OrderByDescending(pair => pair.Value).Take(counted.Length > maxNodes ? maxNodes - 1 : maxNodes)
-                .ToHashSet();
+        var hasOthers = counted.Length > maxNodes;
+        var ownNodeCount = hasOthers ? maxNodes - 1 : maxNodes;
+        var mostActive = counted.OrderByDescending(pair => pair.Value).Take(ownNodeCount).ToHashSet();
         var used = taken.ToHashSet(StringComparer.Ordinal);
         List<string> nodes = [];
-        foreach (var pair in counted.Where(own.Contains))
+        foreach (var pair in counted.Where(mostActive.Contains))
         {
-            nodes.Add(_names[pair.Key] = MakeUnique(Shorten(pair.Key), used));
+            var alias = MakeUnique(Shorten(pair.Key), used);
+            _names[pair.Key] = alias;
+            nodes.Add(alias);
         }
 
         Others = MakeUnique(others, used);
-        Nodes = counted.Length > maxNodes ? [.. nodes, Others] : [.. nodes];
+        if (hasOthers)
+        {
+            nodes.Add(Others);
+        }
+
+        Nodes = [.. nodes];
     }
 
     /// <summary>The names on the stage.</summary>
@@ -47,9 +56,18 @@ internal sealed class NodeAliases
         var letters = name.EnumerateRunes().ToArray();
         return letters.Length <= MaxNameLength
             ? name
-            : $"{string.Concat(letters[..6])}…{string.Concat(letters[^(MaxNameLength - 7)..])}";
+            : $"{string.Concat(letters[..PrefixLength])}…{string.Concat(letters[^SuffixLength..])}";
     }
 
-    private static string MakeUnique(string name, HashSet<string> used) =>
-        Enumerable.Range(1, used.Count + 1).Select(number => number == 1 ? name : $"{name} {number}").First(used.Add);
+    private static string MakeUnique(string name, HashSet<string> used)
+    {
+        var unique = name;
+        for (var number = 2; used.Contains(unique); number++)
+        {
+            unique = $"{name} {number}";
+        }
+
+        used.Add(unique);
+        return unique;
+    }
 }

@@ -18,6 +18,12 @@ internal static class TryPageText
             return text;
         }
 
-        return $"{text.AsSpan(0, char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1)}…";
+        var length = maxLength - 1;
+        if (char.IsHighSurrogate(text[length - 1]))
+        {
+            length--;
+        }
+
+        return $"{text.AsSpan(0, length)}…";
     }
 }

@@ -20,8 +20,11 @@ internal static class UrlTextCodec
     public static string? Encode(string text, int maxLength = MaxLength)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
+        var quality = bytes.Length > MaxBytes ? 5 : 9;
+
+        // Base64 turns every three bytes into four characters.
         var packed = new byte[maxLength / 4 * 3];
-        if (!BrotliEncoder.TryCompress(bytes, packed, out var written, bytes.Length > MaxBytes ? 5 : 9, window: 22))
+        if (!BrotliEncoder.TryCompress(bytes, packed, out var written, quality, window: 22))
         {
             return null;
         }
@@ -41,9 +44,12 @@ internal static class UrlTextCodec
         try
         {
             var packed = Base64Url.DecodeFromChars(encoded);
-            return BrotliDecoder.TryDecompress(packed, text.AsSpan(0, maxBytes), out var end)
-                ? Encoding.UTF8.GetString(text.AsSpan(0, end))
-                : null;
+            if (!BrotliDecoder.TryDecompress(packed, text.AsSpan(0, maxBytes), out var end))
+            {
+                return null;
+            }
+
+            return Encoding.UTF8.GetString(text.AsSpan(0, end));
         }
         finally
         {

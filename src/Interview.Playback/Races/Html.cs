@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml.Linq;
 using Interview.Playback.Runs;
 
@@ -32,16 +33,24 @@ internal static class Html
         content);
 
     /// <summary>Serializes elements, optionally putting an embed's own names into their text.</summary>
-    public static string Render(IEnumerable<XElement> elements, Func<string, string>? rename = null) =>
-        string.Concat(elements.Select(element =>
+    public static string Render(IEnumerable<XElement> elements, Func<string, string>? rename = null)
+    {
+        var html = new StringBuilder();
+        foreach (var element in elements)
         {
-            foreach (var text in element.DescendantNodes().OfType<XText>().Where(IsProse))
+            if (rename is not null)
             {
-                text.Value = rename?.Invoke(text.Value) ?? text.Value;
+                foreach (var text in element.DescendantNodes().OfType<XText>().Where(IsProse))
+                {
+                    text.Value = rename(text.Value);
+                }
             }
 
-            return element.ToString(SaveOptions.DisableFormatting);
-        }));
+            html.Append(element.ToString(SaveOptions.DisableFormatting));
+        }
+
+        return html.ToString();
+    }
 
     /// <summary>Renders a board with a question's own names, which also apply to its columns and clauses.</summary>
     public static string RenderWithNames(XElement board, Func<string, string> replace)

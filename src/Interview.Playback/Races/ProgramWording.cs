@@ -15,16 +15,31 @@ internal static partial class ProgramWording
 
     /// <summary>Replaces each <c>{name}</c> with its value. A thread also sees its locals and its own writes.</summary>
     public static string Fill(this ProgramSystem system, string label, ProgramState state, int? thread = null) =>
-        PlaceholderRegex().Replace(label, match => FindValue(system, match.Value[1..^1], state, thread) is { } value
-            ? system.Program.FormatValue(value)
-            : match.Value);
+        PlaceholderRegex().Replace(label, match =>
+        {
+            var value = FindValue(system, name: match.Value[1..^1], state, thread);
+            return value is null ? match.Value : system.Program.FormatValue(value.Value);
+        });
 
-    private static long? FindValue(ProgramSystem system, string name, ProgramState state, int? thread) => thread switch
+    private static long? FindValue(ProgramSystem system, string name, ProgramState state, int? thread)
     {
-        { } own when system.Program.Locals[own].IndexOf(name) is >= 0 and var local => state.Threads[own].Locals[local],
-        { } own when system.Program.Variable(name) is >= 0 and var row => Rows.Newest(state, own, row),
-        _ => system.Program.HasValue(name) ? system.ValueOf(state, name) : null,
-    };
+        if (thread is { } own)
+        {
+            var local = system.Program.Locals[own].IndexOf(name);
+            if (local >= 0)
+            {
+                return state.Threads[own].Locals[local];
+            }
+
+            var row = system.Program.Variable(name);
+            if (row >= 0)
+            {
+                return Rows.Newest(state, own, row);
+            }
+        }
+
+        return system.Program.HasValue(name) ? system.ValueOf(state, name) : null;
+    }
 
     [GeneratedRegex(@"\{\w+\}", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex PlaceholderRegex();

@@ -26,7 +26,8 @@ internal sealed class RaceBoard
         _keyHolders = new int?[Columns.Length];
         foreach (var turn in run.ListTurns())
         {
-            _cards.Add(new RaceCard(turn[0].Thread, ++LastRow));
+            LastRow++;
+            _cards.Add(new RaceCard(turn[0].Thread, LastRow));
             foreach (var happening in turn)
             {
                 Add(happening);
@@ -82,6 +83,14 @@ internal sealed class RaceBoard
         _ => true,
     };
 
+    private static bool SavesColumn(ExecutedStatement executed, RaceColumn column) => executed switch
+    {
+        { Statement: Commit, Result.Error: null } => column.Read(executed.Before).Writer == executed.Thread,
+        { Statement: Write write } =>
+            write.Variable == column.Name && executed.Before.Threads[executed.Thread].Open is null,
+        _ => false,
+    };
+
     private void Add(Happening happening)
     {
         var index = _cards.FindLastIndex(card => card.Client == happening.Thread);
@@ -124,7 +133,12 @@ internal sealed class RaceBoard
             return null;
         }
 
-        return command with { KeyClause = executed.Statement.IsHighlighted ? command.KeyClause ?? command.Text : null };
+        if (!executed.Statement.IsHighlighted)
+        {
+            return command with { KeyClause = null };
+        }
+
+        return command with { KeyClause = command.KeyClause ?? command.Text };
     }
 
     private string Describe(string earlier, List<ExecutedStatement> finished)
@@ -169,17 +183,23 @@ internal sealed class RaceBoard
                 AddNote(holder, $"{Program.GetName(holder)} no longer has the key");
             }
 
-            var hasChanged = happening.Before.Values[column] != happening.After.Values[column];
-            for (var client = 0; hasChanged && client < Program.Threads.Length; client++)
+            if (happening.Before.Values[column] != happening.After.Values[column])
             {
-                var hasRead = _reads.Remove((client, column), out var seen);
-                if (hasRead && seen != happening.After.Values[column] && !Program.HasEnded(happening.After, client))
-                {
-                    var copy = Program is { Variables: [_], Labels.Texts.IsEmpty: true }
-                        ? Program.FormatValue(seen)
-                        : "read";
-                    AddNote(client, $"{Program.GetName(client)}'s {copy} is now stale");
-                }
+                AddStaleReadNotes(happening.After, column);
+            }
+        }
+    }
+
+    private void AddStaleReadNotes(ProgramState state, int column)
+    {
+        for (var client = 0; client < Program.Threads.Length; client++)
+        {
+            var hasRead = _reads.Remove((client, column), out var seen);
+            if (hasRead && seen != state.Values[column] && !Program.HasEnded(state, client))
+            {
+                var sharesOneNumber = Program.Variables.Length == 1 && Program.Labels.Texts.IsEmpty;
+                var copy = sharesOneNumber ? Program.FormatValue(seen) : "read";
+                AddNote(client, $"{Program.GetName(client)}'s {copy} is now stale");
             }
         }
     }
@@ -187,8 +207,13 @@ internal sealed class RaceBoard
     private void AddNote(int client, string text)
     {
         var others = _notes.FindAll(note => note.Row == LastRow);
-        if (!others.Exists(note => note.Client == client)
-            && _cards.FindLast(card => card.Client == client) is { LastRow: { } previousRow })
+        if (others.Exists(note => note.Client == client))
+        {
+            return;
+        }
+
+        var previousCard = _cards.FindLast(card => card.Client == client);
+        if (previousCard?.LastRow is { } previousRow)
         {
             _notes.Add(new StaleNote(client, previousRow + 1, LastRow, LastRow + others.Count + 1, text));
         }
@@ -198,13 +223,8 @@ internal sealed class RaceBoard
     {
         var read = Columns[column].Read;
         var value = read(happening.After);
-        var isSaved = value.Text != read(happening.Before).Text || happening.Statements.Any(executed => executed switch
-        {
-            { Statement: Commit, Result.Error: null } => read(executed.Before).Writer == executed.Thread,
-            { Statement: Write write } => write.Variable == Columns[column].Name
-                && executed.Before.Threads[executed.Thread].Open is null,
-            _ => false,
-        });
+        var isSaved = value.Text != read(happening.Before).Text
+            || happening.Statements.Any(executed => SavesColumn(executed, Columns[column]));
         return value with { Holder = value.Holder ?? _keyHolders[column], IsSaved = isSaved };
     }
 }

@@ -72,9 +72,9 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
             ScreenReaderText(" starts at "),
             Element("b", "race-value", column.Read(board.Run.System.Initial).Text));
         yield return Element("i", "race-spine", PlaceInColumn(index, 2, board.LastRow + 1));
-        foreach (var (client, firstRow, lastRow) in board.ListLocks(index).Where(held => !(held.FirstRow >= NextRow)))
+        foreach (var (client, firstRow, lastRow) in board.ListLocks(index).Where(held => !IsUnplayed(held.FirstRow)))
         {
-            var shownUntil = Math.Min(lastRow, (NextRow - 1) ?? lastRow);
+            var shownUntil = NextRow is { } nextRow ? Math.Min(lastRow, nextRow - 1) : lastRow;
             yield return Element(
                 "i", "race-lock", Attribute("data-client", client), PlaceInColumn(index, firstRow, shownUntil));
         }
@@ -82,8 +82,10 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
 
     private XElement WriteCard(RaceCard card, int index)
     {
-        var key = $"{card.Client}-{board.Cards.Take(index).Count(other => other.Client == card.Client)}";
+        var earlierCards = board.Cards.Take(index).Count(other => other.Client == card.Client);
+        var key = $"{card.Client}-{earlierCards}";
         var result = card is { Commands: [], Result: "" } ? "Does other work" : card.Result;
+        var hasMoves = CanMove && View!.Moves[index] is not (null, null);
         return Element(
             "div",
             card.LastRow == card.FirstRow ? "race-card race-short" : "race-card",
@@ -96,9 +98,9 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
                 ? Element("p", "race-wait", Element("span", null, $"Waits for {GetName(holder)}"))
                 : null,
             card.LastRow is { } row
-                ? Element("p", "race-reply", Attribute("data-later", row >= NextRow), result)
+                ? Element("p", "race-reply", Attribute("data-later", IsUnplayed(row)), result)
                 : null,
-            CanMove && View!.Moves[index] is not (null, null) ? WriteMoves(card, index, key) : null);
+            hasMoves ? WriteMoves(card, index, key) : null);
     }
 
     private XElement[] WriteMoves(RaceCard card, int index, string key)
@@ -133,19 +135,36 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
     /// <summary>Whether this is the last write to any of the values that end up wrong.</summary>
     private bool IsFinalMistake(RaceCard card, int column)
     {
-        return HasFailed && IsWrongWrite(card, column) && !board.Cards.Any(later =>
-            later.LastRow > card.LastRow && later.Values.Where((_, other) => IsWrongWrite(later, other)).Any());
+        if (!HasFailed || !IsWrongWrite(card, column))
+        {
+            return false;
+        }
 
-        bool IsWrongWrite(RaceCard writer, int index) => writer.Values[index].IsSaved
-            && View!.Summary.WrongNames.Contains(board.Columns[index].Name, StringComparer.Ordinal);
+        return !board.Cards.Any(later => later.LastRow > card.LastRow && HasWrongWrite(later));
     }
+
+    private bool HasWrongWrite(RaceCard card) =>
+        Enumerable.Range(0, card.Values.Length).Any(column => IsWrongWrite(card, column));
+
+    private bool IsWrongWrite(RaceCard card, int column) =>
+        card.Values[column].IsSaved
+        && View!.Summary.WrongNames.Contains(board.Columns[column].Name, StringComparer.Ordinal);
 
     private XElement WriteValue(RaceCard card, RaceValue value, int column)
     {
         // A reader doesn't see another client's uncommitted value.
         var isPending = value.Writer is not null && (card.Kind != RaceCardKind.Read || value.Writer == card.Client);
-        var status = (isPending ? ", not committed" : "")
-            + (value.Holder is { } holder ? $", locked by {GetName(holder)}" : "");
+        var status = "";
+        if (isPending)
+        {
+            status += ", not committed";
+        }
+
+        if (value.Holder is { } holder)
+        {
+            status += $", locked by {GetName(holder)}";
+        }
+
         return Element(
             "b",
             "race-value",
@@ -161,7 +180,7 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
         "p",
         "race-note",
         Place(note.Client, note.FirstRow, note.Row, $";--own-row:{note.OwnRow}"),
-        Element("span", null, Attribute("data-later", note.Row >= NextRow), note.Text));
+        Element("span", null, Attribute("data-later", IsUnplayed(note.Row)), note.Text));
 
     private XElement WriteEnding(RaceSummary summary) => Element(
         "p",
@@ -183,11 +202,13 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
         Attribute("style", $"grid-row:{firstRow}/{lastRow + 1};--row:{firstRow}{style}"),
         Attribute("data-client", client),
         Attribute("data-right", client >= LeftLanes),
-        Attribute("data-later", firstRow >= NextRow),
+        Attribute("data-later", IsUnplayed(firstRow)),
     ];
 
     private static XAttribute? PlaceInColumn(int column, int firstRow, int lastRow) =>
         Attribute("style", $"grid-row:{firstRow}/{lastRow + 1};grid-column:value {column + 1}");
+
+    private bool IsUnplayed(int row) => NextRow is { } nextRow && row >= nextRow;
 
     private string GetName(int client) => Program.GetName(client);
 }

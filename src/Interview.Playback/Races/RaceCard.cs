@@ -26,6 +26,7 @@ internal sealed record RaceCard(int Client, int FirstRow)
     public ImmutableArray<RaceValue> Values { get; init; } = [];
 }
 
+/// <summary>What a card does. If its statements differ, the card takes the kind that's listed last here.</summary>
 internal enum RaceCardKind
 {
     Local,

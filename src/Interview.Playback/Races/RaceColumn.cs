@@ -29,10 +29,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
 
         foreach (var (index, mutex) in program.Mutexes.Index())
         {
-            yield return new(mutex, state =>
-                FindThread(state.Threads, thread => Rows.Has(thread.Held, index)) is { } holder
-                    ? new("held") { Holder = holder }
-                    : new("free"));
+            yield return new(mutex, state => ReadMutex(state, index));
         }
 
         foreach (var counter in program.Counters.Except(program.Labels.HiddenCounters, StringComparer.Ordinal))
@@ -60,6 +57,12 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
         };
     }
 
+    private static RaceValue ReadMutex(ProgramState state, int mutex)
+    {
+        var holder = FindThread(state.Threads, thread => Rows.Has(thread.Held, mutex));
+        return holder is null ? new("free") : new("held") { Holder = holder };
+    }
+
     private static RaceValue ReadQueue(EventQueue queue)
     {
         var inserted = queue.Clients.SelectMany(client => client.Inserted).ToList();
@@ -73,8 +76,11 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
 
     private static string FormatEvents(IEnumerable<string> ids) => string.Join(' ', ids.DefaultIfEmpty(Empty));
 
-    private static int? FindThread<T>(IEnumerable<T> threads, Predicate<T> match) =>
-        threads.ToList().FindIndex(match) is >= 0 and var index ? index : null;
+    private static int? FindThread<T>(IEnumerable<T> threads, Predicate<T> match)
+    {
+        var index = threads.ToList().FindIndex(match);
+        return index >= 0 ? index : null;
+    }
 }
 
 /// <summary>A column's committed value, and what's happening to it.</summary>

@@ -15,10 +15,21 @@ internal sealed record RaceMarkup(string Board, string Tiles = "", string Script
         Render([new RaceBoardWriter(view.Board) { View = view, CanMove = true }.Write(), WriteToolbar(view)], rename),
         Render(new RaceTilesWriter(view).Write(), rename),
         Render(RaceScriptWriter.Write(view.Run), rename),
-        !view.IsExcerpt && ConfirmedPrograms.Find(view.Race.Program) is { } systems ? $"Confirmed on {systems}" : "");
+        DescribeConfirmation(view));
 
     public static RaceMarkup CreateReadOnly(RaceView view) =>
         new(Render([new RaceBoardWriter(view.Board) { View = view }.Write()]));
+
+    private static string DescribeConfirmation(RaceView view)
+    {
+        if (view.IsExcerpt)
+        {
+            return "";
+        }
+
+        var systems = ConfirmedPrograms.Find(view.Race.Program);
+        return systems is null ? "" : $"Confirmed on {systems}";
+    }
 
     private static XElement WriteToolbar(RaceView view)
     {

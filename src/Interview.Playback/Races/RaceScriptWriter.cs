@@ -10,7 +10,8 @@ internal static class RaceScriptWriter
     /// <summary>Returns nothing if no real system can run the program.</summary>
     public static IEnumerable<XElement> Write(RaceRun run)
     {
-        if (RaceScript.Create(run) is not { } script)
+        var script = RaceScript.Create(run);
+        if (script is null)
         {
             return [];
         }

@@ -21,5 +21,9 @@ internal sealed record RaceSelection(Sequence<int> Order, int? Step = null)
 
     public static char GetLetter(int client) => (char)('A' + client);
 
-    public override string ToString() => string.Concat(Order.Select(GetLetter)) + (Step is null ? "" : $"-{Step}");
+    public override string ToString()
+    {
+        var letters = string.Concat(Order.Select(GetLetter));
+        return Step is null ? letters : $"{letters}-{Step}";
+    }
 }

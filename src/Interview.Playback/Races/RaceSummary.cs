@@ -60,6 +60,11 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     public ScenarioResult Summarize()
     {
+        if (race.Total.IsOne)
+        {
+            return new ScenarioResult(DesignOutcome, DescribeRun(), $"This is the only possible {Noun}.");
+        }
+
         var total = SearchText.FormatNumber(race.Total);
         var all = race.Total == 2 ? $"Both {Noun}s" : $"All {total} {Noun}s";
         var count = race.Count(race.Outcome);
@@ -67,7 +72,6 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         var verb = GetVerb(race.Outcome, count);
         var (sentence, detail) = race.Outcome switch
         {
-            _ when race.Total.IsOne => (DescribeRun(), $"This is the only possible {Noun}."),
             RaceOutcome.Works when Program.Promise.IsEmpty =>
                 ($"{all} finish.", "No client gets an error or waits forever. There's no promise to check."),
             RaceOutcome.NeedsRetry when Program.Promise.IsEmpty => (
@@ -96,10 +100,15 @@ internal sealed class RaceSummary(Race race, RaceRun run)
     private string DescribeViolation()
     {
         var rejected = Race.ListRejected(run.Last).ToList();
-        var cause = rejected.Count == 0 ? "" : $"{FormatNames(rejected, "is", "are")} rejected, with no retry. ";
         var name = ProgramText.Format(Broken.Left);
         var value = IsMissingKey(name) ? "nil" : Format(Broken.Left);
-        return $"{cause}In the end, {name} is {value}, but it {FormatRequirement()}.";
+        var violation = $"In the end, {name} is {value}, but it {FormatRequirement()}.";
+        if (rejected.Count == 0)
+        {
+            return violation;
+        }
+
+        return $"{FormatNames(rejected, "is", "are")} rejected, with no retry. {violation}";
     }
 
     private bool IsMissingKey(string name)
@@ -110,25 +119,42 @@ internal sealed class RaceSummary(Race race, RaceRun run)
             && run.Last.Ttls[index] == RedisKeys.Missing;
     }
 
-    private string DescribeExpectation() => Broken.Left switch
+    private string DescribeExpectation()
     {
-        _ when Broken.Left.Names.Any(Program.Labels.HiddenCounters.Contains) => "this run fails",
-        Named when RaceColumn.ListAll(Program).Count() == 1 => FormatRequirement(),
-        Named { Name: "reordered" } when Program.Queue is not null => "out of order",
-        Named { Name: "published" } when Program.Queue is not null =>
-            $"{Format(Broken.Left)} of {Format(Broken.Right)} published",
-        _ => $"{ProgramText.Format(Broken.Left)} {FormatRequirement()}",
-    };
+        if (Broken.Left.Names.Any(Program.Labels.HiddenCounters.Contains))
+        {
+            return "this run fails";
+        }
 
-    private string FormatRequirement() => Broken.Sign switch
+        return Broken.Left switch
+        {
+            Named when RaceColumn.ListAll(Program).Count() == 1 => FormatRequirement(),
+            Named { Name: "reordered" } when Program.Queue is not null => "out of order",
+            Named { Name: "published" } when Program.Queue is not null =>
+                $"{Format(Broken.Left)} of {Format(Broken.Right)} published",
+            _ => $"{ProgramText.Format(Broken.Left)} {FormatRequirement()}",
+        };
+    }
+
+    private string FormatRequirement()
     {
-        Comparison.Equal => "should be",
-        Comparison.NotEqual => "shouldn't be",
-        Comparison.Less => "should be below",
-        Comparison.AtMost => "should be at most",
-        Comparison.Greater => "should be above",
-        _ => "should be at least",
-    } + $" {Format(Broken.Right)}" + (Broken.Alternative is { } other ? $" unless {ProgramText.Format(other)}" : "");
+        var comparison = Broken.Sign switch
+        {
+            Comparison.Equal => "should be",
+            Comparison.NotEqual => "shouldn't be",
+            Comparison.Less => "should be below",
+            Comparison.AtMost => "should be at most",
+            Comparison.Greater => "should be above",
+            _ => "should be at least",
+        };
+        var requirement = $"{comparison} {Format(Broken.Right)}";
+        if (Broken.Alternative is { } alternative)
+        {
+            requirement += $" unless {ProgramText.Format(alternative)}";
+        }
+
+        return requirement;
+    }
 
     private string FormatNames(IEnumerable<int> threads, string singular, string plural) =>
         Prose.FormatList([.. threads.Order().Select(Program.GetName)], singular, plural);

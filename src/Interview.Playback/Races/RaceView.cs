@@ -16,8 +16,8 @@ internal sealed class RaceView
         Race = race;
         var isChosen = selection.Order.Count > 0;
         Run = race.Run(isChosen ? selection.Order : opening ?? race.Example);
-        Selection = new RaceSelection(
-            isChosen ? Run.Order : [], selection.Step is { } step ? Math.Clamp(step, 1, Run.Order.Count) : null);
+        int? clampedStep = selection.Step is { } step ? Math.Clamp(step, 1, Run.Order.Count) : null;
+        Selection = new RaceSelection(isChosen ? Run.Order : [], clampedStep);
         Board = new RaceBoard(Run);
         Summary = new RaceSummary(race, Run);
     }
@@ -56,16 +56,12 @@ internal sealed class RaceView
     {
         var (sentence, detail) =
             Selection.Step is { } step ? DescribeStep(step - 1) : (result.Sentence, result.Formula);
-        var neighbors = Moves.SelectMany(move => new[] { move.Earlier, move.Later })
-            .Concat(IsExcerpt ? [] : Tiles.Select(tile => new RaceSelection(tile.Example)))
-            .Concat([NextStep, PreviousStep])
-            .OfType<RaceSelection>();
         return result with
         {
             Sentence = sentence,
             Formula = detail,
             Selection = Selection.ToString(),
-            Taps = [.. neighbors.Distinct().Select(neighbor => $"{ScenarioState.SelectionKey}={neighbor}")],
+            Taps = [.. ListNeighbors().Distinct().Select(neighbor => $"{ScenarioState.SelectionKey}={neighbor}")],
         };
     }
 
@@ -90,6 +86,27 @@ internal sealed class RaceView
 
     private string GetName(int client) => Race.Program.GetName(client);
 
-    private RaceSelection? Move(int card, int direction) =>
-        !IsExcerpt && Run.Move(card, direction) is { } order ? new RaceSelection(order) : null;
+    /// <summary>Lists the selections that are one tap away.</summary>
+    private List<RaceSelection> ListNeighbors()
+    {
+        var neighbors = Moves.SelectMany(move => new[] { move.Earlier, move.Later }).OfType<RaceSelection>().ToList();
+        if (!IsExcerpt)
+        {
+            neighbors.AddRange(Tiles.Select(tile => new RaceSelection(tile.Example)));
+        }
+
+        neighbors.Add(NextStep);
+        neighbors.Add(PreviousStep);
+        return neighbors;
+    }
+
+    private RaceSelection? Move(int card, int direction)
+    {
+        if (IsExcerpt)
+        {
+            return null;
+        }
+
+        return Run.Move(card, direction) is { } order ? new RaceSelection(order) : null;
+    }
 }

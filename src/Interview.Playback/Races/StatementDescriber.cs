@@ -17,8 +17,9 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
     /// <summary>Returns the description, or an empty string if there's nothing to say.</summary>
     public string Describe()
     {
-        var isMiss = executed is { Result.HasJumped: true } or { Statement: Insert or Update, Result.Values: [] }
-            || After.Threads[executed.Thread].End is ThreadEnd.CheckFailed or ThreadEnd.NoRow;
+        var changedNoRow = executed is { Statement: Insert or Update, Result.Values: [] };
+        var hasStopped = After.Threads[executed.Thread].End is ThreadEnd.CheckFailed or ThreadEnd.NoRow;
+        var isMiss = executed.Result.HasJumped || changedNoRow || hasStopped;
         var label = isMiss ? executed.Statement.FailureLabel : executed.Statement.Label;
         if (label is not null)
         {
@@ -68,15 +69,22 @@ internal sealed class StatementDescriber(ProgramSystem system, ExecutedStatement
     private string DescribeRead(int row)
     {
         var value = executed.Result.Values[0];
-        var writer = Rows.Holder(Before, executed.Thread, row);
-        return Program.Variables[row].Storage switch
+        if (Program.Variables[row].Storage == Storage.Marker)
         {
-            Storage.Marker => value == 0 ? "Not found" : "Found",
-            _ when value != Rows.Newest(Before, executed.Thread, row) => $"Reads {Value} from its snapshot",
-            _ when writer is { } other && Rows.Newest(Before, other, row) != value =>
-                $"Reads {Value}, the committed value",
-            _ => $"Reads {Value}",
-        };
+            return value == 0 ? "Not found" : "Found";
+        }
+
+        if (value != Rows.Newest(Before, executed.Thread, row))
+        {
+            return $"Reads {Value} from its snapshot";
+        }
+
+        if (Rows.Holder(Before, executed.Thread, row) is { } writer && Rows.Newest(Before, writer, row) != value)
+        {
+            return $"Reads {Value}, the committed value";
+        }
+
+        return $"Reads {Value}";
     }
 
     private string DescribeSleep()

@@ -22,7 +22,13 @@ internal static class RaceLinks
     public static (Settings Settings, string Selection) Normalize(
         IScenario scenario, Settings settings, string selection)
     {
-        if (scenario is not RowLockReadersScenario || RaceSelection.Parse(selection) is not { Order: [_, ..] } chosen)
+        if (scenario is not RowLockReadersScenario)
+        {
+            return (settings, selection);
+        }
+
+        var chosen = RaceSelection.Parse(selection);
+        if (chosen.Order.Count == 0)
         {
             return (settings, selection);
         }
@@ -38,10 +44,17 @@ internal static class RaceLinks
         return (timed, $"{chosen with { Order = [] }}");
     }
 
-    private static ScenarioState SelectRun(ScenarioState state) =>
-        RaceNarrator.Find(state.Scenario, state.Settings) is { } narrator && FindSelection(state, narrator) is { } found
-            ? state with { Choices = null, At = null, Selection = found.ToString() }
-            : state;
+    private static ScenarioState SelectRun(ScenarioState state)
+    {
+        var narrator = RaceNarrator.Find(state.Scenario, state.Settings);
+        if (narrator is null)
+        {
+            return state;
+        }
+
+        var selection = FindSelection(state, narrator);
+        return selection is null ? state : state with { Choices = null, At = null, Selection = selection.ToString() };
+    }
 
     private static RaceSelection? FindSelection(ScenarioState state, RaceNarrator narrator)
     {
@@ -58,7 +71,8 @@ internal static class RaceLinks
             return new RaceSelection([]);
         }
 
-        if (narrator.Replay(state.ChoicesToMoment!.Value) is not { } played)
+        var played = narrator.Replay(state.ChoicesToMoment!.Value);
+        if (played is null)
         {
             return null;
         }

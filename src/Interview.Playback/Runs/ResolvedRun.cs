@@ -49,9 +49,9 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
             return FinishRun(address);
         }
 
-        if (query.Contains(ScenarioPageUrl.ReplayKey) && address.PreviousRuns is [var left, ..])
+        if (query.Contains(ScenarioPageUrl.ReplayKey) && address.PreviousRuns is [var previousRun, ..])
         {
-            return ReplayRun(address, playable, left, names);
+            return ReplayRun(address, playable, previousRun, names);
         }
 
         return new(address);
@@ -65,16 +65,25 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
             return this with { Search = search };
         }
 
-        var steps = Prose.FormatCount(choices.Length, "step");
         return new(Address.WithRunInHistory() with { State = Address.State.WithChoices(choices, search.From) })
         {
             Search = search,
             Plays = true,
-            Opening = search.From > 0 || search.Property.Kind == PropertyKind.Reachable ? null : (
-                $"The shortest way to break it takes {steps}.",
-                $"No run does it in fewer: the search checked {SearchText.FormatStates(search.States)}, "
-                    + "shortest runs first."),
+            Opening = DescribeShortestRun(search, choices.Length),
         };
+    }
+
+    private static (string Happens, string Why)? DescribeShortestRun(RunSearch search, int stepCount)
+    {
+        if (search.From > 0 || search.Property.Kind == PropertyKind.Reachable)
+        {
+            return null;
+        }
+
+        var states = SearchText.FormatStates(search.States);
+        return (
+            $"The shortest way to break it takes {Prose.FormatCount(stepCount, "step")}.",
+            $"No run does it in fewer: the search checked {states}, shortest runs first.");
     }
 
     private static ResolvedRun FinishRun(ScenarioPageUrl address)
@@ -82,17 +91,19 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
         var run = address.State.CreatePlayback();
         var from = run.Step;
         SteeringChoices.ContinueWithoutFaults(run, address.DelayedMessages);
-        var kept = address.State.Choices is { } made && run.Choices.AsSpan().StartsWith(made.AsSpan());
+        var extendsRun = address.State.Choices is { } made && run.Choices.AsSpan().StartsWith(made.AsSpan());
+        var finished = extendsRun ? address : address.WithRunInHistory();
         var state = address.State.WithChoices(run.Choices, Math.Min(from + 1, run.Length));
-        return new((kept ? address : address.WithRunInHistory()) with { State = state }) { Plays = true };
+        return new(finished with { State = state }) { Plays = true };
     }
 
     private static ResolvedRun ReplayRun(
-        ScenarioPageUrl address, IPlayableScenario scenario, RunId left, RunRenamer names)
+        ScenarioPageUrl address, IPlayableScenario scenario, RunId previousRun, RunRenamer names)
     {
         try
         {
-            var leader = scenario.Steered(Settings.Read(scenario, left.Parameters).Settings, left.Choices);
+            var previousSettings = Settings.Read(scenario, previousRun.Parameters).Settings;
+            var leader = scenario.Steered(previousSettings, previousRun.Choices);
             var followed = new ReplayedRun(leader, scenario.Model(address.State.Settings).Start(), names);
             return new(address with { State = address.State.WithChoices(followed.Playback.Choices) })
             {

@@ -32,29 +32,21 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     public string Rewrite(string text)
     {
         var plain = Terms.Phrases.Replace(text);
-        return Terms.RenameVariables(
-            _names.IsEmpty ? plain : MentionRegex().Replace(plain, found => RewriteMention(plain, found)));
+        var named = _names.IsEmpty ? plain : MentionRegex().Replace(plain, found => RewriteMention(plain, found));
+        return Terms.RenameVariables(named);
     }
 
     /// <summary>A step's name. Keeps the lowercase first letter in "a: P1 sends m1" or "m1 is lost".</summary>
-    public string FormatStep(string name) =>
-        Rewrite(Terms.Phrases.DescribeStep(
-            name is [_, ':' or (>= '0' and <= '9'), ..] ? name : Prose.Capitalize(name)));
+    public string FormatStep(string name)
+    {
+        var startsWithId = name.Length > 1 && (name[1] == ':' || char.IsAsciiDigit(name[1]));
+        var sentence = startsWithId ? name : Prose.Capitalize(name);
+        return Rewrite(Terms.Phrases.DescribeStep(sentence));
+    }
 
     public Trace RewriteTrace(Trace trace) => new(
         [.. trace.Lanes.Select(lane => new Lane(GetNodeName(lane.Id), lane.Role))],
-        [
-            .. trace.Events.Select(happened => happened with
-            {
-                Text = Rewrite(Terms.Phrases.DescribeStep(DescribeEvent(happened))),
-                Changes =
-                [
-                    .. happened.Changes
-                        .Select(change => new StateChange(Terms.GetName(change.Variable), RewriteValue(change.Value)))
-                        .Where(change => change.Variable.Length > 0),
-                ],
-            }),
-        ]);
+        [.. trace.Events.Select(RewriteEvent)]);
 
     public ScenarioRun RewriteRun(ScenarioRun run) => run with
     {
@@ -82,19 +74,31 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
         var (key, value) = _names.FirstOrDefault(pair => pair.Key.StartsWith($"{stem}{{", StringComparison.Ordinal));
         if (key is not null && int.TryParse(id.AsSpan(stem.Length), CultureInfo.InvariantCulture, out var number))
         {
-            return CountRegex()
-                .Replace(value, first => $"{ParseCount(first) + number - ParseCount(CountRegex().Match(key))}");
+            var offset = number - ParseCount(CountRegex().Match(key));
+            return CountRegex().Replace(value, first => $"{ParseCount(first) + offset}");
         }
 
         return null;
     }
 
-    /// <summary>Some models give only the name of the violated invariant.</summary>
-    private string DescribeEvent(TraceEvent happened)
+    private TraceEvent RewriteEvent(TraceEvent traceEvent)
     {
-        if (happened is not { Kind: TraceEventKind.Violation } || happened.Text.Split("Broken: ") is not ["", var what])
+        var changes = traceEvent.Changes
+            .Select(change => new StateChange(Terms.GetName(change.Variable), RewriteValue(change.Value)))
+            .Where(change => change.Variable.Length > 0);
+        return traceEvent with
         {
-            return happened.Text;
+            Text = Rewrite(Terms.Phrases.DescribeStep(DescribeEvent(traceEvent))),
+            Changes = [.. changes],
+        };
+    }
+
+    /// <summary>Some models give only the name of the violated invariant.</summary>
+    private string DescribeEvent(TraceEvent traceEvent)
+    {
+        if (traceEvent.Kind != TraceEventKind.Violation || traceEvent.Text.Split("Broken: ") is not ["", var what])
+        {
+            return traceEvent.Text;
         }
 
         var named = ScenarioCatalog.Find(story?.Slug ?? "")?.Invariants.FirstOrDefault(
@@ -105,9 +109,11 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     private static int ParseCount(Match count) =>
         count.Success ? int.Parse(count.Groups["number"].Value, CultureInfo.InvariantCulture) : 0;
 
-    private string RewriteValue(string value) => value is [>= 'A' and <= 'Z', ..] && FindNounPhrase(value) is not null
-        ? GetNodeName(value)
-        : value;
+    private string RewriteValue(string value)
+    {
+        var isCapitalized = value.Length > 0 && char.IsAsciiLetterUpper(value[0]);
+        return isCapitalized && FindNounPhrase(value) is not null ? GetNodeName(value) : value;
+    }
 
     private Fact RewriteFact(Fact fact) => fact with
     {
@@ -121,28 +127,30 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     private string RewriteMention(string text, Match found)
     {
         var id = found.Groups["id"];
-        var before = text[..found.Index];
-        var begins = before is "" or [.., '.' or '?', ' '];
-        if (FindNounPhrase(id.Value) is not { } name)
+        var name = FindNounPhrase(id.Value);
+        if (name is null)
         {
             return found.Value;
         }
+
+        var before = text[..found.Index];
+        var startsSentence = before is "" or [.., '.' or '?', ' '];
+        var word = WordBeforeRegex().Match(before).Value.TrimEnd();
 
         // "A reads" is a name, and "A read" isn't. "Account A" is another thing, and "replica A" has its name already.
-        var word = WordBeforeRegex().Match(before).Value.TrimEnd();
-        var isNamed = word.Length > 0 && name.StartsWith($"{word} ", StringComparison.OrdinalIgnoreCase);
-        if ((id.Value == "A" && begins && NounRegex().IsMatch(text.AsSpan(id.Index + 1)))
-            || QualifierRegex().IsMatch(word))
+        var isArticle = id.Value == "A" && startsSentence && NounRegex().IsMatch(text.AsSpan(id.Index + 1));
+        if (isArticle || QualifierRegex().IsMatch(word))
         {
             return found.Value;
         }
 
+        var isNamed = word.Length > 0 && name.StartsWith($"{word} ", StringComparison.OrdinalIgnoreCase);
         if (isNamed)
         {
             return name[(word.Length + 1)..];
         }
 
-        if (begins || found.Value is ['T', 'h', ..])
+        if (startsSentence || found.Value.StartsWith("Th", StringComparison.Ordinal))
         {
             return Prose.Capitalize(name);
         }

@@ -20,7 +20,11 @@ internal sealed partial class RunTerms(ImmutableSortedDictionary<string, string>
             return text;
         }
 
-        return VariableRegex().Replace(text, found => GetName(found.Value) is { Length: > 0 } word ? word : found.Value);
+        return VariableRegex().Replace(text, found =>
+        {
+            var name = GetName(found.Value);
+            return name.Length > 0 ? name : found.Value;
+        });
     }
 
     [GeneratedRegex(

@@ -74,12 +74,8 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
             return this;
         }
 
-        return this with
-        {
-            PreviousRuns =
-                [.. PreviousRuns.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal).Take(MaxPreviousRuns)],
-            DelayedMessages = [],
-        };
+        var runs = PreviousRuns.Prepend(State.Id).DistinctBy(RunLink.Write, StringComparer.Ordinal);
+        return this with { PreviousRuns = [.. runs.Take(MaxPreviousRuns)], DelayedMessages = [] };
     }
 
     /// <summary>The URL of another state, with a way back to the current run.</summary>

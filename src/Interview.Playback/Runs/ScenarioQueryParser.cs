@@ -26,11 +26,7 @@ internal sealed class ScenarioQueryParser(
     public ScenarioState Parse()
     {
         var link = ParseRunId();
-        var reading = link is null
-            ? words.Read(scenario, _given.Where(group => !ReservedKeys.Contains(group.Key))
-                .Where(group => !ScenarioLink.IsSlot(group.Key)) // The page's text uses the scenario's own words.
-                .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value))))
-            : Settings.Read(scenario, link.Parameters);
+        var reading = link is null ? words.Read(scenario, ListSettings()) : Settings.Read(scenario, link.Parameters);
         _notices = reading.Notices.AddRange(_notices);
         var guess = _given[ScenarioState.PredictedKey].FirstOrDefault(text => !string.IsNullOrWhiteSpace(text));
         var state = new ScenarioState(scenario, words, reading)
@@ -42,8 +38,16 @@ internal sealed class ScenarioQueryParser(
             PredictedValue = guess,
             HasRun = guess is not null || link is not null || Has(ScenarioState.RunKey, ScenarioState.Yes),
         };
-        return ApplyComparison(ApplyStep(ApplyChoices(state, link))) with { Notices = _notices };
+        state = ApplyChoices(state, link);
+        state = ApplyStep(state);
+        state = ApplyComparison(state);
+        return state with { Notices = _notices };
     }
+
+    private IEnumerable<KeyValuePair<string, string>> ListSettings() => _given
+        .Where(group => !ReservedKeys.Contains(group.Key))
+        .Where(group => !ScenarioLink.IsSlot(group.Key)) // The page's text uses the scenario's own words.
+        .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value)));
 
     private RunId? ParseRunId()
     {
@@ -114,7 +118,8 @@ internal sealed class ScenarioQueryParser(
 
     private ScenarioState ApplyStep(ScenarioState state)
     {
-        if (!state.HasRun || _given[ScenarioState.AtKey].FirstOrDefault() is not { } text)
+        var text = _given[ScenarioState.AtKey].FirstOrDefault();
+        if (!state.HasRun || text is null)
         {
             return state;
         }
@@ -131,22 +136,28 @@ internal sealed class ScenarioQueryParser(
 
     private ScenarioState ApplyComparison(ScenarioState state)
     {
-        if (!state.HasRun || _given[ScenarioState.ComparisonKey].FirstOrDefault() is not { Length: > 0 } text)
+        var text = _given[ScenarioState.ComparisonKey].FirstOrDefault();
+        if (!state.HasRun || string.IsNullOrEmpty(text))
         {
             return state;
         }
 
-        // A form sends the setting's name, and its value under that name.
-        var change = text.Split('_', 2);
-        var value = change is [var name]
-            && scenario.Parameters.FirstOrDefault(parameter => parameter.Name == name) is { } named
-            ? _given[name].FirstOrDefault() ?? ComparisonDefaults.GetAlternative(named, state.Settings)
-            : change[^1];
-        var compared = state.WithComparison(change[0], value);
+        var parts = text.Split('_', 2);
+        var name = parts[0];
+        var value = parts[^1];
+        var parameter = scenario.Parameters.FirstOrDefault(known => known.Name == name);
+        if (parts.Length == 1 && parameter is not null)
+        {
+            // A form sends the setting's name, and its value under that name.
+            value = _given[name].FirstOrDefault() ?? ComparisonDefaults.GetAlternative(parameter, state.Settings);
+        }
+
+        var compared = state.WithComparison(name, value);
         if (compared.Comparison is null)
         {
-            _notices = _notices.Add($"This run can't be compared with “{Truncate(text)}”: it must be another setting, "
-                + "such as w_2.").AddRange(compared.Notices);
+            _notices = _notices
+                .Add($"This run can't be compared with “{Truncate(text)}”: it must be another setting, such as w_2.")
+                .AddRange(compared.Notices);
         }
 
         return compared;
@@ -166,10 +177,11 @@ internal sealed class ScenarioQueryParser(
 
     private ulong ParseSeed()
     {
-        const ulong Usual = 1;
-        if (_given[ScenarioState.SeedKey].FirstOrDefault() is not { } text)
+        const ulong DefaultSeed = 1;
+        var text = _given[ScenarioState.SeedKey].FirstOrDefault();
+        if (text is null)
         {
-            return Usual;
+            return DefaultSeed;
         }
 
         if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
@@ -178,8 +190,8 @@ internal sealed class ScenarioQueryParser(
         }
 
         _notices =
-            _notices.Add($"seed was “{Truncate(text)}”, which isn't a whole number, 0 or more; {Usual} is used.");
-        return Usual;
+            _notices.Add($"seed was “{Truncate(text)}”, which isn't a whole number, 0 or more; {DefaultSeed} is used.");
+        return DefaultSeed;
     }
 
     private bool Has(string key, string value) => _given[key].Contains(value, StringComparer.Ordinal);

@@ -132,14 +132,19 @@ public sealed record ScenarioState
     public ScenarioState WithComparison(string? parameter, string value)
     {
         var changed = Scenario.Parameters.FirstOrDefault(known => known.Name == parameter);
-        var reading = changed is null ? new(Settings, []) : Words.Change(Settings, changed.Name, value);
-        return this with
+        if (changed is null)
         {
-            Notices = reading.Notices,
-            Comparison = changed is null || !reading.Notices.IsEmpty || reading.Settings.Equals(Settings)
-                ? null
-                : new(changed, Settings.Text(changed.Name), reading.Settings.Text(changed.Name)),
-        };
+            return this with { Notices = [], Comparison = null };
+        }
+
+        var reading = Words.Change(Settings, changed.Name, value);
+        if (!reading.Notices.IsEmpty || reading.Settings.Equals(Settings))
+        {
+            return this with { Notices = reading.Notices, Comparison = null };
+        }
+
+        var change = new SettingChange(changed, Settings.Text(changed.Name), reading.Settings.Text(changed.Name));
+        return this with { Notices = reading.Notices, Comparison = change };
     }
 
     /// <summary>Returns to the state before the run.</summary>

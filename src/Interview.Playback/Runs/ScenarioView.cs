@@ -15,12 +15,12 @@ public sealed class ScenarioView
     private readonly SituationRunCache _runs;
 
     private ScenarioView(
-        ScenarioStory? story, ILookup<string, string> query, SituationRunCache runs, ResolvedRun arrival)
+        ScenarioStory? story, ILookup<string, string> query, SituationRunCache runs, ResolvedRun resolved)
     {
         Story = story;
         Query = query;
         _runs = runs;
-        Resolved = arrival;
+        Resolved = resolved;
         Names = new RunRenamer(story);
     }
 
@@ -50,9 +50,7 @@ public sealed class ScenarioView
         field ??= State.Choices is null ? null : new SteeredRun(State, SteeredStory, Resolved.Search?.Property.Name);
 
     /// <summary>The run on the stage.</summary>
-    internal StagedRun Staged =>
-        field ??= (IsPlayback ? Steered : null)?.ToStagedRun(Run, Resolved.Opening)
-            ?? StagedRun.Build(Scenario, Story, State.Settings, Run, WidgetState.Selection);
+    internal StagedRun Staged => field ??= CreateStagedRun();
 
     /// <summary>The events of the run on the stage.</summary>
     internal Trace Trace => field ??= Steered?.Trace ?? Names.RewriteTrace(Narrator.Trace);
@@ -68,15 +66,30 @@ public sealed class ScenarioView
 
     /// <summary>The moment that the stage opens at.</summary>
     /// <remarks>In the default run, each step is one event, for compatibility with existing URLs.</remarks>
-    internal int Start => this switch
+    internal int Start
     {
-        { Resolved.Search: { Answer.Choices: null } } => Staged.Situation.Moments.Length,
-        { Steered: { } own } => own.Step,
-        { State.At: 0 } => 0,
-        { State.At: { } at } =>
-            Math.Min(LastStep, Staged.Situation.Moments.TakeWhile(moment => (moment.Event ?? -1) < at - 1).Count()),
-        _ => 0,
-    };
+        get
+        {
+            if (Resolved.Search is { Answer.Choices: null })
+            {
+                return Staged.Situation.Moments.Length;
+            }
+
+            if (Steered is { } steered)
+            {
+                return steered.Step;
+            }
+
+            if (State.At is null or 0)
+            {
+                return 0;
+            }
+
+            var eventNumber = State.At.Value - 1;
+            var earlierMoments = Staged.Situation.Moments.TakeWhile(moment => (moment.Event ?? -1) < eventNumber);
+            return Math.Min(LastStep, earlierMoments.Count());
+        }
+    }
 
     /// <summary>Whether the stage starts playing when the page opens.</summary>
     internal bool Autoplays => Resolved.Plays || (Resolved.Search is null && State is { Choices: null, At: 0 });
@@ -103,4 +116,14 @@ public sealed class ScenarioView
 
     /// <summary>The same page after a search.</summary>
     internal ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));
+
+    private StagedRun CreateStagedRun()
+    {
+        if (IsPlayback && Steered is { } steered)
+        {
+            return steered.ToStagedRun(Run, Resolved.Opening);
+        }
+
+        return StagedRun.Build(Scenario, Story, State.Settings, Run, WidgetState.Selection);
+    }
 }

@@ -44,14 +44,24 @@ internal sealed record BreakingChange(string Text, string Url)
             .ToHashSet(StringComparer.Ordinal);
         var faults = widget.Controls.Where(control => !design.Contains(control.Name)).ToList();
         var presets = widget.Presets.Select(preset => Settings.Read(widget.Scenario, preset.Query).Settings);
-        var presetFaults = presets.Select(preset => faults.Aggregate(
-            current, (settings, control) => settings.With(control.Name, preset.Text(control.Name)).Settings));
+        var presetFaults = presets.Select(preset => CopyValues(faults, preset, current));
 
         // A number such as a delay can be both a fix and a fault, so those come last.
         var numbers = widget.Controls.Except(faults).Where(control => control.IsSlider);
         return presetFaults
             .Concat(faults.Concat(numbers).SelectMany(control => ListChanges(control, current)))
             .Concat(faults.SelectMany(control => ListChanges(control, presetFaults.First())));
+    }
+
+    private static Settings CopyValues(List<WidgetControl> controls, Settings source, Settings target)
+    {
+        var result = target;
+        foreach (var control in controls)
+        {
+            result = result.With(control.Name, source.Text(control.Name)).Settings;
+        }
+
+        return result;
     }
 
     /// <summary>Lists a control's values, nearest first.</summary>

@@ -67,22 +67,29 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
             return new(sought[0], SearchText.BuildAnswer(count), From: 0, count.States);
         }
 
-        var begin = view.Query[FromKey].FirstOrDefault() == Here ? view.State.ChoicesToMoment ?? [] : [];
+        ImmutableArray<ushort> begin = [];
+        if (view.Query[FromKey].FirstOrDefault() == Here && view.State.ChoicesToMoment is { } choices)
+        {
+            begin = choices;
+        }
+
         var assumptions = view.Story?.Assumptions;
-        var search = sought.Select(property =>
-            {
-                var found = model.SearchFrom(begin, property.Name, bounds.Options, cancel);
-                var answer = SearchText.BuildAnswer(property.Kind, found, begin.Length, bounds, assumptions);
-                return new RunSearch(property, answer, begin.Length, found.States)
-                {
-                    IsProof = found.Outcome == Outcome.Holds,
-                    Assumptions = assumptions,
-                };
-            })
+        var best = sought.Select(Search)
             .OrderBy(search => search.Answer.Choices?.Length ?? int.MaxValue)
             .ThenBy(search => search.IsProof)
             .First();
-        return search.Answer.Choices is null ? search.ExplainLuck(view, sought, cancel) : search;
+        return best.Answer.Choices is null ? best.ExplainLuck(view, sought, cancel) : best;
+
+        RunSearch Search(ModelProperty property)
+        {
+            var found = model.SearchFrom(begin, property.Name, bounds.Options, cancel);
+            var answer = SearchText.BuildAnswer(property.Kind, found, begin.Length, bounds, assumptions);
+            return new RunSearch(property, answer, begin.Length, found.States)
+            {
+                IsProof = found.Outcome == Outcome.Holds,
+                Assumptions = assumptions,
+            };
+        }
     }
 
     /// <summary>The search keeps the settings, so it can't prove a design that only these settings spare.</summary>
@@ -133,8 +140,11 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
         var named = model.Properties.FirstOrDefault(
             property => property.Name == view.Query[ScenarioPageUrl.FindKey].First())
             ?? model.Properties.FirstOrDefault(property => property.Name == view.Story?.Invariant);
-        return named is null
-            ? [.. model.Properties.Where(property => property.Kind != PropertyKind.Reachable)]
-            : [named];
+        if (named is not null)
+        {
+            return [named];
+        }
+
+        return [.. model.Properties.Where(property => property.Kind != PropertyKind.Reachable)];
     }
 }

@@ -76,13 +76,14 @@ internal static class SearchText
     /// <summary>Formats a percentage, never rounding to 0 or 100.</summary>
     public static string FormatPercent(BigInteger part, BigInteger whole)
     {
-        // In units of 0.0001%.
+        // The rounded share is in units of 0.0001%.
+        const int HundredPercent = 1_000_000;
         var rounded = (long)Fraction.Of(part * 100, whole).Rounded(4);
-        var all = 1_000_000;
-        return (rounded, part.IsZero || part == whole) switch
+        var isNoneOrAll = part.IsZero || part == whole;
+        return rounded switch
         {
-            (0, false) => "under 0.0001%",
-            (var near, false) when near == all => "over 99.9999%",
+            0 when !isNoneOrAll => "under 0.0001%",
+            HundredPercent when !isNoneOrAll => "over 99.9999%",
             _ => string.Create(CultureInfo.InvariantCulture, $"{rounded / 10_000m:0.####}%"),
         };
     }
@@ -98,9 +99,11 @@ internal static class SearchText
         return from > 0 && steps == 0 ? $"Already at step {from}" : $"In {DescribeSteps(steps, from)}";
     }
 
-    private static string DescribeSteps(int steps, int from) =>
-        $"{steps} {(from == 0 ? "" : "more ")}{(steps == 1 ? "step" : "steps")}"
-        + (from == 0 ? "" : $" from step {from}");
+    private static string DescribeSteps(int steps, int from)
+    {
+        var noun = steps == 1 ? "step" : "steps";
+        return from == 0 ? $"{steps} {noun}" : $"{steps} more {noun} from step {from}";
+    }
 
     private static string DescribeEnding(Finding found, int from) => found.LoopStart is { } start
         ? $"After {start} steps, a run can loop forever without it;"

@@ -22,21 +22,24 @@ public sealed record LegendMark(string Name, string Word, string Shape)
     /// <summary>The marks in a run's diagram, in a fixed order. Unused marks are omitted.</summary>
     public static ImmutableArray<LegendMark> ListForTrace(Trace trace)
     {
-        var kinds = trace.Events.Select(happened => happened.Kind).ToHashSet();
-        return
-        [
-            .. from kind in kinds.Order()
-               let mark = EventMark.Of(kind)
-               where mark is not null
-               select new LegendMark(mark.Name, mark.Word, $"M0 0{mark.Shape}"),
-            .. Lines.Where(line => kinds.Contains(line.Kind)).Select(line => line.Mark),
-            .. HasMessageInFlight(trace) ? [InFlight] : ImmutableArray<LegendMark>.Empty,
-        ];
+        var kinds = trace.Events.Select(traceEvent => traceEvent.Kind).ToHashSet();
+        var marks = kinds.Order()
+            .Select(EventMark.Of)
+            .OfType<EventMark>()
+            .Select(mark => new LegendMark(mark.Name, mark.Word, $"M0 0{mark.Shape}"))
+            .ToList();
+        marks.AddRange(Lines.Where(line => kinds.Contains(line.Kind)).Select(line => line.Mark));
+        if (HasMessageInFlight(trace))
+        {
+            marks.Add(InFlight);
+        }
+
+        return [.. marks];
     }
 
     private static bool HasMessageInFlight(Trace trace)
     {
-        var ended = trace.Events.Select(happened => happened.Cause).ToHashSet();
+        var ended = trace.Events.Select(traceEvent => traceEvent.Cause).ToHashSet();
         return trace.Events.Index()
             .Any(entry => entry.Item.Kind == TraceEventKind.Send && !ended.Contains(entry.Index));
     }

@@ -15,22 +15,22 @@ public sealed record NodeStates(ImmutableArray<string> Variables, ImmutableArray
     {
         var after = trace.StateAfter(now);
         var changed = trace.Events.Take(now + 1).Skip(first)
-            .SelectMany(happened => happened.Changes.Select(change => (happened.Lane, change.Variable)))
+            .SelectMany(traceEvent => traceEvent.Changes.Select(change => (traceEvent.Lane, change.Variable)))
             .ToHashSet();
-        ImmutableArray<string> variables =
-            [.. after.SelectMany(lane => lane).Select(stateChange => stateChange.Variable)
-                .Distinct(StringComparer.Ordinal)];
-        return new NodeStates(
-            variables,
-            [
-                .. after.Index().Where(lane => !lane.Item.IsEmpty).Select(lane => new NodeState(
-                    trace.Lanes[lane.Index].Id,
-                    [
-                        .. variables.Select(variable => (
-                            lane.Item.FirstOrDefault(stateChange => stateChange.Variable == variable)?.Value,
-                            changed.Contains((lane.Index, variable)))),
-                    ])),
-            ]);
+        var variables = after.SelectMany(lane => lane)
+            .Select(change => change.Variable)
+            .Distinct(StringComparer.Ordinal)
+            .ToImmutableArray();
+        var states = new List<NodeState>();
+        foreach (var (lane, current) in after.Index().Where(entry => !entry.Item.IsEmpty))
+        {
+            var values = variables.Select(variable => (
+                Value: current.FirstOrDefault(change => change.Variable == variable)?.Value,
+                IsNew: changed.Contains((lane, variable))));
+            states.Add(new NodeState(trace.Lanes[lane].Id, [.. values]));
+        }
+
+        return new NodeStates(variables, [.. states]);
     }
 }
 

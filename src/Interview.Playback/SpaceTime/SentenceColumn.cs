@@ -25,14 +25,18 @@ internal sealed class SentenceColumn
     private readonly double _stampX;
     private readonly double _textX;
 
-    public SentenceColumn(Trace trace, SpaceTimeStyle look)
+    public SentenceColumn(Trace trace, SpaceTimeStyle style)
     {
         _trace = trace;
-        _style = look;
-        _stampX = GetWidth(happened => TraceEventText.FormatTime(happened).Length * CharWidth);
-        _textX = _stampX
-            + (look.HasStamps ? GetWidth(happened => TraceEventText.FormatStamp(happened).Length * CharWidth) : 0);
-        Width = look.HasSentences ? _textX + GetWidth(MeasureSentence) : 1;
+        _style = style;
+        _stampX = GetWidth(traceEvent => TraceEventText.FormatTime(traceEvent).Length * CharWidth);
+        _textX = _stampX;
+        if (style.HasStamps)
+        {
+            _textX += GetWidth(traceEvent => TraceEventText.FormatStamp(traceEvent).Length * CharWidth);
+        }
+
+        Width = style.HasSentences ? _textX + GetWidth(MeasureSentence) : 1;
     }
 
     /// <summary>How wide the column is.</summary>
@@ -40,44 +44,50 @@ internal sealed class SentenceColumn
 
     /// <summary>Renders the column with its left edge at 0.</summary>
     /// <param name="layout">The positions of the events.</param>
-    public string Render(SpaceTimeLayout layout) => _style.HasSentences
-        ? string.Concat(_trace.Events.Select((happened, i) => RenderRow(happened, layout.Events[i].Y)))
-        : "";
-
-    private string RenderRow(TraceEvent happened, double y)
+    public string Render(SpaceTimeLayout layout)
     {
-        var broken = happened.Kind == TraceEventKind.Violation ? " class=\"broken\"" : "";
-        var time =
-            TraceEventText.FormatTime(happened) is { Length: > 0 } at ? $"<tspan class=\"soft\">{at}</tspan>" : "";
+        if (!_style.HasSentences)
+        {
+            return "";
+        }
+
+        return string.Concat(_trace.Events.Select((traceEvent, i) => RenderRow(traceEvent, layout.Events[i].Y)));
+    }
+
+    private string RenderRow(TraceEvent traceEvent, double y)
+    {
+        var broken = traceEvent.Kind == TraceEventKind.Violation ? " class=\"broken\"" : "";
+        var timeText = TraceEventText.FormatTime(traceEvent);
+        var time = timeText.Length > 0 ? $"<tspan class=\"soft\">{timeText}</tspan>" : "";
         var stamp = _style.HasStamps
-            ? Invariant($"<tspan class=\"stamp\" x=\"{_stampX:0.#}\">{TraceEventText.FormatStamp(happened)}</tspan>")
+            ? Invariant($"<tspan class=\"stamp\" x=\"{_stampX:0.#}\">{TraceEventText.FormatStamp(traceEvent)}</tspan>")
             : "";
-        var lines = WrapLines(TraceEventText.Describe(happened));
+        var lines = WrapLines(TraceEventText.Describe(traceEvent));
         var kind = lines.Length > 1 ? " class=\"long\"" : "";
         var top = y + 4 - (LineHeight / 2 * (lines.Length - 1));
-        return Invariant($"<g{broken}><text{kind} y=\"{top:0.#}\">{time}{stamp}")
-            + string.Concat(lines.Select((line, i) =>
-                Invariant($"<tspan x=\"{_textX:0.#}\" dy=\"{i * LineHeight}\">")
-                + $"{HtmlEncoder.Default.Encode(line)}</tspan>"))
-            + "</text></g>";
+        var sentence = string.Concat(lines.Select(RenderLine));
+        return Invariant($"<g{broken}><text{kind} y=\"{top:0.#}\">{time}{stamp}{sentence}</text></g>");
     }
+
+    private string RenderLine(string line, int index) =>
+        Invariant($"<tspan x=\"{_textX:0.#}\" dy=\"{index * LineHeight}\">{HtmlEncoder.Default.Encode(line)}</tspan>");
 
     /// <summary>Splits a long sentence at the space nearest its middle. The space stays on the first line.</summary>
     private static ImmutableArray<string> WrapLines(string sentence)
     {
-        if (sentence.Length <= MaxLineLength)
+        if (sentence.Length <= MaxLineLength || !sentence.Contains(' ', StringComparison.Ordinal))
         {
             return [sentence];
         }
 
-        var spaces = Enumerable.Range(0, sentence.Length).Where(place => sentence[place] == ' ').DefaultIfEmpty(-1);
+        var spaces = Enumerable.Range(0, sentence.Length).Where(place => sentence[place] == ' ');
         var end = 1 + spaces.MinBy(place => Math.Abs((2 * place) - sentence.Length));
-        return end == 0 ? [sentence] : [sentence[..end], sentence[end..]];
+        return [sentence[..end], sentence[end..]];
     }
 
-    private static double MeasureSentence(TraceEvent happened) =>
-        WrapLines(TraceEventText.Describe(happened)).Max(line => line.Length)
-        * (happened.Kind == TraceEventKind.Violation ? BoldCharWidth : CharWidth);
+    private static double MeasureSentence(TraceEvent traceEvent) =>
+        WrapLines(TraceEventText.Describe(traceEvent)).Max(line => line.Length)
+        * (traceEvent.Kind == TraceEventKind.Violation ? BoldCharWidth : CharWidth);
 
     private double GetWidth(Func<TraceEvent, double> width)
     {

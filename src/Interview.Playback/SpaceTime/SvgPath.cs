@@ -46,9 +46,14 @@ internal sealed class SvgPath
     private SvgPath Add(char command, params ReadOnlySpan<double> numbers)
     {
         _data.Append(command);
-        foreach (var (i, number) in numbers.ToArray().Index())
+        for (var i = 0; i < numbers.Length; i++)
         {
-            _data.Append(i > 0 ? " " : "").Append(CultureInfo.InvariantCulture, $"{number:0.#}");
+            if (i > 0)
+            {
+                _data.Append(' ');
+            }
+
+            _data.Append(CultureInfo.InvariantCulture, $"{numbers[i]:0.#}");
         }
 
         return this;

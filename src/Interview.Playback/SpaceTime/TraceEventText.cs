@@ -10,23 +10,23 @@ internal static class TraceEventText
     private const string ViolationPrefix = "Broken:";
 
     /// <summary>The event's time, such as <c>0.25 s</c>, or empty if it has none.</summary>
-    public static string FormatTime(TraceEvent happened) => happened.AtMicroseconds is { } time
+    public static string FormatTime(TraceEvent traceEvent) => traceEvent.AtMicroseconds is { } time
         ? string.Create(CultureInfo.InvariantCulture, $"{time / MicrosecondsInSecond:0.######} s")
         : "";
 
     /// <summary>The event's sentence. Violations are labeled explicitly, since a mark alone is easy to miss.</summary>
-    public static string Describe(TraceEvent happened)
+    public static string Describe(TraceEvent traceEvent)
     {
-        if (happened.Kind == TraceEventKind.Violation
-                && !happened.Text.StartsWith(ViolationPrefix, StringComparison.Ordinal)
-            && !happened.Text.StartsWith("That breaks", StringComparison.Ordinal))
+        if (traceEvent.Kind != TraceEventKind.Violation)
         {
-            return $"{ViolationPrefix} {happened.Text}";
+            return traceEvent.Text;
         }
 
-        return happened.Text;
+        var isLabeled = traceEvent.Text.StartsWith(ViolationPrefix, StringComparison.Ordinal)
+            || traceEvent.Text.StartsWith("That breaks", StringComparison.Ordinal);
+        return isLabeled ? traceEvent.Text : $"{ViolationPrefix} {traceEvent.Text}";
     }
 
     /// <summary>Formats an event's vector clock, such as <c>[1,0,2]</c>.</summary>
-    public static string FormatStamp(TraceEvent happened) => $"[{string.Join(',', happened.Stamp)}]";
+    public static string FormatStamp(TraceEvent traceEvent) => $"[{string.Join(',', traceEvent.Stamp)}]";
 }

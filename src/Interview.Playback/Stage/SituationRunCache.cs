@@ -31,8 +31,13 @@ internal sealed class SituationRunCache
         _runs.TryGetValue((scenario.Id, settings.Query), out var run) ? run : scenario.Run(settings, Seed);
 
     /// <summary>The run that a page shows. Only runs with custom settings are recomputed.</summary>
-    public ScenarioRun GetRun(ScenarioState state, ScenarioStory? story) =>
-        state.Seed == Seed && story?.FindSituation(state.Scenario, state.Settings) is { } situation
-            ? GetRun(state.Scenario, situation)
-            : state.Run;
+    public ScenarioRun GetRun(ScenarioState state, ScenarioStory? story)
+    {
+        if (state.Seed == Seed && story?.FindSituation(state.Scenario, state.Settings) is { } situation)
+        {
+            return GetRun(state.Scenario, situation);
+        }
+
+        return state.Run;
+    }
 }

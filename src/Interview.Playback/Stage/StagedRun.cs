@@ -60,9 +60,8 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
     {
         var narrator = Narrator.Create(story, settings, run, selection);
         var isStandard = run.Id.Seed == SituationRunCache.Seed && selection.Length == 0;
-        var situation = isStandard && story?.FindSituation(scenario, settings) is { Moments.IsEmpty: false } written
-            ? written
-            : narrator.Narrate(CustomSettingsName);
+        var written = isStandard ? story?.FindSituation(scenario, settings) : null;
+        var situation = written is { Moments.IsEmpty: false } ? written : narrator.Narrate(CustomSettingsName);
         var guess = situation == story?.Situations[0] ? Shuffle(story.Guess) : null;
         var promise = story?.Promise ?? narrator.Verdict.Invariant.Text.TrimEnd('.');
         return new StagedRun(promise, situation, guess).WithScene(narrator);
@@ -89,6 +88,16 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
     private static StoryGuess Shuffle(StoryGuess guess) =>
         guess with { Choices = [.. guess.Choices.OrderBy(choice => Fingerprint.Of(choice + guess.Question))] };
 
+    private static double? FindTime(Moment moment, Narrator narrator)
+    {
+        if (moment.At is not null)
+        {
+            return moment.At;
+        }
+
+        return moment.Event is { } number ? narrator.GetTime(number) : null;
+    }
+
     private double GetTime(int moment) => StageScene.Round(Situation.Moments[moment].At ?? moment);
 
     /// <summary>
@@ -103,13 +112,15 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         }
 
         var time = picture is StepScene ? 0 : picture.Begin;
-        var moments = Situation.Moments.Select((moment, index) =>
+        var moments = new List<Moment>();
+        foreach (var (index, moment) in Situation.Moments.Index())
         {
-            var wanted = index == Situation.Moments.Length - 1
-                ? picture.End
-                : moment.At ?? (moment.Event is { } number ? narrator.GetTime(number) : time);
-            return moment with { At = time = Math.Clamp(wanted, time, picture.End) };
-        });
+            var isLast = index == Situation.Moments.Length - 1;
+            var wanted = isLast ? picture.End : FindTime(moment, narrator);
+            time = Math.Clamp(wanted ?? time, time, picture.End);
+            moments.Add(moment with { At = time });
+        }
+
         return this with { Picture = picture, Situation = Situation with { Moments = [.. moments] } };
     }
 }

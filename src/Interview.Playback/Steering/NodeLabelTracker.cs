@@ -20,28 +20,42 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     /// Extracts variable values from a read, because a program's trace otherwise includes a shared variable only once
     /// it's written.
     /// </summary>
-    public static IEnumerable<StateChange> ParseReads(TraceEvent happened) =>
-        ReadRegex().Matches(happened.Kind == TraceEventKind.Receive ? happened.Text : "")
+    public static IEnumerable<StateChange> ParseReads(TraceEvent traceEvent)
+    {
+        if (traceEvent.Kind != TraceEventKind.Receive)
+        {
+            return [];
+        }
+
+        return ReadRegex().Matches(traceEvent.Text)
             .Select(found => new StateChange(found.Groups["name"].Value, found.Groups["value"].Value));
+    }
 
     /// <summary>The stage changes caused by an event.</summary>
     public IEnumerable<StageAction> Advance(int index)
     {
-        var happened = trace.Events[index];
-        var node = trace.Lanes[happened.Lane].Id;
-        var variables = _variables[happened.Lane];
+        var traceEvent = trace.Events[index];
+        var node = trace.Lanes[traceEvent.Lane].Id;
+        var variables = _variables[traceEvent.Lane];
 
         StateChange[] changes =
         [
-            .. ParseReads(happened)
+            .. ParseReads(traceEvent)
                 .Where(read => !variables.Exists(stateChange => stateChange.Variable == read.Variable)),
-            .. happened.Changes,
+            .. traceEvent.Changes,
         ];
         foreach (var change in changes)
         {
             var place = variables.FindIndex(stateChange => stateChange.Variable == change.Variable);
-            variables.RemoveAll(stateChange => stateChange.Variable == change.Variable);
-            variables.Insert(place < 0 ? variables.Count : place, change);
+            if (place < 0)
+            {
+                variables.Add(change);
+            }
+            else
+            {
+                variables[place] = change;
+            }
+
             if (change.Variable == Role)
             {
                 var role = change.Value.Split(' ')[0];
@@ -49,11 +63,11 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
             }
         }
 
-        var isWrong = happened.Kind == TraceEventKind.Violation;
+        var isWrong = traceEvent.Kind == TraceEventKind.Violation;
         if (changes.Length > 0 || isWrong)
         {
-            yield return new NodeShows(
-                node, (HasLogs ? FormatLog(node, index) : null) ?? FormatCells(node, variables), isWrong);
+            var log = HasLogs ? FormatLog(node, index) : null;
+            yield return new NodeShows(node, log ?? FormatCells(node, variables), isWrong);
         }
     }
 
@@ -66,8 +80,8 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
 
     private static string FormatLabel(string node, List<StateChange> variables)
     {
-        var shown = variables.Where(
-            change => change.Variable != Role && !ObviousRegex().IsMatch($"{change.Variable} {change.Value}"))
+        var shown = variables
+            .Where(change => change.Variable != Role && !ObviousRegex().IsMatch($"{change.Variable} {change.Value}"))
             .Where(change => change != new StateChange("voted for", node))
             .Take(MaxVariables)
             .ToArray();
@@ -79,26 +93,47 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     private static string FormatChange(StateChange change) => change switch
     {
         { Value: "yes" } => change.Variable,
-        { Variable: "state" or "text" or "price" or "transfer" } or { Value: [>= '0' and <= '9', ' ', 'o', 'f', ..] }
-            or { Variable: "value" or "write" or "effect", Value: [> '9', ..] } => change.Value,
-        { Variable: "votes" or "likes" or "emails" or "refunds" } =>
-            $"{change.Value} {(change.Value == "1" ? change.Variable[..^1] : change.Variable)}",
+        { Variable: "state" or "text" or "price" or "transfer" } => change.Value,
+
+        // A value such as "2 of 3", or a word, needs no name.
+        { Value: [>= '0' and <= '9', ' ', 'o', 'f', ..] } => change.Value,
+        { Variable: "value" or "write" or "effect", Value: [> '9', ..] } => change.Value,
+        { Variable: "votes" or "likes" or "emails" or "refunds", Value: "1" } => $"1 {change.Variable[..^1]}",
+        { Variable: "votes" or "likes" or "emails" or "refunds" } => $"{change.Value} {change.Variable}",
         { Variable: "read", Value: "new" or "old" } => $"sees {change.Value}",
+
+        // A name that ends in a digit or a capital letter would run into its value.
         { Variable: [.., <= '9' or (>= 'A' and <= 'Z')] } => $"{change.Variable} = {change.Value}",
         _ => $"{change.Variable} {change.Value}",
     };
+
+    private static string FormatEntry(RaftServerView server, int place)
+    {
+        var entry = $"{server.Log[place]}";
+        if (place < server.Commit)
+        {
+            entry += "*";
+        }
+
+        if (server.Lost.Any(lost => lost.WasCommitted && lost.Index == place))
+        {
+            entry += "!";
+        }
+
+        return entry;
+    }
 
     /// <summary>Shows each entry as its term. An entry that replaced a committed one is marked wrong.</summary>
     private string? FormatLog(string node, int index)
     {
         var past = trace with { Events = trace.Events[..(index + 1)] };
-        if (RaftServers.ReadServers(past).FirstOrDefault(view => view.Name == node) is not { } server)
+        var server = RaftServers.ReadServers(past).FirstOrDefault(view => view.Name == node);
+        if (server is null)
         {
             return null;
         }
 
-        var entries = server.Log.Select((term, place) => $"{term}{(place < server.Commit ? "*" : "")}"
-            + (server.Lost.Any(lost => lost.WasCommitted && lost.Index == place) ? "!" : ""));
+        var entries = server.Log.Select((_, place) => FormatEntry(server, place));
         return $"[{string.Join(", ", entries)}] term {server.Term}";
     }
 

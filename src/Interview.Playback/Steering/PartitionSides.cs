@@ -13,19 +13,21 @@ internal static class PartitionSides
     public static ImmutableArray<ImmutableArray<string>> Infer(Trace trace, TraceEvent cut)
     {
         var lanes = trace.Lanes;
-        if (lanes.Any(lane => lane.Role.Contains(" side ", StringComparison.Ordinal)))
+        var lanesWithSide = lanes.Where(lane => lane.Role.Contains(" side ", StringComparison.Ordinal)).ToList();
+        if (lanesWithSide.Count > 0)
         {
-            return
-            [
-                .. lanes.Where(lane => lane.Role.Contains(" side ", StringComparison.Ordinal))
-                    .GroupBy(lane => lane.Role[^1], lane => lane.Id)
-                    .Select(side => side.ToImmutableArray()),
-            ];
+            var sides = lanesWithSide.GroupBy(lane => lane.Role[^1], lane => lane.Id);
+            return [.. sides.Select(side => side.ToImmutableArray())];
         }
 
-        return cut.Text.Split(" is cut off from ") is [_, var others]
-            ? [[lanes[cut.Lane].Id], [.. GetIds(lanes).Where(id => others.Contains(id, StringComparison.Ordinal))]]
-            : [[.. GetIds(lanes[..(lanes.Length / 2)])], [.. GetIds(lanes[(lanes.Length / 2)..])]];
+        if (cut.Text.Split(" is cut off from ") is [_, var others])
+        {
+            var otherIds = GetIds(lanes).Where(id => others.Contains(id, StringComparison.Ordinal));
+            return [[lanes[cut.Lane].Id], [.. otherIds]];
+        }
+
+        var middle = lanes.Length / 2;
+        return [[.. GetIds(lanes[..middle])], [.. GetIds(lanes[middle..])]];
     }
 
     private static IEnumerable<string> GetIds(ImmutableArray<Lane> lanes) => lanes.Select(lane => lane.Id);

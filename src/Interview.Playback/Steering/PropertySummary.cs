@@ -15,19 +15,20 @@ public sealed record PropertySummary(string Text, string Status, int? Step, stri
     /// <summary>Summarizes all properties. One named after an invariant uses that invariant's sentence.</summary>
     public static ImmutableArray<PropertySummary> CreateAll(
         ImmutableArray<PropertyStatus> properties, IScenario scenario) =>
-    [
-        .. properties.Select(status => new PropertySummary(
-            scenario.Invariants.FirstOrDefault(known => known.Name == status.Property.Name)?.Text
-                ?? ToSentence(status.Property.Name),
-            DescribeStatus(status),
-            status.Step,
-            status.Standing switch
-            {
-                PropertyStanding.Broken => "wrong",
-                PropertyStanding.Met => "right",
-                _ => null,
-            })),
-    ];
+        [.. properties.Select(status => Create(status, scenario))];
+
+    private static PropertySummary Create(PropertyStatus status, IScenario scenario)
+    {
+        var invariant = scenario.Invariants.FirstOrDefault(known => known.Name == status.Property.Name);
+        var text = invariant?.Text ?? ToSentence(status.Property.Name);
+        var kind = status.Standing switch
+        {
+            PropertyStanding.Broken => "wrong",
+            PropertyStanding.Met => "right",
+            _ => null,
+        };
+        return new PropertySummary(text, DescribeStatus(status), status.Step, kind);
+    }
 
     private static string DescribeStatus(PropertyStatus status) => (status.Standing, status.Property.Kind) switch
     {

@@ -20,9 +20,9 @@ internal sealed class RaftServers
             _servers[lane] = new RaftServerView(shown.Id) { Log = ParseLog(shown.Role) };
         }
 
-        foreach (var happened in trace.Events.Where(happened => _servers.ContainsKey(happened.Lane)))
+        foreach (var traceEvent in trace.Events.Where(traceEvent => _servers.ContainsKey(traceEvent.Lane)))
         {
-            _servers[happened.Lane] = ApplyEvent(_servers[happened.Lane], happened);
+            _servers[traceEvent.Lane] = ApplyEvent(_servers[traceEvent.Lane], traceEvent);
         }
     }
 
@@ -32,15 +32,15 @@ internal sealed class RaftServers
 
     private static bool IsServer(Lane lane) => lane.Role.StartsWith(Server, StringComparison.Ordinal);
 
-    private RaftServerView ApplyEvent(RaftServerView server, TraceEvent happened)
+    private RaftServerView ApplyEvent(RaftServerView server, TraceEvent traceEvent)
     {
-        var next = happened.Kind switch
+        var next = traceEvent.Kind switch
         {
             TraceEventKind.Crash => server with { IsDown = true },
             TraceEventKind.Restart => server with { IsDown = false, Role = "follower" },
             _ => server,
         };
-        foreach (var change in happened.Changes)
+        foreach (var change in traceEvent.Changes)
         {
             next = change.Variable switch
             {
@@ -54,7 +54,7 @@ internal sealed class RaftServers
         }
 
         // A server that votes for itself in a new term is a candidate, even if the trace omits its role.
-        if (happened is { Kind: TraceEventKind.Timer } && next.Vote == next.Name && next.Term != server.Term)
+        if (traceEvent.Kind == TraceEventKind.Timer && next.Vote == next.Name && next.Term != server.Term)
         {
             next = next with { Role = "candidate" };
         }

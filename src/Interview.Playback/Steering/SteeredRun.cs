@@ -34,13 +34,13 @@ internal sealed class SteeredRun
         Trace = Names.RewriteTrace(Raw);
         IsOver = _playback.Options.IsEmpty;
         Promise = _playback.Properties
-            .OrderBy(status => status.Property.Name != sought)
-            .ThenBy(status => status.Standing != PropertyStanding.Broken)
-            .ThenBy(status => status.Property.Name != story?.Invariant)
-            .ThenBy(status => status.Property.Kind == PropertyKind.Reachable)
+            .OrderByDescending(status => status.Property.Name == sought)
+            .ThenByDescending(status => status.Standing == PropertyStanding.Broken)
+            .ThenByDescending(status => status.Property.Name == story?.Invariant)
+            .ThenByDescending(status => status.Property.Kind != PropertyKind.Reachable)
             .ThenBy(status => status.Step)
             .First();
-        Ends = [.. Enumerable.Range(0, _playback.Length + 1).Select(GetEventCountAt)];
+        Ends = CountEventsAfterEachStep();
         _playback.GoTo(Math.Min(state.At ?? Length, Length));
     }
 
@@ -96,16 +96,22 @@ internal sealed class SteeredRun
         var first = _playback.Fork(0);
         string[] names =
             [.. first.Options.Select(option => option.Name), .. first.Disabled.Select(action => action.Name)];
-        return example.Events.TakeWhile(happened => happened.Kind == TraceEventKind.Crash)
-            .Select(happened => example.Lanes[happened.Lane].Id)
+        return example.Events.TakeWhile(traceEvent => traceEvent.Kind == TraceEventKind.Crash)
+            .Select(traceEvent => example.Lanes[traceEvent.Lane].Id)
             .Where(id => Raw.Lanes.Any(lane => lane.Id == id)
                 && !names.Any(name => name.StartsWith($"{id} ", StringComparison.Ordinal)))
             .Select(Names.GetNodeName);
     }
 
-    private int GetEventCountAt(int step)
+    private ImmutableArray<int> CountEventsAfterEachStep()
     {
-        _playback.GoTo(step);
-        return _playback.Trace.Events.Length;
+        var counts = new int[_playback.Length + 1];
+        for (var step = 0; step < counts.Length; step++)
+        {
+            _playback.GoTo(step);
+            counts[step] = _playback.Trace.Events.Length;
+        }
+
+        return [.. counts];
     }
 }

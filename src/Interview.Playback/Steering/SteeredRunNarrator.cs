@@ -40,32 +40,39 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
         return new Moment(happens, why, [.. BuildActions(first, end)], IsKept: null, FindLastEvent(step));
     }
 
-    private Moment WithVerdict(Moment moment, int step) => run.Promise switch
+    private Moment WithVerdict(Moment moment, int step)
     {
-        { Standing: PropertyStanding.Broken } => run.Promise.Step == step ? moment with { IsKept = false } : moment,
-        _ when run.IsOver && step == run.Length =>
-            moment with { IsKept = true, Why = $"{moment.Why} The invariant held in this run.".TrimStart() },
-        _ => moment,
-    };
+        if (run.Promise.Standing == PropertyStanding.Broken)
+        {
+            return run.Promise.Step == step ? moment with { IsKept = false } : moment;
+        }
+
+        if (run.IsOver && step == run.Length)
+        {
+            return moment with { IsKept = true, Why = $"{moment.Why} The invariant held in this run.".TrimStart() };
+        }
+
+        return moment;
+    }
 
     private IEnumerable<StageAction> BuildActions(int first, int end)
     {
         foreach (var index in Enumerable.Range(first, end - first))
         {
-            var happened = _trace.Events[index];
-            var node = _trace.Lanes[happened.Lane].Id;
-            if (happened is { Kind: TraceEventKind.Receive or TraceEventKind.Drop, Cause: { } cause })
+            var traceEvent = _trace.Events[index];
+            var node = _trace.Lanes[traceEvent.Lane].Id;
+            if (traceEvent is { Kind: TraceEventKind.Receive or TraceEventKind.Drop, Cause: { } cause })
             {
                 var sent = _trace.Events[cause];
-                var isLost = happened.Kind == TraceEventKind.Drop;
-                if (sent.Lane != happened.Lane)
+                var isLost = traceEvent.Kind == TraceEventKind.Drop;
+                if (sent.Lane != traceEvent.Lane)
                 {
                     var sender = _trace.Lanes[sent.Lane].Id;
                     yield return new MessageTravels([sender], [node], SteeredStepText.GetLabel(sent), isLost);
                 }
             }
 
-            if (CreateStatusAction(happened, node) is { } status)
+            if (CreateStatusAction(traceEvent, node) is { } status)
             {
                 yield return status;
             }
@@ -77,15 +84,16 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
         }
     }
 
-    private StageAction? CreateStatusAction(TraceEvent happened, string node) => happened.Kind switch
+    private StageAction? CreateStatusAction(TraceEvent traceEvent, string node) => traceEvent.Kind switch
     {
         TraceEventKind.Crash => new NodeRuns(node, IsUp: false),
         TraceEventKind.Restart => new NodeRuns(node, IsUp: true),
         TraceEventKind.Pause => new NodeBecomes(node, "paused"),
         TraceEventKind.Resume => new NodeBecomes(node, ""),
-        TraceEventKind.Partition => new NetworkSplits(PartitionSides.Infer(_trace, happened)),
+        TraceEventKind.Partition => new NetworkSplits(PartitionSides.Infer(_trace, traceEvent)),
         TraceEventKind.Heal => new NetworkSplits([]),
-        _ when happened.Changes.Contains(new("state", "leads")) && node != "Leader" => new NodeBecomes(node, "leader"),
+        _ when traceEvent.Changes.Contains(new("state", "leads")) && node != "Leader" =>
+            new NodeBecomes(node, "leader"),
         _ => null,
     };
 
@@ -96,20 +104,39 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
             .Prepend(narrator.Narrate("").Stage)
             .MaxBy(CountKnownNodes);
         var order = stage.SelectMany(row => row.Nodes).Select(node => node.Name).ToList();
-        return
-        [
-            .. _trace.Lanes
-                .OrderBy(lane => order.IndexOf(lane.Id) is >= 0 and var place ? place : order.Count)
-                .GroupBy(lane => FindRow(lane) ?? _trace.Lanes.Where(other => other.Role == lane.Role).Max(FindRow)
-                    ?? stage.Length)
-                .OrderBy(row => row.Key)
-                .Select(row => new StageRow(
-                    row.Count() > MaxInRow || (row.Key < stage.Length && stage[row.Key].IsCircle),
-                    [.. row.Select(CreateNode)])),
-        ];
+        var rows = _trace.Lanes.OrderBy(GetPosition).GroupBy(ChooseRow).OrderBy(row => row.Key);
+        return [.. rows.Select(CreateRow)];
 
-        int? FindRow(Lane lane) => stage.Index().Where(row => row.Item.Nodes.Any(node => node.Name == lane.Id))
-            .Select(row => (int?)row.Index).FirstOrDefault();
+        int GetPosition(Lane lane)
+        {
+            var position = order.IndexOf(lane.Id);
+            return position >= 0 ? position : order.Count;
+        }
+
+        int ChooseRow(Lane lane)
+        {
+            var sameRole = _trace.Lanes.Where(other => other.Role == lane.Role);
+            return FindRow(stage, lane) ?? sameRole.Max(other => FindRow(stage, other)) ?? stage.Length;
+        }
+
+        StageRow CreateRow(IGrouping<int, Lane> row)
+        {
+            var isCircleInPicture = row.Key < stage.Length && stage[row.Key].IsCircle;
+            return new StageRow(row.Count() > MaxInRow || isCircleInPicture, [.. row.Select(CreateNode)]);
+        }
+    }
+
+    private static int? FindRow(ImmutableArray<StageRow> stage, Lane lane)
+    {
+        for (var row = 0; row < stage.Length; row++)
+        {
+            if (stage[row].Nodes.Any(node => node.Name == lane.Id))
+            {
+                return row;
+            }
+        }
+
+        return null;
     }
 
     private static StageNode CreateNode(Lane lane) => new(lane.Id, lane.Role is "proposer" or "spare" ? lane.Role : "");

@@ -27,65 +27,102 @@ internal static partial class SteeredStepText
 
         var events = Enumerable.Range(first, end - first).ToArray();
         var broken = events.Where(index => trace.Events[index].Kind == TraceEventKind.Violation).ToArray();
-        var sentences =
-            BuildSentences(trace, events.Where(i => i == first || (!broken.Contains(i) && IsNarrated(trace, i, end))));
-        var rest = broken.Length > 0 ? broken.Select(index => trace.Events[index].Text).Distinct(StringComparer.Ordinal)
-            : trace.Lanes[trace.Events[first].Lane].Role == "thread" && end > first + 1
-                ? DescribeResults(trace, first, end)
-            : sentences.Count > MaxSentences + 1 ? [sentences[1], .. sentences[^(MaxSentences - 1)..]]
-            : sentences.Skip(1);
+        var narrated = events.Where(i => i == first || (!broken.Contains(i) && IsNarrated(trace, i, end)));
+        var sentences = BuildSentences(trace, narrated);
         var happens = sentences[0].Replace(
             "has ended and does nothing", "has already stopped, so this step is skipped", StringComparison.Ordinal);
+        if (broken.Length > 0)
+        {
+            var violations = broken.Select(index => trace.Events[index].Text).Distinct(StringComparer.Ordinal);
+            return (happens, string.Join(' ', violations));
+        }
+
+        var isThreadStep = trace.Lanes[trace.Events[first].Lane].Role == "thread";
+        if (isThreadStep && events.Length > 1)
+        {
+            return (happens, string.Join(' ', DescribeResults(trace, first, end)));
+        }
+
+        var rest = sentences[1..];
+        if (rest.Count > MaxSentences)
+        {
+            rest = [rest[0], .. rest.TakeLast(MaxSentences - 1)];
+        }
+
         return (happens, string.Join(' ', rest));
     }
 
     /// <summary>A short label for a message, or empty if its sentence has none that fits.</summary>
-    public static string GetLabel(TraceEvent sending) =>
-        ContentRegex().Match(sending.Text).Groups["what"].Value is { Length: <= MaxLabelLength } what ? what : "";
+    public static string GetLabel(TraceEvent sending)
+    {
+        var label = ContentRegex().Match(sending.Text).Groups["what"].Value;
+        return label.Length <= MaxLabelLength ? label : "";
+    }
 
     /// <summary>A message delivered in the same step is narrated on arrival. Some replies only say "done".</summary>
-    private static bool IsNarrated(Trace trace, int index, int end) =>
-        !AcknowledgmentRegex().IsMatch(trace.Events[index].Text)
-        && (trace.Events[index].Kind != TraceEventKind.Send
-            || !trace.Events[index..end].Any(later => later.Cause == index));
+    private static bool IsNarrated(Trace trace, int index, int end)
+    {
+        var traceEvent = trace.Events[index];
+        if (AcknowledgmentRegex().IsMatch(traceEvent.Text))
+        {
+            return false;
+        }
+
+        var arrivesInSameStep =
+            traceEvent.Kind == TraceEventKind.Send && trace.Events[index..end].Any(later => later.Cause == index);
+        return !arrivesInSameStep;
+    }
 
     /// <summary>The same message to several nodes is one sentence.</summary>
     private static List<string> BuildSentences(Trace trace, IEnumerable<int> events) =>
     [
         .. events.Select(index => trace.Events[index])
-            .Select(happened => SplitAtReceiver(trace, happened))
+            .Select(traceEvent => SplitAtReceiver(trace, traceEvent))
             .GroupBy(entry => (entry.Before, entry.After), entry => entry.Receiver)
-            .Select(alike => alike.Key.Before + Prose.FormatList(alike.Distinct(StringComparer.Ordinal))
-                + (alike.Count() > 1
-                    ? alike.Key.After.Replace("its vote", "their votes", StringComparison.Ordinal)
-                    : alike.Key.After)),
+            .Select(alike => JoinReceivers(alike.Key.Before, [.. alike], alike.Key.After)),
     ];
 
-    private static (string Before, string Receiver, string After) SplitAtReceiver(Trace trace, TraceEvent happened)
+    private static string JoinReceivers(string before, string[] receivers, string after)
     {
-        var found = WordRegex().Matches(happened.Text).Skip(1).LastOrDefault(word =>
-            happened.Kind is TraceEventKind.Send or TraceEventKind.Drop
+        var ending = receivers.Length > 1 ? after.Replace("its vote", "their votes", StringComparison.Ordinal) : after;
+        return before + Prose.FormatList(receivers.Distinct(StringComparer.Ordinal)) + ending;
+    }
+
+    private static (string Before, string Receiver, string After) SplitAtReceiver(Trace trace, TraceEvent traceEvent)
+    {
+        var found = WordRegex().Matches(traceEvent.Text).Skip(1).LastOrDefault(word =>
+            traceEvent.Kind is TraceEventKind.Send or TraceEventKind.Drop
             && trace.Lanes.Any(lane => lane.Id == word.Value));
         return found is null
-            ? (happened.Text, "", "")
-            : (happened.Text[..found.Index], found.Value, happened.Text[(found.Index + found.Length)..]);
+            ? (traceEvent.Text, "", "")
+            : (traceEvent.Text[..found.Index], found.Value, traceEvent.Text[(found.Index + found.Length)..]);
     }
 
     /// <summary>
     /// The results of a program's statements. The store's own sentence would only repeat the statements.
     /// </summary>
-    private static string[] DescribeResults(Trace trace, int first, int end)
+    private static List<string> DescribeResults(Trace trace, int first, int end)
     {
         var work = trace.Events[first + 1];
         var reply = trace.Events[end - 1];
         var read = NodeLabelTracker.ParseReads(work).Select(FormatChange).ToArray();
-        string[] results =
-        [
-            .. read.Length == 0 ? [] : (string[])[$"It sees {Prose.FormatList(read)}."],
-            .. work.Changes.IsEmpty ? [] : (string[])[$"Now {Prose.FormatList(work.Changes.Select(FormatChange))}."],
-            .. reply == work || AcknowledgmentRegex().IsMatch(reply.Text) ? [] : (string[])[reply.Text],
-        ];
-        if (results.Length > 0)
+        var results = new List<string>();
+        if (read.Length > 0)
+        {
+            results.Add($"It sees {Prose.FormatList(read)}.");
+        }
+
+        if (!work.Changes.IsEmpty)
+        {
+            results.Add($"Now {Prose.FormatList(work.Changes.Select(FormatChange))}.");
+        }
+
+        if (reply != work && !AcknowledgmentRegex().IsMatch(reply.Text))
+        {
+            results.Add(reply.Text);
+        }
+
+        if (results.Count > 0)
         {
             return results;
         }

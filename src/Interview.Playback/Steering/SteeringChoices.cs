@@ -46,7 +46,8 @@ internal sealed partial class SteeringChoices
         var broken = CountViolations();
         for (var step = 0; step < MaxStepsAhead && CountViolations() == broken; step++)
         {
-            if (SortOptions(run.Options, delayed).FirstOrDefault(IsFaultFree) is not { } next)
+            var next = SortOptions(run.Options, delayed).FirstOrDefault(IsFaultFree);
+            if (next is null)
             {
                 return;
             }
@@ -57,18 +58,25 @@ internal sealed partial class SteeringChoices
         int CountViolations() => run.Properties.Count(status => status.Standing == PropertyStanding.Broken);
     }
 
-    private static bool IsFaultFree(PlayOption option) => GetKind(option) < SteeringChoiceKind.Crash;
+    private static bool IsFaultFree(PlayOption option) => GetKind(option) is SteeringChoiceKind.Deliver
+        or SteeringChoiceKind.Step
+        or SteeringChoiceKind.Restart
+        or SteeringChoiceKind.Heal;
 
     /// <summary>Messages arrive in the order in which they were sent, and faults come last.</summary>
     private static IEnumerable<PlayOption> SortOptions(
         ImmutableArray<PlayOption> options, ImmutableArray<int> delayed) =>
-        options.OrderBy(option => !IsFaultFree(option))
-            .ThenBy(option => IsFaultFree(option) ? delayed.IndexOf(FindMessage(option) ?? -1) : -1)
+        options.OrderByDescending(IsFaultFree)
+            .ThenBy(option => GetDelayRank(option, delayed))
             .ThenBy(GetKind)
             .ThenBy(FindMessage);
 
+    /// <summary>The position of an option's message among the delayed ones, or -1 if there is none.</summary>
+    private static int GetDelayRank(PlayOption option, ImmutableArray<int> delayed) =>
+        IsFaultFree(option) && FindMessage(option) is { } message ? delayed.IndexOf(message) : -1;
+
     private static int? FindMessage(PlayOption option) =>
-        option.Event is { Kind: TraceEventKind.Receive or TraceEventKind.Drop } happened ? happened.Cause : null;
+        option.Event is { Kind: TraceEventKind.Receive or TraceEventKind.Drop } traceEvent ? traceEvent.Cause : null;
 
     private static SteeringChoiceKind GetKind(PlayOption option) => option.Event?.Kind switch
     {
@@ -78,10 +86,15 @@ internal sealed partial class SteeringChoices
         TraceEventKind.Restart or TraceEventKind.Resume => SteeringChoiceKind.Restart,
         TraceEventKind.Partition => SteeringChoiceKind.Cut,
         TraceEventKind.Heal => SteeringChoiceKind.Heal,
-        _ => option.Name.EndsWith(" is lost", StringComparison.Ordinal)
-            ? SteeringChoiceKind.Drop
-            : SteeringChoiceKind.Step,
+        _ when option.Name.EndsWith(" is lost", StringComparison.Ordinal) => SteeringChoiceKind.Drop,
+        _ => SteeringChoiceKind.Step,
     };
+
+    private static Match MatchName(string text, string name)
+    {
+        var options = name.Length > 2 ? RegexOptions.IgnoreCase : RegexOptions.None;
+        return Regex.Match(text, $@"\b{Regex.Escape(name)}\b", options, TimeSpan.FromSeconds(1));
+    }
 
     private SteeringChoice CreateChoice(PlayOption option)
     {
@@ -97,21 +110,16 @@ internal sealed partial class SteeringChoices
     private SteeringChoice CreateChoice(DisabledAction refused)
     {
         var name = _run.Names.FormatStep(refused.Name);
-        var kind = FaultRegex().Match(name).Groups.Values.Skip(1).FirstOrDefault(group => group.Success)?.Name;
-        return new SteeringChoice(
-            kind is null ? SteeringChoiceKind.Step : Enum.Parse<SteeringChoiceKind>(kind), name, FindNode(name))
-        {
-            Refusal = _run.Names.Rewrite(refused.Reason),
-        };
+
+        // Each of the pattern's groups is named after a kind of choice.
+        var fault = FaultRegex().Match(name).Groups.Values.Skip(1).FirstOrDefault(group => group.Success);
+        var kind = fault is null ? SteeringChoiceKind.Step : Enum.Parse<SteeringChoiceKind>(fault.Name);
+        return new SteeringChoice(kind, name, FindNode(name)) { Refusal = _run.Names.Rewrite(refused.Reason) };
     }
 
     private string? FindNode(string text, int? except = null) => _run.Trace.Lanes
         .Where((_, lane) => lane != except)
-        .Select(lane => (lane.Id, Found: Regex.Match(
-            text,
-            $@"\b{Regex.Escape(lane.Id)}\b",
-            lane.Id.Length > 2 ? RegexOptions.IgnoreCase : RegexOptions.None,
-            TimeSpan.FromSeconds(1))))
+        .Select(lane => (lane.Id, Found: MatchName(text, lane.Id)))
         .Where(entry => entry.Found.Success)
         .OrderBy(entry => entry.Found.Index)
         .Select(entry => entry.Id)
@@ -124,13 +132,15 @@ internal sealed partial class SteeringChoices
     {
         var step = _run.Step;
         var state = _url.State;
-        var next = step < _run.Length && _run.Choices[step] == option.Choice
-            ? _url with { State = state.WithChoices(_run.Choices, step + 1) }
-            : (step < _run.Length ? _url.WithRunInHistory() : _url) with
-            {
-                State = state.WithChoices([.. _run.Choices[..step], option.Choice]),
-            };
-        return (next with { DelayedMessages = delayed }).Url;
+        var isAtEarlierStep = step < _run.Length;
+        if (isAtEarlierStep && _run.Choices[step] == option.Choice)
+        {
+            return (_url with { State = state.WithChoices(_run.Choices, step + 1), DelayedMessages = delayed }).Url;
+        }
+
+        var url = isAtEarlierStep ? _url.WithRunInHistory() : _url;
+        var nextState = state.WithChoices([.. _run.Choices[..step], option.Choice]);
+        return (url with { State = nextState, DelayedMessages = delayed }).Url;
     }
 
     private SteeringChoice? CreateDelayChoice(InFlightMessage flight, PlayOption[] options)
@@ -161,12 +171,20 @@ internal sealed partial class SteeringChoices
             .Select(traceEvent => traceEvent.Cause).ToHashSet();
         foreach (var (index, sent) in past.Index().Where(entry => entry.Item.Kind == TraceEventKind.Send))
         {
-            var to = options.FirstOrDefault(option => FindMessage(option) == index)?.Event is { } arrival
-                ? lanes[arrival.Lane].Id
-                : ended.Contains(index) || options.Length == 0 ? null : FindNode(sent.Text, except: sent.Lane);
-            if (to is not null && to != lanes[sent.Lane].Id)
+            var from = lanes[sent.Lane].Id;
+            string? to = null;
+            var arrival = options.FirstOrDefault(option => FindMessage(option) == index)?.Event;
+            if (arrival is not null)
             {
-                var from = lanes[sent.Lane].Id;
+                to = lanes[arrival.Lane].Id;
+            }
+            else if (!ended.Contains(index) && options.Length > 0)
+            {
+                to = FindNode(sent.Text, except: sent.Lane);
+            }
+
+            if (to is not null && to != from)
+            {
                 yield return new InFlightMessage(
                     index, from, to, SteeredStepText.GetLabel(sent), sent.Text, _delayed.Contains(index));
             }

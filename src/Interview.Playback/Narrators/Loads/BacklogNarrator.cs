@@ -41,20 +41,13 @@ internal sealed class BacklogNarrator : Narrator
         var wait = GetFact("oldest-age");
         var keepsRefusing = Queue.Fluid is { GrowsForEver: true, Bound: not null };
         var refuses = keepsRefusing || GetFact("refused") > 0;
-        var waiting = wait switch
-        {
-            double.NaN => "The backlog never stops growing",
-            0 => "No backlog builds up",
-            _ => $"{Item.PluralLabel} wait up to {Prose.FormatTime(wait)}",
-        };
-        var limit = InvariantHolds || double.IsNaN(wait) ? "" : $", over the {GetInt("target")}-second target";
-        var refusal = refuses ? $", {(InvariantHolds ? "but" : "and")} some {Item.Plural} are turned away" : "";
+        var isUnderCapacity = wait == 0 && GetInt("rate") < GetInt("capacity");
         return new(
             GetOutcome(refuses),
-            $"{waiting}{limit}{refusal}.",
+            DescribeResult(wait, refuses),
             FormatWait(wait),
             new("Peak backlog", double.IsNaN(wait) ? "Keeps growing" : Unit.FormatCount(GetFact("peak"))),
-            wait == 0 && GetInt("rate") < GetInt("capacity")
+            isUnderCapacity
                 ? new("Mean latency (M/M/1)", $"{Prose.FormatNumber(GetFact("time-in-system"))} ms")
                 : CreateFigure("Time to drain", "drain"),
             new("Turned away", keepsRefusing ? "Keeps growing" : Unit.FormatCount(GetFact("refused"))))
@@ -65,35 +58,79 @@ internal sealed class BacklogNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var drain = GetFact("drain");
-        var oldest = GetFact("oldest-age");
         yield return NarrateAt(
             0,
             $"The workers can handle {GetInt("capacity")} orders a second. For {Prose.FormatTime(GetInt("burst"))}, "
             + $"orders come in at {GetInt("rate")} a second.",
-            Queue.Fluid.Bound is { } bound
-                ? bound == 0
-                    ? "Nothing waits in the queue: extra orders are turned away."
-                    : $"The queue holds at most {Prose.FormatCount(bound, "order")}."
-                : "The queue has no limit.");
+            DescribeBound());
         yield return WithVerdict(NarrateAt(
             Queue.Fluid.GrowsForEver ? Queue.Seconds[^1] : GetInt("burst"),
-            double.IsNaN(oldest) ? "The wait keeps growing."
-                : oldest == 0 ? "No order has to wait."
-                : $"The longest wait is {Prose.FormatTime(oldest)}.",
-            (GetFact("refused") > 0
-                ? $"In the rush, {Prose.FormatCount(GetFact("refused"), "order is", "orders are")} turned away. "
-                : "")
-                + (InvariantHolds ? "The wait stays within" : "Orders come in too fast, and the backlog pushes the wait past")
-                + $" your limit of {Prose.FormatTime(GetInt("target"))}."));
+            DescribeLongestWait(),
+            ExplainVerdict()));
         yield return NarrateAt(
             Queue.Seconds[^1],
-            double.IsNaN(drain) ? "The queue never drains."
-                : drain == 0 ? "After the rush, there's nothing to catch up on."
-                : $"The queue is empty {Prose.FormatTime(drain)} after the rush.",
+            DescribeDrain(),
             GetInt("later") == 0
                 ? "No new orders come in, so the workers have their full capacity to spare."
                 : $"Orders keep coming at {GetInt("later")} a second, and only spare capacity drains a backlog.");
+    }
+
+    private string DescribeResult(double wait, bool refuses)
+    {
+        var sentence = wait switch
+        {
+            double.NaN => "The backlog never stops growing",
+            0 => "No backlog builds up",
+            _ => $"{Item.PluralLabel} wait up to {Prose.FormatTime(wait)}",
+        };
+        if (!InvariantHolds && !double.IsNaN(wait))
+        {
+            sentence += $", over the {GetInt("target")}-second target";
+        }
+
+        if (refuses)
+        {
+            var conjunction = InvariantHolds ? "but" : "and";
+            sentence += $", {conjunction} some {Item.Plural} are turned away";
+        }
+
+        return $"{sentence}.";
+    }
+
+    private string DescribeBound() => Queue.Fluid.Bound switch
+    {
+        null => "The queue has no limit.",
+        0 => "Nothing waits in the queue: extra orders are turned away.",
+        { } bound => $"The queue holds at most {Prose.FormatCount(bound, "order")}.",
+    };
+
+    private string DescribeLongestWait() => GetFact("oldest-age") switch
+    {
+        double.NaN => "The wait keeps growing.",
+        0 => "No order has to wait.",
+        var seconds => $"The longest wait is {Prose.FormatTime(seconds)}.",
+    };
+
+    private string DescribeDrain() => GetFact("drain") switch
+    {
+        double.NaN => "The queue never drains.",
+        0 => "After the rush, there's nothing to catch up on.",
+        var seconds => $"The queue is empty {Prose.FormatTime(seconds)} after the rush.",
+    };
+
+    private string ExplainVerdict()
+    {
+        var limit = $"your limit of {Prose.FormatTime(GetInt("target"))}";
+        var verdict = InvariantHolds
+            ? $"The wait stays within {limit}."
+            : $"Orders come in too fast, and the backlog pushes the wait past {limit}.";
+        var refused = GetFact("refused");
+        if (refused > 0)
+        {
+            return $"In the rush, {Prose.FormatCount(refused, "order is", "orders are")} turned away. {verdict}";
+        }
+
+        return verdict;
     }
 
     private string FormatWait(double wait)

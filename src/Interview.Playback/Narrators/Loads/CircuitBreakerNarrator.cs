@@ -35,6 +35,10 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
 
     private double Margin => Math.Max(1, RecoveredAt) / 5;
 
+    private bool CanOpen => HasBreaker && MaxCounted == Threshold;
+
+    private bool OpensWithoutRejecting => Opens && Timeline.Refused == 0;
+
     private RequestFlow Sent => CreateStream(ClientsToGate, FlowMark.Call, Rate, "sent");
 
     private RequestFlow[] Passing => [Sent, new(GateToServer, FlowMark.Call, Rate)];
@@ -48,38 +52,15 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
 
     private Slot Service => GetSlot("service", "service");
 
-    protected override ScenarioResult CreateResult()
-    {
-        var failed = $"{Prose.FormatCount(Timeline.Failed, "call hits", "calls hit")} the failing {Service}";
-        var canOpen = HasBreaker && MaxCounted == Threshold;
-        var rejectsNothing = Opens && Timeline.Refused == 0;
-        var sentence = this switch
-        {
-            { InvariantHolds: true } when !canOpen => "Nothing would stop the calls, but no outage lasts long enough to hurt.",
-            { Outage: 0 } => $"The {Service} stays up, and no call fails.",
-            _ when rejectsNothing => "The breaker opens so briefly that every call goes through as a trial.",
-            { IsOpenTooLong: true } =>
-                $"The {Service} is back after {Outage} s, but calls are rejected for {GetInt("open")} s.",
-            { Opens: true } => $"The breaker opens, so {failed} instead of {Prose.FormatNumber(Timeline.Requests)}.",
-            { Wording.HidesFix: true } => $"{failed}.",
-            { HasBreaker: false } => $"With no breaker, {failed}.",
-            _ => $"The breaker stays closed, so {failed}.",
-        };
-        var formula = Opens
-            ? $"[threshold|{Threshold}] to open it + {Prose.FormatCount(GetFact("failed-probes"), "failed trial call")}"
-            : $"{Settings.Highlight("rate", "/s")} × {Settings.Highlight("outage", " s")}";
-        return new(
-            JudgeDesign(canOpen, IsOpenTooLong || rejectsNothing),
-            sentence,
-            IsOpenTooLong
-                ? $"{Settings.Highlight("open", " s")} open > {Settings.Highlight("outage", " s")} down"
-                : $"{formula} {Equation.FormatResult(Timeline.Failed)}",
-            new("Rejected", Prose.FormatCount(Timeline.Refused, "call")),
-            HasBreaker
-                ? CreateFigure("Opens after", "opens-at")
-                : new($"If {GetInt("accepts")}% got through", $"Throttle {Prose.FormatPercent(GetFact("throttle"))}"),
-            new("Notices recovery in", Opens ? $"Up to {GetInt("open")} s" : "No time"));
-    }
+    protected override ScenarioResult CreateResult() => new(
+        JudgeDesign(CanOpen, IsOpenTooLong || OpensWithoutRejecting),
+        DescribeResult(),
+        FormatFormula(),
+        new("Rejected", Prose.FormatCount(Timeline.Refused, "call")),
+        HasBreaker
+            ? CreateFigure("Opens after", "opens-at")
+            : new($"If {GetInt("accepts")}% got through", $"Throttle {Prose.FormatPercent(GetFact("throttle"))}"),
+        new("Notices recovery in", Opens ? $"Up to {GetInt("open")} s" : "No time"));
 
     protected override RequestsScene CreateScene() =>
         new(Client.Label, new(HasBreaker ? GateKind.Breaker : GateKind.None), Service.Label, "calls")
@@ -109,6 +90,55 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
         return [healthy, .. ListFailurePhases(), .. ListOpenPhases(), recovered];
     }
 
+    private string DescribeResult()
+    {
+        if (InvariantHolds && !CanOpen)
+        {
+            return "Nothing would stop the calls, but no outage lasts long enough to hurt.";
+        }
+
+        if (Outage == 0)
+        {
+            return $"The {Service} stays up, and no call fails.";
+        }
+
+        if (OpensWithoutRejecting)
+        {
+            return "The breaker opens so briefly that every call goes through as a trial.";
+        }
+
+        if (IsOpenTooLong)
+        {
+            return $"The {Service} is back after {Outage} s, but calls are rejected for {GetInt("open")} s.";
+        }
+
+        var failed = $"{Prose.FormatCount(Timeline.Failed, "call hits", "calls hit")} the failing {Service}";
+        if (Opens)
+        {
+            return $"The breaker opens, so {failed} instead of {Prose.FormatNumber(Timeline.Requests)}.";
+        }
+
+        if (Wording.HidesFix)
+        {
+            return $"{failed}.";
+        }
+
+        return HasBreaker ? $"The breaker stays closed, so {failed}." : $"With no breaker, {failed}.";
+    }
+
+    private string FormatFormula()
+    {
+        if (IsOpenTooLong)
+        {
+            return $"{Settings.Highlight("open", " s")} open > {Settings.Highlight("outage", " s")} down";
+        }
+
+        var formula = Opens
+            ? $"[threshold|{Threshold}] to open it + {Prose.FormatCount(GetFact("failed-probes"), "failed trial call")}"
+            : $"{Settings.Highlight("rate", "/s")} × {Settings.Highlight("outage", " s")}";
+        return $"{formula} {Equation.FormatResult(Timeline.Failed)}";
+    }
+
     private RequestPhase[] ListFailurePhases()
     {
         var to = Opens ? OpenPeriods[0].FromSeconds : Outage;
@@ -119,12 +149,13 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
         var caption = HasBreaker && !Opens
             ? "The breaker sees too few calls to open."
             : $"The {Service} is down, and every call still goes to it.";
+        var failedCalls = Prose.FormatCount(count, "call fails", "calls fail");
         RequestPhase phase = new(to, caption, GetClosedBreaker(count), GetService(to, 0, count))
         {
             Flows = [.. Passing, failures],
             Seconds = Opens ? 3 : 7,
             Marker = Opens ? new(FlowMark.Failure, "opens") : null,
-            Why = $"{Prose.FormatCount(count, "call fails", "calls fail")}{(InvariantHolds ? "" : ", with no limit")}.",
+            Why = InvariantHolds ? $"{failedCalls}." : $"{failedCalls}, with no limit.",
             ResultAt = 1,
         };
         if (!HasBreaker || count <= MaxCounted)
@@ -181,12 +212,13 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
 
         var mark = isLast ? FlowMark.Answer : FlowMark.Failure;
         var count = isLast ? GetInt("probes") : 1;
+        var otherCalls = count == 1 ? Blocked : Passing;
         yield return trial with
         {
             To = isLast ? RecoveredAt : period.ToSeconds,
             Caption = isLast ? $"{Prose.FormatCount(count, "trial call works", "trial calls work")}." : "It fails.",
             Server = trial.Server with { End = isLast ? failed : failed + 1 },
-            Flows = [.. count == 1 ? Blocked : Passing, CreateCalls(ServerToGate, mark, "trial call", count)],
+            Flows = [.. otherCalls, CreateCalls(ServerToGate, mark, "trial call", count)],
             Marker = new(mark, "trial"),
         };
 
@@ -201,10 +233,18 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
 
     private PartState GetClosedBreaker(int failures)
     {
-        var note = $"{{0}} of {Threshold} failures{(HasSetting("breaker", "ratio") ? $" in {WindowSeconds} s" : "")}";
-        return HasBreaker
-            ? new("Breaker closed", null, 0, Math.Min(failures, MaxCounted), note) { Capacity = Threshold }
-            : new(Text: null);
+        if (!HasBreaker)
+        {
+            return new(Text: null);
+        }
+
+        var note = $"{{0}} of {Threshold} failures";
+        if (HasSetting("breaker", "ratio"))
+        {
+            note += $" in {WindowSeconds} s";
+        }
+
+        return new("Breaker closed", null, 0, Math.Min(failures, MaxCounted), note) { Capacity = Threshold };
     }
 
     private PartState GetService(double time, double start, double end) => time > 0 && time <= Outage

@@ -25,23 +25,13 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
 
     private Slot Balancer => GetSlot("balancer", "load balancer");
 
-    protected override ScenarioResult CreateResult()
-    {
-        var failed = $"{Equation.FormatResult(GetFact("failed"))} {(HasSetting("retry") ? "retried" : "failed")}";
-        return new(
-            GetOutcome(),
-            HasSetting("retry")
-                ? "Users see no errors: retries go to a healthy server."
-                : $"Users see {Prose.FormatCount(Errors.Failed, "error")}, "
-                    + $"{(InvariantHolds ? "but that's within" : "more than")} the hour's error budget.",
-            IsRemovedByTraffic
-                ? $"Passive checks remove it after [threshold|{Prose.FormatCount(GetInt("threshold"), "failure")}]"
-                : $"{Settings.Highlight("interval", " s")} × {Settings.Highlight("threshold", " missed")} × "
-                    + $"{Settings.Highlight("rate", "/s")} × {Run.Find("share")!.Value.Text} {failed}",
-            new("Removed after", Prose.FormatTime(Detection)),
-            new("Dead server's share", Prose.FormatPercent(GetFact("share"))),
-            new("Budget per hour", Prose.FormatCount(Allowed, "error")));
-    }
+    protected override ScenarioResult CreateResult() => new(
+        GetOutcome(),
+        DescribeResult(),
+        FormatFormula(),
+        new("Removed after", Prose.FormatTime(Detection)),
+        new("Dead server's share", Prose.FormatPercent(GetFact("share"))),
+        new("Budget per hour", Prose.FormatCount(Allowed, "error")));
 
     protected override RequestsScene CreateScene() => new(
         "Users", new(GateKind.Balancer, Balancer.Label), "S1", "requests")
@@ -64,17 +54,18 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         };
         var failed = GetFact("failed");
         var count = IsRemovedByTraffic ? 1 : GetInt("threshold");
-        var counted = GetInt("threshold") / count;
+        var failuresPerPhase = GetInt("threshold") / count;
         var caption = $"It takes {Prose.FormatCount(GetInt("threshold"), $"failed {Signal}")} to stop traffic to S1.";
-        var why = $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {(InvariantHolds ? "within" : "over")} the budget.";
+        var comparison = InvariantHolds ? "within" : "over";
+        var why = $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {comparison} the budget.";
         for (var check = 1; check <= count; check++)
         {
             var phase = CreatePhase(Detection * check / count, caption, GetFact("share"), GetFact("share"));
             yield return phase with
             {
-                Gate = phase.Gate with { Start = counted * (check - 1), End = counted * check },
+                Gate = phase.Gate with { Start = failuresPerPhase * (check - 1), End = failuresPerPhase * check },
                 Server = phase.Server with { Start = failed * (check - 1) / count, End = failed * check / count },
-                Flows = [.. phase.Flows, CreateCalls(ServerToGate, FlowMark.Failure, null, counted)],
+                Flows = [.. phase.Flows, CreateCalls(ServerToGate, FlowMark.Failure, null, failuresPerPhase)],
                 Seconds = 10.0 / count,
                 Marker = new(FlowMark.Failure, Signal),
                 Why = check == count ? why : null,
@@ -89,6 +80,30 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
             Server = removed.Server with { Look = SceneStyle.Lost, Start = failed, End = failed },
             Why = "The healthy servers take its share.",
         };
+    }
+
+    private string DescribeResult()
+    {
+        if (HasSetting("retry"))
+        {
+            return "Users see no errors: retries go to a healthy server.";
+        }
+
+        var comparison = InvariantHolds ? "but that's within" : "more than";
+        return $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {comparison} the hour's error budget.";
+    }
+
+    private string FormatFormula()
+    {
+        if (IsRemovedByTraffic)
+        {
+            return $"Passive checks remove it after [threshold|{Prose.FormatCount(GetInt("threshold"), "failure")}]";
+        }
+
+        var outcome = HasSetting("retry") ? "retried" : "failed";
+        return $"{Settings.Highlight("interval", " s")} × {Settings.Highlight("threshold", " missed")} × "
+            + $"{Settings.Highlight("rate", "/s")} × {Run.Find("share")!.Value.Text} "
+            + $"{Equation.FormatResult(GetFact("failed"))} {outcome}";
     }
 
     /// <summary>A phase in which given shares of all requests go to S1, and fail there.</summary>

@@ -37,12 +37,12 @@ internal sealed class KvCacheNarrator : Narrator
     public override ScenarioResult Summarize()
     {
         var needed = GetFact("running") * (GetInt("prompt") + GetInt("answer"));
+        var freezes = Prose.FormatCount(Model.Preempted, "response freezes", "responses freeze");
         return new(
             GetOutcome(),
             InvariantHolds
                 ? "The running requests fit in the cache, and no response freezes."
-                : "The cache fills up, and "
-                    + $"{Prose.FormatCount(Model.Preempted, "response freezes", "responses freeze")} partway through.",
+                : $"The cache fills up, and {freezes} partway through.",
             $"Needed: {GetFact("running")} × ({Settings.Highlight("prompt")} + {Settings.Highlight("answer")}) "
                 + $"{Equation.FormatComparison(needed, Model.Memory)} {Settings.Highlight("memory", " tokens")}",
             CreateFigure("Largest batch", "running"),
@@ -75,19 +75,26 @@ internal sealed class KvCacheNarrator : Narrator
         yield return NarrateAt(
             Model.States[^1].Seconds,
             $"All responses are complete after {Prose.FormatTime(GetFact("done"))}.",
-            InvariantHolds
-                ? "None had to stop: "
-                    + $"the cache never held more than {Prose.FormatNumber(Model.States.Max(state => state.Tokens))} "
-                    + "tokens."
-                : $"{Prose.FormatCount(Model.Preempted, "response")} froze, for up to "
-                    + $"{Prose.FormatTime(GetFact("longest-pause"))}.");
+            ExplainCompletion());
     }
 
     private static IEnumerable<CacheState> ListExtremes(IEnumerable<CacheState> states)
     {
-        CacheState?[] kept =
+        CacheState?[] extremes =
             [states.First(), states.MaxBy(state => state.Tokens), states.MinBy(state => state.Tokens), states.Last()];
-        return states.Where(kept.Contains);
+        return states.Where(extremes.Contains);
+    }
+
+    private string ExplainCompletion()
+    {
+        if (InvariantHolds)
+        {
+            var peakTokens = Model.States.Max(state => state.Tokens);
+            return $"None had to stop: the cache never held more than {Prose.FormatNumber(peakTokens)} tokens.";
+        }
+
+        var longestPause = Prose.FormatTime(GetFact("longest-pause"));
+        return $"{Prose.FormatCount(Model.Preempted, "response")} froze, for up to {longestPause}.";
     }
 
     /// <summary>Lists the periods in which at least one response is frozen.</summary>

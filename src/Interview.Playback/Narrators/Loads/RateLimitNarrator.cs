@@ -43,16 +43,9 @@ internal sealed class RateLimitNarrator : RequestsNarrator
         };
         var total = Model.Counters == 1 ? perCounter : $"{Settings.Highlight("nodes")} × ({perCounter})";
         var admitted = Prose.FormatNumber(Model.BoundMinute);
-        var sentence = (InvariantHolds, FirstBurst < Model.Limit) switch
-        {
-            (false, _) => $"With a limit of {limit}, {Client.WithArticle} can get "
-                + $"{admitted} {Request.Plural} through in a minute.",
-            (_, true) => $"At most {admitted} get through in a minute, and a burst is cut off after {FirstBurst}.",
-            _ => $"At most {admitted} {Request.Plural} get through in any 60 seconds.",
-        };
         return new(
             GetOutcome(),
-            sentence,
+            DescribeResult(limit, admitted),
             $"{total} = {admitted}",
             new("Admitted at 0:59", Prose.FormatNumber(FirstBurst)),
             new("Admitted at 1:00", Prose.FormatNumber(Model.Counters * Model.After)),
@@ -95,13 +88,16 @@ internal sealed class RateLimitNarrator : RequestsNarrator
         { Seconds = 2, Marker = IsFixedWindow ? new(FlowMark.Token, "reset") : null };
         var caption = Model.Counters > 1 ? $"Each of {Model.Counters} limiters allows the full limit." : result;
         var second = CreateBurst(SecondBurstAt, caption, refilled, FirstBurst, GetFact("boundary"));
-        var note = $"was reset, counts only {Prose.FormatNumber(Model.After)}";
-        var gate = IsFixedWindow ? second.Gate with { Note = note } : second.Gate;
-        yield return IsBucket ? second : second with { Gate = gate, ResultAt = 1, Why = Conclusion };
         if (IsBucket)
         {
+            yield return second;
             yield return CreateRestOfMinute(second);
+            yield break;
         }
+
+        var note = $"was reset, counts only {Prose.FormatNumber(Model.After)}";
+        var gate = IsFixedWindow ? second.Gate with { Note = note } : second.Gate;
+        yield return second with { Gate = gate, ResultAt = 1, Why = Conclusion };
     }
 
     private static RequestFlow[] ListFlows(double sent, double passed, double seconds, string suffix) =>
@@ -110,6 +106,19 @@ internal sealed class RateLimitNarrator : RequestsNarrator
         new(GateToServer, FlowMark.Call, passed / seconds, $"{Prose.FormatNumber(passed)}{suffix} let in"),
         new(TurnBack, FlowMark.Rejection, (sent - passed) / seconds, $"{Prose.FormatNumber(sent - passed)} rejected"),
     ];
+
+    private string DescribeResult(string limit, string admitted)
+    {
+        if (!InvariantHolds)
+        {
+            return $"With a limit of {limit}, {Client.WithArticle} can get "
+                + $"{admitted} {Request.Plural} through in a minute.";
+        }
+
+        return FirstBurst < Model.Limit
+            ? $"At most {admitted} get through in a minute, and a burst is cut off after {FirstBurst}."
+            : $"At most {admitted} {Request.Plural} get through in any 60 seconds.";
+    }
 
     private RequestPhase CreateBurst(double at, string caption, double tokens, double before, double after) => new(
         at + BurstSeconds,
@@ -142,7 +151,8 @@ internal sealed class RateLimitNarrator : RequestsNarrator
             _ => $"holds {GetInt("burst")}, refills {Model.Limit}/min",
         };
         var name = IsBucket ? "Token bucket" : "Limiter";
-        var text = $"{(Model.Counters == 1 ? name : $"{Model.Counters} limiters")}: {{0}} left";
+        var label = Model.Counters == 1 ? name : $"{Model.Counters} limiters";
+        var text = $"{label}: {{0}} left";
         return new(text, SceneStyle.Paused, start, end, rule) { Capacity = MaxTokens, Copies = Model.Counters };
     }
 

@@ -24,20 +24,12 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
     protected override ScenarioResult CreateResult()
     {
         var phones = Settings.Highlight("clients", $" {Client.Plural}");
-        var sentence = Storm.OfflineSeconds switch
-        {
-            null => $"The {Client.Plural} keep crowding each other out, and the storm never ends.",
-            _ when Storm.IsDrained => $"The {Client.Plural} move before the restart, and each is back in a second.",
-            int seconds when !InvariantHolds =>
-                $"The last {Client} is back after {Prose.FormatTime(seconds)}, missing the one-minute goal.",
-            int seconds => $"The last {Client} is back after {Prose.FormatTime(seconds)}, "
-                + (Storm.KeepsUp ? $"and no {Request} is rejected." : $"and {Request.Plural} fail along the way."),
-        };
+        var firstRound = Storm.FirstMinute[0];
+        var duration = Storm.IsSpread ? Settings.Highlight("wait", " s") : $"{firstRound.Seconds} s";
         return new(
             GetOutcome(),
-            sentence,
-            $"{phones} ÷ {(Storm.IsSpread ? Settings.Highlight("wait", " s") : $"{Storm.FirstMinute[0].Seconds} s")} "
-                + $"{Equation.FormatComparison(GetAttemptRate(Storm.FirstMinute[0]), Storm.Capacity)} "
+            DescribeResult(),
+            $"{phones} ÷ {duration} {Equation.FormatComparison(GetAttemptRate(firstRound), Storm.Capacity)} "
                 + Settings.Highlight("capacity", $" {Request.Plural}/s"),
             new("Tries in 60 s", Prose.FormatNumber(Storm.Attempts)),
             new("Offline after 60 s", Prose.FormatNumber(Storm.IsDrained ? 0 : CountRemaining(Minute))),
@@ -53,13 +45,13 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
         var online = CreateIdle(Restart, $"{Client.FormatCount(Storm.Clients)} are connected.");
         yield return online with { Branch = null, Why = $"The {Service} has nothing to do." };
         yield return CreateIdle(0, Storm.IsDrained ? "They're moved in small groups." : "A restart drops all of them.");
+        var decidingIndex = InvariantHolds ? 0 : Math.Min(1, Storm.FirstMinute.Length - 1);
         foreach (var (index, round) in ListRounds().Index())
         {
             yield return CreateIdle(round.Start, $"They all wait equally long, and the {Service} is idle.");
             var phase = CreateRound(round);
-            var showsResult = index == (InvariantHolds ? 0 : Math.Min(1, Storm.FirstMinute.Length - 1));
             var why = $"{(InvariantHolds ? "No" : "At least one")} {Client} stays offline for over a minute.";
-            yield return showsResult ? phase with { ResultAt = 0.5, Why = why } : phase;
+            yield return index == decidingIndex ? phase with { ResultAt = 0.5, Why = why } : phase;
         }
 
         yield return CreateIdle(Minute, CountRemaining(Minute) == 0 ? "Everyone is back." : "They all wait again.");
@@ -67,10 +59,38 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
 
     private static double GetAttemptRate(LoginRound round) => (double)round.Phones / round.Seconds;
 
+    private static LoginRound CombineRounds(LoginRound[] rounds) =>
+        new(rounds[0].Start, rounds.Length, rounds.Sum(round => round.Phones), rounds.Sum(round => round.Admitted));
+
+    private string DescribeResult()
+    {
+        if (Storm.OfflineSeconds is not { } seconds)
+        {
+            return $"The {Client.Plural} keep crowding each other out, and the storm never ends.";
+        }
+
+        if (Storm.IsDrained)
+        {
+            return $"The {Client.Plural} move before the restart, and each is back in a second.";
+        }
+
+        var recovery = $"The last {Client} is back after {Prose.FormatTime(seconds)}";
+        if (!InvariantHolds)
+        {
+            return $"{recovery}, missing the one-minute goal.";
+        }
+
+        return Storm.KeepsUp
+            ? $"{recovery}, and no {Request} is rejected."
+            : $"{recovery}, and {Request.Plural} fail along the way.";
+    }
+
     /// <summary>Combines the later rounds when there's one every second, which keeps the frame small.</summary>
-    private IEnumerable<LoginRound> ListRounds() => Storm.FirstMinute.Take(MaxRoundsPlayed).Concat(
-        Storm.FirstMinute.Skip(MaxRoundsPlayed).Chunk(MaxRoundsPlayed).Select(rounds => new LoginRound(
-            rounds[0].Start, rounds.Length, rounds.Sum(round => round.Phones), rounds.Sum(round => round.Admitted))));
+    private IEnumerable<LoginRound> ListRounds()
+    {
+        var laterRounds = Storm.FirstMinute.Skip(MaxRoundsPlayed).Chunk(MaxRoundsPlayed).Select(CombineRounds);
+        return Storm.FirstMinute.Take(MaxRoundsPlayed).Concat(laterRounds);
+    }
 
     private RequestPhase CreateIdle(double to, string caption)
     {

@@ -18,7 +18,7 @@ internal abstract class RequestsNarrator : Narrator
     /// <summary>Completes a scene, leaving out empty phases and flows.</summary>
     protected static RequestsScene AddPhases(RequestsScene scene, IEnumerable<RequestPhase> phases)
     {
-        var kept = new List<RequestPhase>();
+        var nonEmptyPhases = new List<RequestPhase>();
         var end = scene.Begin;
         foreach (var phase in phases)
         {
@@ -26,11 +26,11 @@ internal abstract class RequestsNarrator : Narrator
             {
                 end = StageScene.Round(phase.To);
                 var flows = phase.Flows.Where(flow => flow.Rate > 0 || flow.Calls > 0);
-                kept.Add(phase with { To = end, Flows = [.. flows] });
+                nonEmptyPhases.Add(phase with { To = end, Flows = [.. flows] });
             }
         }
 
-        return scene with { Phases = kept, End = end };
+        return scene with { Phases = nonEmptyPhases, End = end };
     }
 
     protected abstract ScenarioResult CreateResult();

@@ -11,12 +11,18 @@ internal sealed class RetryStormNarrator : RequestsNarrator
     private RetryStormCurve Storm => field ??= RetryStormCurve.Of(Settings);
 
     /// <summary>The step that the formula and the picture show.</summary>
-    private int DecidingStep => this switch
+    private int DecidingStep
     {
-        { InvariantHolds: false } => RetryStormModel.LastStep,
-        { Storm.Load: <= RetryStormModel.DipCapacity } => DipUntil - 1,
-        _ => DipUntil,
-    };
+        get
+        {
+            if (!InvariantHolds)
+            {
+                return RetryStormModel.LastStep;
+            }
+
+            return Storm.Load <= RetryStormModel.DipCapacity ? DipUntil - 1 : DipUntil;
+        }
+    }
 
     public override IReadOnlyList<Slot> Slots => [Client, Service];
 
@@ -28,29 +34,16 @@ internal sealed class RetryStormNarrator : RequestsNarrator
     {
         var failed = Storm.Steps.Sum(step => Storm.Load - step.Goodput);
         var isSafe = HasSetting("shedding") || GetFact("offered") <= RetryStormModel.Capacity;
-        var sentence = (InvariantHolds, failed) switch
-        {
-            (false, _) when HasSetting("backoff") => $"Backoff delays the retries, but the {Service} stays overloaded.",
-            (false, _) => $"The slowdown ends, but retries keep the {Service} overloaded.",
-            (_, 0) when !isSafe => $"The slow {Service} keeps up, but a worse slowdown would start a retry storm.",
-            _ when !isSafe => "The slowdown ends before the retries build up. A longer one would start a storm.",
-            (_, 0) => $"Even the slow {Service} keeps up, so no request fails.",
-            _ => $"Requests fail during the slowdown, and then the {Service} recovers.",
-        };
-        var step = Storm.Steps[DecidingStep];
-        var isShedding = HasSetting("shedding") && step.Offered > step.Capacity;
+        var hasFailures = failed > 0;
         return new(
             JudgeDesign(isSafe),
-            sentence,
-            $"{(failed > 0 ? "After it: " : "")}{Settings.Highlight("load", " new")} + "
-                + $"[attempts|{Prose.FormatCount((double)step.Offered - Storm.Load, "retry", "retries")}] "
-                + $"{Equation.FormatComparison((double)step.Offered, step.Capacity)} {step.Capacity} calls/s"
-                + (isShedding ? ", [shedding|rest shed]" : ""),
+            DescribeResult(isSafe, hasFailures),
+            FormatFormula(hasFailures),
             new("Succeeding at end", $"{Storm.Steps[^1].Goodput} of {Storm.Load}"),
             new("Total failed", Prose.FormatCount(failed, "request")),
             HasSetting("budget", "none") && GetInt("layers") == 1 // The mean ignores budgets and layers.
                 ? new($"Tries if {GetInt("failure")}% fail", $"{GetFact("mean-attempts"):0.##} per request")
-                : new("Peak calls per second", Prose.FormatNumber((double)Storm.Steps.Max(each => each.Offered))));
+                : new("Peak calls per second", Prose.FormatNumber((double)Storm.Steps.Max(step => step.Offered))));
     }
 
     protected override RequestsScene CreateScene() =>
@@ -64,9 +57,10 @@ internal sealed class RetryStormNarrator : RequestsNarrator
         {
             var isStoryStep = step.Number is DipFrom - 1 or DipUntil - 1 or DipUntil or RetryStormModel.LastStep;
             var calls = RetryStormModel.FormatCalls(step.Offered);
+            var minSeconds = isStoryStep || !HasSetting("backoff") ? 3 : 0.5;
             yield return new(step.Number + 1, Describe(step), GetPolicy(), GetServer(step), ListFlows(step))
             {
-                Seconds = Math.Clamp(step.Number + 1 - from, isStoryStep || !HasSetting("backoff") ? 3 : 0.5, 4),
+                Seconds = Math.Clamp(step.Number + 1 - from, minSeconds, 4),
                 Why = isStoryStep ? $"In all, that's {calls} calls, and it can handle {step.Capacity}." : null,
                 ResultAt = step.Number == DecidingStep ? 0.25 : null,
             };
@@ -74,22 +68,94 @@ internal sealed class RetryStormNarrator : RequestsNarrator
         }
     }
 
-    private bool EndsPhase(RetryStormStep step) => step.Number is RetryStormModel.LastStep or DipUntil
-        || Storm.Steps[step.Number + 1] != step with { Number = step.Number + 1 };
-
-    private string Describe(RetryStormStep step) => (step.Number, Fits: step.Offered <= step.Capacity) switch
+    private string DescribeResult(bool isSafe, bool hasFailures)
     {
-        ( < DipFrom, _) => "The load fits, and every call gets an answer.",
-        ( < DipUntil, true) => $"The {Service} slows down, but keeps up.",
-        (_, false) when HasSetting("shedding") => $"The {Service} rejects the excess, and answers the rest.",
-        ( < DipUntil, _) when step.Offered == Storm.Load => $"The {Service} is slow, so calls time out.",
-        ( < DipUntil, _) => "Failed calls come back as retries, on top of new ones.",
-        (DipUntil, false) => "The slowdown is over, but the load has grown.",
-        (_, false) => "Timeouts cause retries, and retries cause timeouts.",
-        _ when step.Offered > Storm.Load => "The slowdown is over, and even the retries fit.",
-        (DipUntil, _) => "The slowdown is over, and no retries add to the load.",
-        _ => "Nothing fails now, so nothing is retried.",
-    };
+        if (!InvariantHolds)
+        {
+            return HasSetting("backoff")
+                ? $"Backoff delays the retries, but the {Service} stays overloaded."
+                : $"The slowdown ends, but retries keep the {Service} overloaded.";
+        }
+
+        if (!isSafe)
+        {
+            return hasFailures
+                ? "The slowdown ends before the retries build up. A longer one would start a storm."
+                : $"The slow {Service} keeps up, but a worse slowdown would start a retry storm.";
+        }
+
+        return hasFailures
+            ? $"Requests fail during the slowdown, and then the {Service} recovers."
+            : $"Even the slow {Service} keeps up, so no request fails.";
+    }
+
+    private string FormatFormula(bool hasFailures)
+    {
+        var step = Storm.Steps[DecidingStep];
+        var retries = Prose.FormatCount((double)step.Offered - Storm.Load, "retry", "retries");
+        var formula = $"{Settings.Highlight("load", " new")} + [attempts|{retries}] "
+            + $"{Equation.FormatComparison((double)step.Offered, step.Capacity)} {step.Capacity} calls/s";
+        if (HasSetting("shedding") && step.Offered > step.Capacity)
+        {
+            formula += ", [shedding|rest shed]";
+        }
+
+        return hasFailures ? $"After it: {formula}" : formula;
+    }
+
+    private bool EndsPhase(RetryStormStep step)
+    {
+        if (step.Number is RetryStormModel.LastStep or DipUntil)
+        {
+            return true;
+        }
+
+        var nextIfUnchanged = step with { Number = step.Number + 1 };
+        return Storm.Steps[step.Number + 1] != nextIfUnchanged;
+    }
+
+    private string Describe(RetryStormStep step)
+    {
+        if (step.Number < DipFrom)
+        {
+            return "The load fits, and every call gets an answer.";
+        }
+
+        if (step.Offered > step.Capacity)
+        {
+            return DescribeOverload(step);
+        }
+
+        if (step.Number < DipUntil)
+        {
+            return $"The {Service} slows down, but keeps up.";
+        }
+
+        if (step.Offered > Storm.Load)
+        {
+            return "The slowdown is over, and even the retries fit.";
+        }
+
+        return step.Number == DipUntil
+            ? "The slowdown is over, and no retries add to the load."
+            : "Nothing fails now, so nothing is retried.";
+    }
+
+    private string DescribeOverload(RetryStormStep step)
+    {
+        if (HasSetting("shedding"))
+        {
+            return $"The {Service} rejects the excess, and answers the rest.";
+        }
+
+        return step.Number switch
+        {
+            < DipUntil when step.Offered == Storm.Load => $"The {Service} is slow, so calls time out.",
+            < DipUntil => "Failed calls come back as retries, on top of new ones.",
+            DipUntil => "The slowdown is over, but the load has grown.",
+            _ => "Timeouts cause retries, and retries cause timeouts.",
+        };
+    }
 
     private PartState GetPolicy()
     {

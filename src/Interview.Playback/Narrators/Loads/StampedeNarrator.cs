@@ -47,7 +47,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
-        var events = RunEvent.CreateAll(run.Raw).ToLookup(change => run.Ends.Count(end => end <= change.Number));
+        var eventsByStep = RunEvent.CreateAll(run.Raw).ToLookup(change => run.Ends.Count(end => end <= change.Number));
         var phases = new List<RequestPhase> { new(0, "", Cached, GetStore(0, 0)) };
         for (var step = 1; step <= run.Length; step++)
         {
@@ -55,31 +55,22 @@ internal sealed class StampedeNarrator : RequestsNarrator
             var load = FindChange(step, "computing")?.GetNumber("computing") ?? before;
             var value = FindChange(step, "value")?["value"];
             var cache = value switch { null => phases[^1].Gate, "expired" => Expired, _ => Cached };
-            var flow = (load - before) switch
-            {
-                > MaxSingleCalls => new(GateToServer, FlowMark.Call, load - before, Request.FormatCount(load - before)),
-                > 0 => CreateCalls(GateToServer, FlowMark.Call, Request.Text, (int)(load - before)),
-                < 0 => CreateCalls(ServerToGate, FlowMark.Answer, $"new {Item}"),
-                _ when cache.Look == SceneStyle.Wrong => CreateCalls(ClientsToGate, FlowMark.Call, "waits"),
-                _ => CreateCalls(TurnBack, ServesStale ? FlowMark.Stale : FlowMark.Answer, $"cached {Item}"),
-            };
-            phases.Add(new(step, "", cache, GetStore(before, load), value == "expired" ? [] : [flow]) { Seconds = 1 });
+            var flow = CreateSteeredFlow(load - before, cache);
+            RequestFlow[] flows = value == "expired" ? [] : [flow];
+            phases.Add(new(step, "", cache, GetStore(before, load), flows) { Seconds = 1 });
         }
 
         return AddPhases(CreateScene() with { Begin = -1, Unit = "steps", Pace = null, Cause = null }, phases);
 
-        RunEvent? FindChange(int step, string name) => events[step].LastOrDefault(change => change[name] is not null);
+        RunEvent? FindChange(int step, string name) =>
+            eventsByStep[step].LastOrDefault(change => change[name] is not null);
     }
 
     public override double GetTime(int number) => 1000 * base.GetTime(number);
 
     protected override ScenarioResult CreateResult() => new(
         GetOutcome(),
-        $"The {Store} has to run {(double.IsInteger(Load) ? "" : "about ")}"
-            + $"{Prose.FormatCount(Load, Request.Text, $"{Request.Plural} at once")}, "
-            + (GetOutcome() == Outcome.Unavailable
-                ? "and wastes work on duplicates."
-                : $"{(InvariantHolds ? "within" : "over")} its limit of {Prose.FormatNumber(GetInt("store"))}."),
+        DescribeResult(),
         FormatLoad(),
         new("Queries per page", Prose.FormatNumber(GetFact("recomputes"))),
         new("Waiting per page", Prose.FormatCount(Math.Round(GetFact("waiting")), "request")),
@@ -100,7 +91,8 @@ internal sealed class StampedeNarrator : RequestsNarrator
         var cached = new RequestPhase(-2 * instant, "Every read hits the cache.", Cached, GetStore(0, 0), Sent, hits);
         var cold = new RequestPhase(cached.To, $"The cache is {Cause}.", Expired, cached.Server);
         var peak = CreatePeak();
-        yield return (Cause.IsDefault ? cached : cold) with { Seconds = 2, Why = $"The {Store} is idle." };
+        var opening = Cause.IsDefault ? cached : cold;
+        yield return opening with { Seconds = 2, Why = $"The {Store} is idle." };
         yield return new(
             0,
             IsEarly ? "Shortly before the TTL, a read starts a refresh." : $"A read starts {Request.WithArticle}.",
@@ -127,6 +119,48 @@ internal sealed class StampedeNarrator : RequestsNarrator
         };
     }
 
+    private RequestFlow CreateSteeredFlow(double addedLoad, PartState cache)
+    {
+        if (addedLoad > MaxSingleCalls)
+        {
+            return new(GateToServer, FlowMark.Call, addedLoad, Request.FormatCount(addedLoad));
+        }
+
+        if (addedLoad > 0)
+        {
+            return CreateCalls(GateToServer, FlowMark.Call, Request.Text, (int)addedLoad);
+        }
+
+        if (addedLoad < 0)
+        {
+            return CreateCalls(ServerToGate, FlowMark.Answer, $"new {Item}");
+        }
+
+        if (cache.Look == SceneStyle.Wrong)
+        {
+            return CreateCalls(ClientsToGate, FlowMark.Call, "waits");
+        }
+
+        return CreateCalls(TurnBack, ServesStale ? FlowMark.Stale : FlowMark.Answer, $"cached {Item}");
+    }
+
+    private string DescribeResult()
+    {
+        var queries = Prose.FormatCount(Load, Request.Text, $"{Request.Plural} at once");
+        if (!double.IsInteger(Load))
+        {
+            queries = $"about {queries}";
+        }
+
+        if (GetOutcome() == Outcome.Unavailable)
+        {
+            return $"The {Store} has to run {queries}, and wastes work on duplicates.";
+        }
+
+        var comparison = InvariantHolds ? "within" : "over";
+        return $"The {Store} has to run {queries}, {comparison} its limit of {Prose.FormatNumber(GetInt("store"))}.";
+    }
+
     private RequestPhase CreatePeak()
     {
         var queryRate = Math.Min(Rate, 1000 * (Load - Keys) / RecomputeTime);
@@ -147,11 +181,12 @@ internal sealed class StampedeNarrator : RequestsNarrator
         var waiting = new PartState("{0} waiting", End: Keys * (GetFact("waiting") - 1));
         var cache = IsEarly ? Cached with { Text = $"{Subject} refreshed early" } : Expired;
         RequestFlow[] flows = flow.Kind == GateToServer ? [Sent, flow] : [Sent, flow, queries];
+        var comparison = InvariantHolds ? "within" : "over";
         return new(RecomputeTime, caption, cache, GetStore(Keys, Load), flows)
         {
             Seconds = 4,
             Branch = flow.Kind == GateToBranch ? waiting : null,
-            Why = $"That's {Request.FormatCount(Load)} at once, {(InvariantHolds ? "within" : "over")} the {Store}'s limit.",
+            Why = $"That's {Request.FormatCount(Load)} at once, {comparison} the {Store}'s limit.",
             ResultAt = 1,
         };
     }
@@ -166,8 +201,8 @@ internal sealed class StampedeNarrator : RequestsNarrator
         if (GetInt("keys") > 1)
         {
             var pages = Item.FormatCount(Keys);
-            return $"[jitter|{pages} {(GetInt("jitter") > 0 ? "at the peak (p99)" : "at once")}] × [policy|{queries}] "
-                + Equation.FormatResult(Load);
+            var timing = GetInt("jitter") > 0 ? "at the peak (p99)" : "at once";
+            return $"[jitter|{pages} {timing}] × [policy|{queries}] {Equation.FormatResult(Load)}";
         }
 
         var sign = GetInt("rate") * GetInt("recompute") % 1000 == 0 ? "=" : "rounds up to";

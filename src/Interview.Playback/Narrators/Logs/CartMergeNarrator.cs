@@ -14,6 +14,9 @@ internal sealed class CartMergeNarrator : SnapshotsNarrator
 
     private CartMergeModel Model => field ??= new CartMergeModel(Settings);
 
+    /// <summary>The device whose copy wins a last-writer-wins merge.</summary>
+    private string NewerDevice => Model.Kind["lww-".Length..];
+
     private Slot Store => GetSlot("store", "cart");
 
     public override IEnumerable<string>? ListSteeredCells(StateChange change) =>
@@ -33,7 +36,7 @@ internal sealed class CartMergeNarrator : SnapshotsNarrator
         {
             "union" => $"{CartMergeModel.Format(Model.Phone)} [merge|∪] {CartMergeModel.Format(Model.Laptop)}",
             "or-set" => "A removal only deletes [merge|the additions it has seen]",
-            _ => $"[merge|The {Model.Kind[4..]}'s {Store}] is newer, and replaces the other",
+            _ => $"[merge|The {NewerDevice}'s {Store}] is newer, and replaces the other",
         },
         CreateFigure($"In the {Store}", "items"),
         CreateFigure("Additions lost", "lost-additions"),
@@ -75,6 +78,6 @@ internal sealed class CartMergeNarrator : SnapshotsNarrator
     {
         "union" => "The sync keeps whatever is in either copy",
         "or-set" => "The sync removes only the eggs that the phone saw",
-        var merge => $"The sync keeps only the newer copy: the {merge[4..]}'s",
+        _ => $"The sync keeps only the newer copy: the {NewerDevice}'s",
     };
 }

@@ -96,11 +96,16 @@ internal sealed class CounterMergeNarrator : SnapshotsNarrator
             ("A +", Model.AddedByA, copiesOfA),
             ("B +", Model.AddedByB, copiesOfB),
         ];
-        return parts.Where(part => part.Amount * part.Copies > 0).Select(part =>
-            part.Label + Prose.FormatNumber(part.Amount) + (part.Copies > 1 ? $" × {part.Copies}!" : ""));
+        foreach (var (label, amount, copies) in parts.Where(part => part.Amount * part.Copies > 0))
+        {
+            var term = label + Prose.FormatNumber(amount);
+            yield return copies > 1 ? $"{term} × {copies}!" : term;
+        }
     }
 
-    private string FormatTotal(long value) =>
-        $"= {Prose.FormatNumber(value)}"
-        + (value == Model.Expected ? "" : $", should be {Prose.FormatNumber(Model.Expected)}!");
+    private string FormatTotal(long value)
+    {
+        var total = $"= {Prose.FormatNumber(value)}";
+        return value == Model.Expected ? total : $"{total}, should be {Prose.FormatNumber(Model.Expected)}!";
+    }
 }

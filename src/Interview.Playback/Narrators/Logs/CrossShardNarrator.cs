@@ -48,7 +48,8 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
             yield break;
         }
 
-        foreach (var snapshot in InvariantHolds ? NarrateTogether() : NarrateOneByOne())
+        var snapshots = InvariantHolds ? NarrateTogether() : NarrateOneByOne();
+        foreach (var snapshot in snapshots)
         {
             yield return snapshot;
         }

@@ -20,25 +20,13 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
     public override IEnumerable<string>? ListSteeredCells(StateChange change) =>
         change.Variable == "text" ? change.Value.Select(letter => $"{letter}") : null;
 
-    public override ScenarioResult Summarize()
-    {
-        var last = Settings.Text("last").ToUpperInvariant();
-        var sentence = (InvariantHolds, Model.IsSaved) switch
-        {
-            _ when GetFact("refused") > 0 => $"The server rejects {last}'s save, so {last} has to redo the edit.",
-            (true, _) when Model.Mode == "untransformed" => "Both raw edits happen to land in the right place.",
-            (true, _) => $"Both edits survive, and both authors see the same {Item}.",
-            (_, true) => $"{last}'s save silently wipes out the other author's edit.",
-            _ => "An edit lands in the wrong place, and the two copies diverge.",
-        };
-        return new(
-            JudgeDesign(Model.Mode is not ("untransformed" or "last-save"), GetFact("refused") > 0),
-            sentence,
-            $"{Start} + [insert-at|A's X] − [delete-at|B's {Start[Model.DeleteAt]}] should give {Model.Intended}",
-            new("A sees", Run.Find("text")!.Value.Text),
-            new("B sees", Run.Find("text-b")!.Value.Text),
-            new("Edits kept", $"{GetFact("kept")} of 2"));
-    }
+    public override ScenarioResult Summarize() => new(
+        JudgeDesign(Model.Mode is not ("untransformed" or "last-save"), GetFact("refused") > 0),
+        DescribeResult(),
+        $"{Start} + [insert-at|A's X] − [delete-at|B's {Start[Model.DeleteAt]}] should give {Model.Intended}",
+        new("A sees", Run.Find("text")!.Value.Text),
+        new("B sees", Run.Find("text-b")!.Value.Text),
+        new("Edits kept", $"{GetFact("kept")} of 2"));
 
     protected override IEnumerable<Snapshot> BuildSnapshots()
     {
@@ -49,10 +37,36 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
             $"With both edits, the text should be {Model.Intended}.",
             FormatCells("A", SplitAround(Model.DraftOfA, "X"), $"inserts X at {Model.InsertAt}"),
             FormatCells("B", [Model.DraftOfB], $"deletes {Start[Model.DeleteAt]} at {Model.DeleteAt}"));
-        foreach (var snapshot in Model.IsSaved ? NarrateSaves() : [NarrateExchange()])
+        if (!Model.IsSaved)
+        {
+            yield return NarrateExchange();
+            yield break;
+        }
+
+        foreach (var snapshot in NarrateSaves())
         {
             yield return snapshot;
         }
+    }
+
+    private string DescribeResult()
+    {
+        var last = Settings.Text("last").ToUpperInvariant();
+        if (GetFact("refused") > 0)
+        {
+            return $"The server rejects {last}'s save, so {last} has to redo the edit.";
+        }
+
+        if (InvariantHolds)
+        {
+            return Model.Mode == "untransformed"
+                ? "Both raw edits happen to land in the right place."
+                : $"Both edits survive, and both authors see the same {Item}.";
+        }
+
+        return Model.IsSaved
+            ? $"{last}'s save silently wipes out the other author's edit."
+            : "An edit lands in the wrong place, and the two copies diverge.";
     }
 
     private IEnumerable<Snapshot> NarrateSaves()
@@ -67,13 +81,14 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
             "The other author doesn't see that.",
             $"{first} -> Server: save", FormatCells("Server", SplitAround(save["text"]!, "X")),
             $"{last}: hasn't seen that");
+        var note = InvariantHolds ? $"rejects {last}'s save" : $"{first}'s edit is lost!";
         yield return CreateSnapshot(
             null,
             InvariantHolds ? $"{last}'s save has an old version" : $"{last}'s save replaces all of it",
             Summarize().Sentence,
             InvariantHolds ? "A save includes the version it started from." : "A save replaces the whole text.",
             $"{last} {(InvariantHolds ? "-x" : "->")} Server: save",
-            FormatResult("Server", Model.TextOfA, InvariantHolds ? $"rejects {last}'s save" : $"{first}'s edit is lost!"));
+            FormatResult("Server", Model.TextOfA, note));
     }
 
     private Snapshot NarrateExchange()
@@ -102,8 +117,11 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
 
     private string DescribeError(string text) => text == Model.Intended ? "" : $", should be {Model.Intended}!";
 
-    private string FormatResult(string node, string text, string note) => FormatCells(
-        node,
-        SplitAround(text, "X").SelectMany(part => SplitAround(part, $"{Start[Model.DeleteAt]}", MarkWrong(!InvariantHolds))),
-        note);
+    private string FormatResult(string node, string text, string note)
+    {
+        var deletedLetter = $"{Start[Model.DeleteAt]}";
+        var mark = MarkWrong(!InvariantHolds);
+        var cells = SplitAround(text, "X").SelectMany(part => SplitAround(part, deletedLetter, mark));
+        return FormatCells(node, cells, note);
+    }
 }

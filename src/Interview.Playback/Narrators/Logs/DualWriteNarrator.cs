@@ -9,8 +9,9 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
 {
     protected override string[] Hues => [Item.Text, "event", Effect.Text];
 
-    protected override string Stage =>
-        $"{Producer.Label} / Database{(HasRelay ? " | Relay" : "")} | Broker | {Consumer.Label}";
+    protected override string Stage => HasRelay
+        ? $"{Producer.Label} / Database | Relay | Broker | {Consumer.Label}"
+        : $"{Producer.Label} / Database | Broker | {Consumer.Label}";
 
     private bool HasRelay => HasSetting("order", "outbox") || HasSetting("order", "cdc");
 
@@ -57,16 +58,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
 
     private Snapshot? NarrateEvent(RunEvent runEvent) => runEvent switch
     {
-        { Lane: "database", Kind: TraceEventKind.Receive, Cause.Lane: "service" } => CreateSnapshot(
-            runEvent,
-            HasRelay
-                ? $"Save, with {(HasSetting("order", "cdc") ? "a log entry" : "an outbox row")}"
-                : $"Save the {Item}",
-            "The service saves a new user.",
-            HasRelay ? "The same commit stores the event, for a relay to publish." : "That's committed.",
-            $"{Producer.Label}: commits",
-            $"{Producer.Label} -> Database: {Item}",
-            FormatCells("Database", HasRelay ? [Item.Text, "event"] : [Item.Text])),
+        { Lane: "database", Kind: TraceEventKind.Receive, Cause.Lane: "service" } => NarrateSave(runEvent),
         { Lane: "broker", Kind: TraceEventKind.Receive } => NarratePublish(runEvent),
         { Lane: "service", Kind: TraceEventKind.Crash } => CreateSnapshot(
             runEvent,
@@ -77,6 +69,19 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             $"{Producer.Label}: crashes"),
         _ => null,
     };
+
+    private Snapshot NarrateSave(RunEvent saved)
+    {
+        var eventRecord = HasSetting("order", "cdc") ? "a log entry" : "an outbox row";
+        return CreateSnapshot(
+            saved,
+            HasRelay ? $"Save, with {eventRecord}" : $"Save the {Item}",
+            "The service saves a new user.",
+            HasRelay ? "The same commit stores the event, for a relay to publish." : "That's committed.",
+            $"{Producer.Label}: commits",
+            $"{Producer.Label} -> Database: {Item}",
+            FormatCells("Database", HasRelay ? [Item.Text, "event"] : [Item.Text]));
+    }
 
     private Snapshot NarratePublish(RunEvent stored)
     {
@@ -96,7 +101,6 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
 
     private Snapshot NarrateEnding(bool isSaved, int emails)
     {
-        var once = $"The {Item} is saved, and there's exactly one {Effect}.";
         var (caption, happens, why) = (isSaved, emails) switch
         {
             (false, 0) => (
@@ -115,15 +119,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
                 "Both take effect",
                 $"The {Item} is saved once, but there are two {Effect.Plural}.",
                 "The relay publishes twice, and nothing deduplicates."),
-            _ when !HasRelay =>
-                ("Deliver it", "Both writes succeed, but only because no crash came between them.", once),
-            _ when GetFact("deliveries") > 1 =>
-                ("Skip the repeat", once, "The event arrives twice, and is deduplicated by ID."),
-            _ when HasSetting("dedup") => ("Deliver it", once, $"One commit covers both the {Item} and the event."),
-            _ => (
-                "Deliver it",
-                $"There's one {Effect}, but only because the relay doesn't crash.",
-                "A relay can publish twice, and nothing deduplicates."),
+            _ => DescribeSingleEffect(),
         };
         return CreateSnapshot(
             null,
@@ -133,6 +129,30 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
             emails > 0 ? $"Broker -> {Consumer.Label}: event" : FormatCount("Broker", "event", 0),
             FormatCount("Database", Item.Text, isSaved ? 1 : 0),
             FormatCount(Consumer.Label, Effect.Text, emails));
+    }
+
+    private (string Caption, string Happens, string Why) DescribeSingleEffect()
+    {
+        var once = $"The {Item} is saved, and there's exactly one {Effect}.";
+        if (!HasRelay)
+        {
+            return ("Deliver it", "Both writes succeed, but only because no crash came between them.", once);
+        }
+
+        if (GetFact("deliveries") > 1)
+        {
+            return ("Skip the repeat", once, "The event arrives twice, and is deduplicated by ID.");
+        }
+
+        if (HasSetting("dedup"))
+        {
+            return ("Deliver it", once, $"One commit covers both the {Item} and the event.");
+        }
+
+        return (
+            "Deliver it",
+            $"There's one {Effect}, but only because the relay doesn't crash.",
+            "A relay can publish twice, and nothing deduplicates.");
     }
 
     private string FormatCount(string node, string item, int count) => count switch

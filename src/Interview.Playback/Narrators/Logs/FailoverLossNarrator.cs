@@ -29,20 +29,8 @@ internal sealed class FailoverLossNarrator : LogsNarrator
 
     public override ScenarioResult Summarize() => new(
         JudgeDesign(IsSafe),
-        (InvariantHolds, IsSafe) switch
-        {
-            (true, true) => $"The new leader has every confirmed {Item}.",
-            (true, false) => "Nothing is lost, but only because the new leader happened to be caught up.",
-            _ => $"{Cause} loses {Item.FormatCount(GetFact("lost"))} that the leader had confirmed"
-                + (double.IsInteger(GetFact("lost")) ? "." : ", on average."),
-        },
-        Settings.Text("mode") switch
-        {
-            "majority-log" => $"A [mode|majority] won't elect a replica that lacks such {Item.WithArticle}",
-            _ when IsSafe => "The leader [mode|waited] for the replica that [promoted|takes over]",
-            _ => $"{Settings.Highlight("rate", $" {Item.Plural}/s")} × {Settings.Highlight("lag", " s")} of lag "
-                + $"{Equation.FormatResult(GetFact("lost"))} lost",
-        },
+        DescribeResult(),
+        FormatFormula(),
         new KeyFigure("Lost", Item.FormatCount(GetFact("lost"))),
         CreateFigure("New leader behind by", "behind"),
         CreateFigure("Copies when confirmed", "copies"));
@@ -78,11 +66,38 @@ internal sealed class FailoverLossNarrator : LogsNarrator
         yield return NarrateOutcome(leader);
     }
 
+    private string DescribeResult()
+    {
+        if (InvariantHolds)
+        {
+            return IsSafe
+                ? $"The new leader has every confirmed {Item}."
+                : "Nothing is lost, but only because the new leader happened to be caught up.";
+        }
+
+        var lost = GetFact("lost");
+        var loss = $"{Cause} loses {Item.FormatCount(lost)} that the leader had confirmed";
+        return double.IsInteger(lost) ? $"{loss}." : $"{loss}, on average.";
+    }
+
+    private string FormatFormula()
+    {
+        if (HasSetting("mode", "majority-log"))
+        {
+            return $"A [mode|majority] won't elect a replica that lacks such {Item.WithArticle}";
+        }
+
+        if (IsSafe)
+        {
+            return "The leader [mode|waited] for the replica that [promoted|takes over]";
+        }
+
+        return $"{Settings.Highlight("rate", $" {Item.Plural}/s")} × {Settings.Highlight("lag", " s")} of lag "
+            + $"{Equation.FormatResult(GetFact("lost"))} lost";
+    }
+
     private Moment NarrateOutcome(RunEvent leader)
     {
-        var missing = BuildCells(Writes[^1])
-            .Except(BuildCells(GetLastWrite(leader.Lane)), StringComparer.Ordinal)
-            .Select(cell => $"_{cell}!");
         if (InvariantHolds)
         {
             return CreateStep(
@@ -92,6 +107,9 @@ internal sealed class FailoverLossNarrator : LogsNarrator
                 $"Client -> {leader.Lane}: {Writes[^1]}?", $"Client: {Item} {Writes[^1]} is there");
         }
 
+        var missing = BuildCells(Writes[^1])
+            .Except(BuildCells(GetLastWrite(leader.Lane)), StringComparer.Ordinal)
+            .Select(cell => $"_{cell}!");
         return CreateStep(
             null,
             $"{Prose.FormatCount(GetFact("lost"), "saved write is", "saved writes are")} gone.",

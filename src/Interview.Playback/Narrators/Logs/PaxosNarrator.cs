@@ -92,17 +92,13 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
     private Snapshot NarratePromises(string round, RunEvent[] replies)
     {
         var proposer = replies[0].Cause?.Lane ?? "P2";
+
+        // A proposal reads "X in 2": its first character is the value, and its last is the round.
         var reports = replies.Select(reply => (reply.Lane, Proposal: FindValueAt(reply, reply.Lane, "accepted")!))
             .Where(report => report.Proposal != "nothing")
             .OrderBy(report => report.Proposal[^1])
             .ToArray();
-        var reaction = reports switch
-        {
-            _ when replies.Length < Model.Majority => $"[{NoValue}] too few",
-            [] => $"[{NoValue}] free to pick",
-            [.., var latest] when Model.Adopts => $"[{latest.Proposal[0]}] adopted",
-            [.., var latest] => $"[_{latest.Proposal[0]}!] ignored",
-        };
+        var reaction = FormatReaction(replies.Length, reports.Select(report => report.Proposal).LastOrDefault());
         var senders = replies.Select(reply => reply.Lane).ToArray();
         return CreateSnapshot(
             replies[^1],
@@ -117,6 +113,21 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
             ]);
     }
 
+    private string FormatReaction(int promiseCount, string? latestProposal)
+    {
+        if (promiseCount < Model.Majority)
+        {
+            return $"[{NoValue}] too few";
+        }
+
+        if (latestProposal is null)
+        {
+            return $"[{NoValue}] free to pick";
+        }
+
+        return Model.Adopts ? $"[{latestProposal[0]}] adopted" : $"[_{latestProposal[0]}!] ignored";
+    }
+
     private Snapshot NarrateAccepts(string round, RunEvent[] replies, bool isWrong)
     {
         var proposer = replies[0].Cause!.Lane;
@@ -124,19 +135,25 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         var proposal = $"{value} in {round}";
         var accepts = Events.Where(reply => reply["accepted"] == proposal).ToArray();
         var receivers = JoinNames(replies.Select(reply => reply.Lane));
+        var outcome = IsChosen(proposal) ? $"[{value}*] chosen" : $"[_{value}] outbid";
+        List<string> actions =
+        [
+            $"{proposer} -> {receivers}: {value}",
+            $"{receivers}: rejects round {round}",
+            .. accepts.Select(reply => $"{reply.Lane}: [{value}] {(reply.Cause is null ? "still counts" : "accepts")}"),
+            $"{proposer}: {outcome}{MarkWrong(isWrong)}",
+        ];
+        if (isWrong && Model.TwoCanBeChosen)
+        {
+            actions.Add("P1: [X*] chosen!");
+            actions.Add("P2: [Y*] chosen!");
+        }
+
         return CreateSnapshot(
             replies[^1],
             round == "1" ? "Round 1's X arrives late" : $"Round {round}: {proposer} sends {value}",
             $"{proposer}'s {value} gets {accepts.Length} of {Model.Acceptors} acceptors in round {round}.",
             isWrong ? DescribeOutcome().Sentence : "An acceptor accepts unless it has promised a higher round.",
-            [
-                $"{proposer} -> {receivers}: {value}",
-                $"{receivers}: rejects round {round}",
-                .. accepts.Select(
-                    reply => $"{reply.Lane}: [{value}] {(reply.Cause is null ? "still counts" : "accepts")}"),
-                $"{proposer}: {(IsChosen(proposal) ? $"[{value}*] chosen" : $"[_{value}] outbid")}{MarkWrong(isWrong)}",
-                isWrong && Model.TwoCanBeChosen ? "P1: [X*] chosen!" : "",
-                isWrong && Model.TwoCanBeChosen ? "P2: [Y*] chosen!" : "",
-            ]);
+            actions);
     }
 }

@@ -17,9 +17,8 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
     public override ScenarioResult Summarize()
     {
         var wins = GetFact("can-win") > 0;
-        var sentence = (CountsAnyTerm, wins) switch
+        var sentenceIfHolds = (CountsAnyTerm, wins) switch
         {
-            _ when !InvariantHolds => "With Raft's commit rule off, S5 overwrites a committed entry.",
             (true, true) => "Raft's commit rule is off, but S1 crashes before it can commit too early.",
             (true, false) => "Raft's commit rule is off, but a newer entry happens to protect the old one.",
             (false, true) => "S5 overwrites the old entry, but it wasn't committed, so no promise is broken.",
@@ -27,7 +26,7 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
         };
         return new(
             JudgeDesign(!CountsAnyTerm),
-            sentence,
+            InvariantHolds ? sentenceIfHolds : "With Raft's commit rule off, S5 overwrites a committed entry.",
             wins ? "S5's last term 3 > the old entry's term 2" : "S5's last term 3 < [reach|term 4] on a majority",
             new("Old entry's copies", $"{GetFact("copies")} of 5"),
             CreateFigure("S1 committed it", "old-committed"),

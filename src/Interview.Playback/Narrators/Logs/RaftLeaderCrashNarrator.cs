@@ -22,19 +22,10 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
     public override ScenarioResult Summarize()
     {
         var fate = Run.Find("fate")!.Value.Text;
-        var sentence = fate switch
-        {
-            "gone" => $"The {Item} is lost with the leader, so only the retry runs.",
-            _ when GetFact("acknowledged") > 0 =>
-                $"The {Client} gets its answer before the crash, so it never retries.",
-            _ when InvariantHolds => $"The {Client} retries, and its serial number prevents a second run.",
-            "kept" => $"The {Item} survives the crash, so a plain retry runs it twice.",
-            _ => $"Depending on who's elected, a plain retry runs the {Item} twice.",
-        };
         var copies = $"[copies|{Prose.FormatCount(GetInt("copies"), "copy", "copies")}]";
         return new(
             JudgeDesign(HasSetting("serial")),
-            sentence,
+            DescribeResult(fate),
             fate == "kept"
                 ? $"{copies} ≥ 3 (a majority): any new leader has it"
                 : $"{copies} < 3 (a majority): no commit, so no answer",
@@ -68,6 +59,28 @@ internal sealed class RaftLeaderCrashNarrator : SnapshotsNarrator
         {
             yield return NarrateRetry(leader.Lane);
         }
+    }
+
+    private string DescribeResult(string fate)
+    {
+        if (fate == "gone")
+        {
+            return $"The {Item} is lost with the leader, so only the retry runs.";
+        }
+
+        if (GetFact("acknowledged") > 0)
+        {
+            return $"The {Client} gets its answer before the crash, so it never retries.";
+        }
+
+        if (InvariantHolds)
+        {
+            return $"The {Client} retries, and its serial number prevents a second run.";
+        }
+
+        return fate == "kept"
+            ? $"The {Item} survives the crash, so a plain retry runs it twice."
+            : $"Depending on who's elected, a plain retry runs the {Item} twice.";
     }
 
     private Snapshot NarrateRetry(string leader)

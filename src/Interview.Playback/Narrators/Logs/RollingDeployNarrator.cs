@@ -14,14 +14,6 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
     {
         var lost = GetFact("lost");
         var failed = GetFact("failed");
-        var unseen = Prose.FormatCount(GetFact("unseen"), "phone number");
-        var sentence = (lost, failed) switch
-        {
-            ( > 0, _) => $"Dropping the old column destroys {Prose.FormatCount(lost, "phone number")}.",
-            (_, > 0) => $"{Prose.FormatNumber(failed)} sign-ups fail until the last old pod is gone.",
-            _ when !InvariantHolds => $"Nothing is lost, but during the deploy, some pods can't see {unseen}.",
-            _ => "The column is renamed, and no customer notices.",
-        };
         var sum = Settings.Highlight("pods") + (GetInt("pods") > 2 ? " + … + 1" : " + 1");
         var cause = Settings.Text("plan") switch
         {
@@ -32,7 +24,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
         };
         return new(
             GetOutcome(),
-            sentence,
+            DescribeResult(lost, failed),
             cause,
             CreateFigure("Lost for good", "lost"),
             CreateFigure("Hidden from some pods", "unseen"),
@@ -59,6 +51,27 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
             yield return NarrateStep(last, step, previous, rows.Apply(step, previous.Version));
             previous = step;
         }
+    }
+
+    private string DescribeResult(double lost, double failed)
+    {
+        if (lost > 0)
+        {
+            return $"Dropping the old column destroys {Prose.FormatCount(lost, "phone number")}.";
+        }
+
+        if (failed > 0)
+        {
+            return $"{Prose.FormatNumber(failed)} sign-ups fail until the last old pod is gone.";
+        }
+
+        if (!InvariantHolds)
+        {
+            var unseen = Prose.FormatCount(GetFact("unseen"), "phone number");
+            return $"Nothing is lost, but during the deploy, some pods can't see {unseen}.";
+        }
+
+        return "The column is renamed, and no customer notices.";
     }
 
     private Snapshot NarrateStep(RunEvent last, FinishedStep step, FinishedStep previous, List<string> rows)

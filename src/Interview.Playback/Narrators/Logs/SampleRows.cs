@@ -33,7 +33,8 @@ internal sealed class SampleRows(List<FinishedStep> steps, bool losesNumbers)
             if (signUpAt is { } version)
             {
                 table.SignUp(version);
-                note = table.Failed > 0 ? "sign-up fails!" : $"via {(version == previous ? "old" : "new")} pod";
+                var pod = version == previous ? "old" : "new";
+                note = table.Failed > 0 ? "sign-up fails!" : $"via {pod} pod";
                 yield return $"Pods {(table.Failed > 0 ? "-x" : "->")} {name}: sign-up";
             }
 

@@ -13,10 +13,16 @@ internal abstract class SnapshotsNarrator : LogsNarrator
     protected sealed override IEnumerable<Moment> BuildMoments() => Snapshots.Select(snapshot => snapshot.Moment);
 
     /// <summary>A story with its own actions has no captions, so it shows one moment at a time.</summary>
-    protected sealed override StepScene DrawSteps(Situation situation) =>
-        situation.Moments[0].Actions == Snapshots[0].Moment.Actions
-            ? new SnapshotsScene(situation, [.. Snapshots.Select(snapshot => snapshot.Caption)]) { Hues = Hues }
-            : base.DrawSteps(situation);
+    protected sealed override StepScene DrawSteps(Situation situation)
+    {
+        var hasOwnActions = situation.Moments[0].Actions != Snapshots[0].Moment.Actions;
+        if (hasOwnActions)
+        {
+            return base.DrawSteps(situation);
+        }
+
+        return new SnapshotsScene(situation, [.. Snapshots.Select(snapshot => snapshot.Caption)]) { Hues = Hues };
+    }
 
     /// <summary>A moment and its column, which highlights the nodes that the actions set.</summary>
     /// <remarks>An opening moment with an empty caption gets no column.</remarks>

@@ -17,24 +17,14 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
 
     public override ScenarioResult Summarize()
     {
-        var isRandom = HasSetting("scheme", "random");
-        var pause = GetFact("pause");
-        var sentence = (isRandom, InvariantHolds) switch
-        {
-            (true, _) => $"The chance that two orders share an ID is {Odds}.",
-            (_, false) => $"{Prose.FormatCount(GetFact("twice"), "order gets", "orders get")} an ID that's taken.",
-            _ when pause > 0 => $"No ID repeats, but the server issues none for {Prose.FormatTime(pause / 1000)}.",
-            _ when HasSetting("scheme", "clock") => "No ID repeats, but only because the clock never goes back.",
-            _ when HasSetting("scheme", "region-counter") => "No ID repeats, but only because there's one order.",
-            _ => "Every order gets its own ID.",
-        };
+        var pauseMs = GetFact("pause");
         return new(
             JudgeDesign(Settings.Text("scheme") is "clock-checked" or "blocks" or "random"),
-            sentence,
+            DescribeResult(pauseMs),
             Cause,
             CreateFigure("Created", "created"),
             CreateFigure("Out of order", "out-of-order"),
-            new("Paused for", $"{Prose.FormatNumber(pause)} ms"))
+            new("Paused for", $"{Prose.FormatNumber(pauseMs)} ms"))
         {
             Hint = Settings.Text("scheme") switch
             {
@@ -45,16 +35,43 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
         };
     }
 
-    protected override IEnumerable<Snapshot> BuildSnapshots() =>
-    [
-        CreateSnapshot(null, "", "Every order needs a unique ID.", "The servers create them.", "Database: no orders"),
-        .. Settings.Text("scheme") switch
+    protected override IEnumerable<Snapshot> BuildSnapshots()
+    {
+        var opening = CreateSnapshot(
+            null, "", "Every order needs a unique ID.", "The servers create them.", "Database: no orders");
+        var snapshots = Settings.Text("scheme") switch
         {
             "clock" or "clock-checked" => NarrateClock(),
             "random" => NarrateRandom(),
             _ => NarrateServers(),
-        },
-    ];
+        };
+        return [opening, .. snapshots];
+    }
+
+    private string DescribeResult(double pauseMs)
+    {
+        if (HasSetting("scheme", "random"))
+        {
+            return $"The chance that two orders share an ID is {FormatOdds()}.";
+        }
+
+        if (!InvariantHolds)
+        {
+            return $"{Prose.FormatCount(GetFact("twice"), "order gets", "orders get")} an ID that's taken.";
+        }
+
+        if (pauseMs > 0)
+        {
+            return $"No ID repeats, but the server issues none for {Prose.FormatTime(pauseMs / 1000)}.";
+        }
+
+        return Settings.Text("scheme") switch
+        {
+            "clock" => "No ID repeats, but only because the clock never goes back.",
+            "region-counter" => "No ID repeats, but only because there's one order.",
+            _ => "Every order gets its own ID.",
+        };
+    }
 
     private IEnumerable<Snapshot> NarrateClock()
     {
@@ -127,7 +144,7 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
     private Snapshot CreateEnding(string caption, string action)
     {
         var note = HasSetting("scheme", "random")
-            ? $"odds of a collision: {Odds}"
+            ? $"odds of a collision: {FormatOdds()}"
             : Prose.FormatCount(GetFact("twice"), "duplicate ID");
         return CreateSnapshot(
             null,
@@ -148,11 +165,19 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
         _ => "Each [scheme|region] counts from 1",
     };
 
-    private string Odds => GetFact("odds") switch
+    private string FormatOdds()
     {
-        _ when InvariantHolds => "under 1 in a billion",
-        < 0.0001 and var odds => $"1 in {Prose.FormatNumber(1 / odds)}",
-        > 0.9999 => "over 99.99%",
-        var odds => Prose.FormatPercent(Math.Round(odds, 4)),
-    };
+        if (InvariantHolds)
+        {
+            return "under 1 in a billion";
+        }
+
+        var odds = GetFact("odds");
+        return odds switch
+        {
+            < 0.0001 => $"1 in {Prose.FormatNumber(1 / odds)}",
+            > 0.9999 => "over 99.99%",
+            _ => Prose.FormatPercent(Math.Round(odds, 4)),
+        };
+    }
 }

@@ -27,6 +27,8 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
             .Select(group => group.ToArray()),
     ];
 
+    private double CheapestThreshold => GetFact("cheapest-threshold");
+
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
         $"Feeds take {Prose.FormatNumber((double)Model.Operations)} operations a second, "
@@ -36,9 +38,7 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
             + $"{(InvariantHolds ? '≤' : '>')} {Settings.Highlight("capacity", "/s")}",
         new("Largest fan-out", $"{FormatCompact(GetFact("largest-post"))} inserts"),
         new("Accounts pulled", FormatCompact(Model.Sizes.Where(size => size.IsPulled).Sum(size => size.Accounts))),
-        new(
-            "Pull is cheaper from",
-            GetFact("cheapest-threshold") is > 0 and var count ? $"{FormatCompact(count)} followers" : "Never"));
+        new("Pull is cheaper from", CheapestThreshold > 0 ? $"{FormatCompact(CheapestThreshold)} followers" : "Never"));
 
     protected override IEnumerable<Moment> BuildMoments()
     {
@@ -56,13 +56,21 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
             null,
             $"In total, that's {Prose.FormatNumber((double)Model.Operations)} operations a second, "
             + $"and the store {(InvariantHolds ? "keeps up" : "falls behind")}.",
-            double.IsNaN(GetFact("cheapest-threshold"))
-                ? "Here, it's cheapest to copy every post."
-                : $"It's cheapest to look up accounts with {Prose.FormatNumber(GetFact("cheapest-threshold"))} "
-                    + "followers or more: they post more often than their followers open the feed.",
+            DescribeCheapestDelivery(),
             $"{JoinNames(Feeds)} -> Feed store: load",
             $"Feed store: gets {FormatCompact((double)Model.Operations)}/s, "
                 + $"handles\u00a0{FormatCompact(Model.Capacity)}/s{MarkWrong(!InvariantHolds)}");
+    }
+
+    private string DescribeCheapestDelivery()
+    {
+        if (double.IsNaN(CheapestThreshold))
+        {
+            return "Here, it's cheapest to copy every post.";
+        }
+
+        return $"It's cheapest to look up accounts with {Prose.FormatNumber(CheapestThreshold)} "
+            + "followers or more: they post more often than their followers open the feed.";
     }
 
     private Moment NarrateGroup(AccountSize[] group)
@@ -70,7 +78,8 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
         var name = GetName(group);
         var feeds = JoinNames(group == Groups[^1] ? Feeds : Feeds[..SmallAccountFeeds]);
         var rate = FormatCompact((double)group.Sum(Model.OperationsOf));
-        var last = Events[(EventsPerSize * (Model.Sizes.IndexOf(group[^1]) + 1)) - 1];
+        var sizesSoFar = Model.Sizes.IndexOf(group[^1]) + 1;
+        var last = Events[(EventsPerSize * sizesSoFar) - 1];
         if (group[0].IsPulled)
         {
             return CreateStep(

@@ -17,13 +17,6 @@ internal sealed class GeoSearchNarrator : Narrator
 
     private RunEvent[] Answers => GetEvents(TraceEventKind.Receive, "Rider");
 
-    private string Missed => GetFact("missed") switch
-    {
-        _ when Model.IsExact => "No search misses",
-        < 0.0001 => "Under 0.01% of searches miss",
-        var share => $"{Prose.FormatPercent(Math.Round(share, 4))} of searches miss",
-    } + $" the nearest {Item}.";
-
     private Slot Actor => GetSlot("actor", "rider");
 
     private Slot Item => GetSlot("item", "driver");
@@ -36,22 +29,17 @@ internal sealed class GeoSearchNarrator : Narrator
         // west.
         var far = Model.Drivers[0];
         var near = Model.Drivers[1];
-        var isFound = near.Ring < Answers.Length;
+        var farPin = CreatePin(far, RiderX - (0.08 * far.Tenths), -0.06 * far.Tenths);
+        var nearPin = CreatePin(near, RiderX + (0.1 * near.Tenths), 0);
         return new MapScene(
             new(Actor.Label, RiderX, 0),
             [
-                CreatePin(far, RiderX - (0.08 * far.Tenths), -0.06 * far.Tenths) with
-                {
-                    Look = far.Ring < Answers.Length ? null : SceneStyle.Wrong,
-                },
-                CreatePin(
-                    near,
-                    RiderX + (0.1 * near.Tenths),
-                    0) with { Look = isFound ? SceneStyle.Right : SceneStyle.Wrong },
+                farPin with { Look = IsFound(far) ? null : SceneStyle.Wrong },
+                nearPin with { Look = IsFound(near) ? SceneStyle.Right : SceneStyle.Wrong },
             ],
             [.. Answers.Select(answer => GetTime(answer.Number - 2))],
             $"A cell is {Prose.FormatNumber(Model.CellMeters)} m wide.",
-            Missed)
+            DescribeMisses())
         {
             End = Events.Count + 1,
         };
@@ -59,7 +47,7 @@ internal sealed class GeoSearchNarrator : Narrator
 
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        Missed,
+        DescribeMisses(),
         $"{Settings.Highlight("drivers", "/km²")} × ({Settings.Highlight("cell", " m")})² "
             + $"{Equation.FormatResult(Model.Density)} per cell on average",
         new("Cells per search", Prose.FormatNumber(Model.Cells)),
@@ -78,29 +66,52 @@ internal sealed class GeoSearchNarrator : Narrator
                 + $"and a cell has {Prose.FormatCount(Model.Density, $"free {Item}")} on average.");
         foreach (var (ring, answer) in Answers.Index())
         {
-            var found = answer["nearest"] is { } nearest and not "none"
-                ? $"The nearest {Item} so far is {nearest}."
-                : $"It finds no nearer {Item} there.";
+            var found = answer["nearest"] switch
+            {
+                null => $"It finds no nearer {Item} there.",
+                "none" => $"No {Item} is there.",
+                var nearest => $"The nearest {Item} so far is {nearest}.",
+            };
             yield return NarrateAt(
                 answer,
                 ring == 0 ? $"The search reads the {Actor}'s own cell." : $"It reads the next {8 * ring} cells.",
-                answer["nearest"] == "none" ? $"No {Item} is there." : found);
+                found);
         }
 
-        yield return NarrateAt(
-            Events.Count + 1,
-            Missed,
-            Model.IsExact
-                ? "It only stops once no other cell can have a nearer one, "
-                    + $"after {Prose.FormatNumber(GetFact("cells"))} cells on average."
-                : $"It stops at {(Model.LastRing == 0 ? "that cell" : "those nine cells")}, and the nearest {Item} is "
-                    + $"{(InvariantHolds ? "rarely" : "too often")} outside. You allow 1% of searches to miss.");
+        yield return NarrateAt(Events.Count + 1, DescribeMisses(), ExplainStop());
     }
+
+    private string DescribeMisses()
+    {
+        if (Model.IsExact)
+        {
+            return $"No search misses the nearest {Item}.";
+        }
+
+        var share = GetFact("missed");
+        var percent = share < 0.0001 ? "Under 0.01%" : Prose.FormatPercent(Math.Round(share, 4));
+        return $"{percent} of searches miss the nearest {Item}.";
+    }
+
+    private string ExplainStop()
+    {
+        if (Model.IsExact)
+        {
+            return "It only stops once no other cell can have a nearer one, "
+                + $"after {Prose.FormatNumber(GetFact("cells"))} cells on average.";
+        }
+
+        var cells = Model.LastRing == 0 ? "that cell" : "those nine cells";
+        var frequency = InvariantHolds ? "rarely" : "too often";
+        return $"It stops at {cells}, and the nearest {Item} is {frequency} outside. You allow 1% of searches to miss.";
+    }
+
+    private bool IsFound(FreeDriver driver) => driver.Ring < Answers.Length;
 
     private MapScene.MapPin CreatePin(FreeDriver driver, double x, double y) => new(
         driver.Name,
         x,
         y,
-        driver.Ring < Answers.Length ? GetTime(Answers[driver.Ring].Number) : Events.Count + 1,
+        IsFound(driver) ? GetTime(Answers[driver.Ring].Number) : Events.Count + 1,
         $"{Prose.FormatNumber(driver.Tenths * Model.CellMeters / 10.0)} m");
 }

@@ -31,8 +31,8 @@ internal sealed class HotKeyNarrator : Narrator
     {
         // If there are too many shards to draw, the busiest in each group represents it.
         var loads = Model.Loads;
-        var each = (Model.Shards + MaxColumns - 1) / MaxColumns;
-        var shards = Enumerable.Range(0, Model.Shards).Chunk(each)
+        var shardsPerColumn = (Model.Shards + MaxColumns - 1) / MaxColumns;
+        var shards = Enumerable.Range(0, Model.Shards).Chunk(shardsPerColumn)
             .Select(group => group.MaxBy(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard)));
         var columns = shards.Select(shard =>
             new Column(
@@ -63,8 +63,8 @@ internal sealed class HotKeyNarrator : Narrator
         new("Reading it takes", Prose.FormatCount(GetFact("gathers"), "lookup")),
         new("Busiest vs. capacity", $"{Prose.FormatNumber(Model.Loads.HottestShare.Value / Model.Capacity)}×"))
     {
-        Hint = GetInt("sized-for") is > 0 and var count
-            ? $"Each {Node}'s capacity is fixed. A fair share is 1/{count} of the traffic."
+        Hint = GetInt("sized-for") > 0
+            ? $"Each {Node}'s capacity is fixed. A fair share is 1/{GetInt("sized-for")} of the traffic."
             : $"Total capacity is fixed, so fewer {Node.Plural} are bigger ones.",
     };
 
@@ -76,13 +76,18 @@ internal sealed class HotKeyNarrator : Narrator
                 + $"{Prose.FormatCount(Model.Shards, "shard")}.",
             $"A shard can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))} of all requests.");
         yield return NarrateAt(1, $"The most popular profile gets {FormatShare("top-share")} of the requests.", Rule);
+        var verdict = InvariantHolds ? "keeps up" : "that's too much";
         yield return NarrateAt(
-            End,
-            "The busiest shard gets "
-                + $"{FormatShare("hottest-share")}{(InvariantHolds ? ", and keeps up" : ", and that's too much")}.",
-            $"That's {(GetFact("times-fair") < 1.005 ? "" : $"{Prose.FormatNumber(GetFact("times-fair"))} times ")}its "
-                + "fair share"
-                + (InvariantHolds ? ", and within its capacity." : ". A hash spreads keys, not popularity."));
+            End, $"The busiest shard gets {FormatShare("hottest-share")}, and {verdict}.", CompareWithFairShare());
+    }
+
+    private string CompareWithFairShare()
+    {
+        var timesFair = GetFact("times-fair");
+        var share = timesFair < 1.005 ? "its fair share" : $"{Prose.FormatNumber(timesFair)} times its fair share";
+        return InvariantHolds
+            ? $"That's {share}, and within its capacity."
+            : $"That's {share}. A hash spreads keys, not popularity.";
     }
 
     private string Rule => Settings.Text("remedy") switch

@@ -42,26 +42,29 @@ internal sealed class LsmTreeNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
+        var levels = Prose.FormatCount(GetInt("levels"), "level");
         yield return NarrateAt(
             1,
             $"Your service writes {Prose.FormatNumber(GetInt("rate"))} MB a second, "
             + $"and the disk can handle {Prose.FormatNumber(GetInt("disk"))}.",
-            $"The data fills {Prose.FormatCount(GetInt("levels"), "level")}"
-                + (GetInt("levels") == 1 ? "." : $", with a growth factor of {GetInt("ratio")} per level."));
+            GetInt("levels") == 1
+                ? $"The data fills {levels}."
+                : $"The data fills {levels}, with a growth factor of {GetInt("ratio")} per level.");
         yield return NarrateAt(
             2,
             "Whenever memory fills up, it's flushed to a new file.",
             HasSetting("compaction", "tiered")
                 ? $"{GetInt("ratio")} files of the same size are merged into one on the next level."
                 : "A merge into the next level also rewrites what's already there.");
+        var verdict = InvariantHolds ? "keeps up" : "can't keep up";
         yield return NarrateAt(
             End,
-            $"The disk has to write {Prose.FormatNumber(GetFact("needed"))} MB a "
-            + $"second{(InvariantHolds ? ", and keeps up" : ", and can't keep up")}.",
-            InvariantHolds
-                ? Result
-                : $"Each byte is written {Prose.FormatNumber(GetFact("write-amplification"))} times. After "
-                    + $"{Prose.FormatTime(GetFact("stall"))}, "
-                    + $"the store slows your writers down to {Prose.FormatNumber(GetFact("sustained"))} MB a second.");
+            $"The disk has to write {Prose.FormatNumber(GetFact("needed"))} MB a second, and {verdict}.",
+            InvariantHolds ? Result : ExplainStall());
     }
+
+    private string ExplainStall() =>
+        $"Each byte is written {Prose.FormatNumber(GetFact("write-amplification"))} times. "
+        + $"After {Prose.FormatTime(GetFact("stall"))}, "
+        + $"the store slows your writers down to {Prose.FormatNumber(GetFact("sustained"))} MB a second.";
 }

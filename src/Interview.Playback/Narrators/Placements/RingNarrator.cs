@@ -21,7 +21,7 @@ internal sealed class RingNarrator : Narrator
     private int[] Dots => field ??=
     [
         .. KeysInRingOrder.Index()
-            .GroupBy(key => (Placement.After[key.Item] * Placement.NodesBefore) + Placement.Before[key.Item])
+            .GroupBy(key => (NewServer: Placement.After[key.Item], OldServer: Placement.Before[key.Item]))
             .OrderBy(group => group.Key)
             .SelectMany(group => group)
             .Chunk(KeysPerDot)
@@ -35,6 +35,8 @@ internal sealed class RingNarrator : Narrator
     private int Moved => Placement.Movement().Moved;
 
     private string ChangedServer => $"S{Placement.Numbers[^1] + 1}";
+
+    private string Direction => Placement.Adds ? "to" : "from";
 
     private bool IsUneven => !Holds("balanced");
 
@@ -72,27 +74,22 @@ internal sealed class RingNarrator : Narrator
     {
         int[] before = [.. Dots.Select(key => Placement.Numbers[Placement.Before[key]])];
         int[] after = [.. Dots.Select(key => Placement.Numbers[Placement.After[key]])];
-        var had = CountKeys(Placement.Before);
-        var has = CountKeys(Placement.After);
+        var keysBefore = CountKeys(Placement.Before);
+        var keysAfter = CountKeys(Placement.After);
         var moving = Enumerable.Range(0, Dots.Length).Where(dot => before[dot] != after[dot]).ToList();
-
-        // The first dots follow the moves of the keys that the trace mentions.
-        int[] first = [];
-        foreach (var stored in Events.Where(runEvent => runEvent.Mentions(" stores ")))
-        {
-            var way = moving.Except(first)
-                .Where(dot => $"n{before[dot]}" == stored.Cause!.Lane && $"n{after[dot]}" == stored.Lane);
-            first = [.. first, .. way.Take(1)];
-        }
-
+        var first = FindTracedDots(moving, before, after);
         return new RingScene(before, after, [.. first.Union(moving)], Placement.Numbers[^1])
         {
             End = End,
             Scale = $"a dot is {Item.FormatCount(KeysPerDot)}",
             Servers =
             [
-                .. had.Select((keys, server) => new RingScene.Server(
-                    $"S{server + 1}", keys, has[server], EndsUneven && has[server] == has.Max(), FindTarget(server))),
+                .. keysBefore.Select((keys, server) => new RingScene.Server(
+                    $"S{server + 1}",
+                    keys,
+                    keysAfter[server],
+                    EndsUneven && keysAfter[server] == keysAfter.Max(),
+                    FindTarget(server))),
             ],
             Rules = [DescribeRule(Placement.NodesBefore), DescribeRule(Placement.NodesAfter)],
             Result =
@@ -107,28 +104,18 @@ internal sealed class RingNarrator : Narrator
 
     public override ScenarioResult Summarize()
     {
-        var detail = (GetFact("needless") > 0, IsUneven) switch
-        {
-            (true, false) when HasLittleChurn => $"only {Prose.FormatNumber(GetFact("needless"))} of them needlessly",
-            (true, _) when !HasLittleChurn =>
-                $"{Prose.FormatNumber(GetFact("needless"))} of them needlessly, between unchanged {Node.Plural}",
-            (_, true) => $"but {Imbalance}",
-            _ => $"all {(Placement.Adds ? "to" : "from")} {ChangedServer}, and the load stays balanced",
-        };
+        var servers = Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n");
+        var detail = DescribeMoveDetail();
         return new(
             InvariantHolds ? Outcome.Holds : Outcome.Breaks,
             $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} {Item.Plural} move, {detail}.",
-            $"Ideal: 1 ÷ {(Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n"))} "
+            $"Ideal: 1 ÷ {servers} "
                 + $"{Equation.FormatResult(100 * IdealShare)}% move. Here: [scheme|{FormatShare(Moved)}]",
             new($"Source {Node.Plural}", Prose.FormatNumber(GetFact("donors"))),
             new($"Fullest {Node} before", $"{Prose.FormatNumber(GetFact("imbalance"))}× its share"),
             new($"Fullest {Node} after", $"{Prose.FormatNumber(GetFact("imbalance-after"))}× its share"))
         {
-            Hint = HasSetting("scheme", "mod")
-                ? $"Red: moved needlessly, as {ExampleHash} mod {Placement.NodesBefore} = "
-                    + $"{ExampleHash % Placement.NodesBefore} becomes {ExampleHash} mod {Placement.NodesAfter} = "
-                    + $"{ExampleHash % Placement.NodesAfter}."
-                : $"Colors are {Node.Plural}. Inner ring: before. Outer: after.",
+            Hint = DescribePicture(),
             Taps = [.. Placement.Numbers.Select(FindTarget).OfType<TapTarget>().Select(target => target.Change)],
         };
     }
@@ -141,19 +128,13 @@ internal sealed class RingNarrator : Narrator
             1,
             $"{ChangedServer} {(Placement.Adds ? "joins" : "leaves")}.",
             Placement.Adds ? "Ideally, only the keys it takes over move." : "Ideally, only its keys move.");
+        var needless = GetFact("needless");
         yield return NarrateAt(
             End,
-            GetFact("needless") > 0
-                ? $"{Prose.FormatNumber(Moved)} keys move, and {Prose.FormatNumber(GetFact("needless"))} of "
-                    + "them needlessly."
-                : $"{Prose.FormatNumber(Moved)} keys move, all {(Placement.Adds ? "to" : "from")} {ChangedServer}.",
-            IsUneven
-                ? $"{(GetFact("needless") > 0 ? "And" : "But")} the load is uneven: {Imbalance}."
-            : !HasLittleChurn
-                ? "Those just move between servers that didn't change. In a cache, each is a miss."
-                : GetFact("imbalance-after") < 1.005 ? "The load is even: every server has about its share."
-                : "The load is even enough: "
-                    + $"the fullest server has {Prose.FormatNumber(GetFact("imbalance-after"))} times its share.");
+            needless > 0
+                ? $"{Prose.FormatNumber(Moved)} keys move, and {Prose.FormatNumber(needless)} of them needlessly."
+                : $"{Prose.FormatNumber(Moved)} keys move, all {Direction} {ChangedServer}.",
+            ExplainVerdict());
     }
 
     private string Scheme => Settings.Text("scheme") switch
@@ -170,6 +151,55 @@ internal sealed class RingNarrator : Narrator
     private static string FormatShare(double keys) =>
         Prose.FormatPercent(Math.Round(keys / RingPlacement.Keys, keys < 2000 ? 3 : 2));
 
+    private string DescribeMoveDetail()
+    {
+        var needless = GetFact("needless");
+        if (needless > 0 && !HasLittleChurn)
+        {
+            return $"{Prose.FormatNumber(needless)} of them needlessly, between unchanged {Node.Plural}";
+        }
+
+        if (IsUneven)
+        {
+            return $"but {Imbalance}";
+        }
+
+        return needless > 0
+            ? $"only {Prose.FormatNumber(needless)} of them needlessly"
+            : $"all {Direction} {ChangedServer}, and the load stays balanced";
+    }
+
+    private string DescribePicture()
+    {
+        if (!HasSetting("scheme", "mod"))
+        {
+            return $"Colors are {Node.Plural}. Inner ring: before. Outer: after.";
+        }
+
+        var before = $"{ExampleHash} mod {Placement.NodesBefore} = {ExampleHash % Placement.NodesBefore}";
+        var after = $"{ExampleHash} mod {Placement.NodesAfter} = {ExampleHash % Placement.NodesAfter}";
+        return $"Red: moved needlessly, as {before} becomes {after}.";
+    }
+
+    private string ExplainVerdict()
+    {
+        if (IsUneven)
+        {
+            var conjunction = GetFact("needless") > 0 ? "And" : "But";
+            return $"{conjunction} the load is uneven: {Imbalance}.";
+        }
+
+        if (!HasLittleChurn)
+        {
+            return "Those just move between servers that didn't change. In a cache, each is a miss.";
+        }
+
+        var imbalance = GetFact("imbalance-after");
+        return imbalance < 1.005
+            ? "The load is even: every server has about its share."
+            : $"The load is even enough: the fullest server has {Prose.FormatNumber(imbalance)} times its share.";
+    }
+
     private string DescribeRule(int servers) => Settings.Text("scheme") switch
     {
         "mod" => $"hash mod {servers}",
@@ -177,6 +207,23 @@ internal sealed class RingNarrator : Narrator
         "slots" => $"{Prose.FormatNumber(HashSlot.Count)} slots",
         _ => $"{servers} {Node.Plural}",
     };
+
+    /// <summary>Finds the dots that move first. They follow the moves of the keys that the trace mentions.</summary>
+    private List<int> FindTracedDots(List<int> moving, int[] before, int[] after)
+    {
+        var dots = new List<int>();
+        foreach (var stored in Events.Where(runEvent => runEvent.Mentions(" stores ")))
+        {
+            var index = moving.FindIndex(dot =>
+                !dots.Contains(dot) && $"n{before[dot]}" == stored.Cause!.Lane && $"n{after[dot]}" == stored.Lane);
+            if (index >= 0)
+            {
+                dots.Add(moving[index]);
+            }
+        }
+
+        return dots;
+    }
 
     private int[] CountKeys(ImmutableArray<int> owners)
     {
@@ -192,7 +239,8 @@ internal sealed class RingNarrator : Narrator
         }
 
         var last = Placement.NodesBefore - 1;
-        var canLeave = server == last || (server < last && last < MaxTappableServers && !HasSetting("scheme", "jump"));
+        var canOthersLeave = last < MaxTappableServers && !HasSetting("scheme", "jump");
+        var canLeave = server == last || (server < last && canOthersLeave);
         return canLeave ? new($"Take S{server + 1} down", $"change=remove&leaving={server + 1}") : null;
     }
 }

@@ -42,7 +42,12 @@ internal sealed record DownReplicas(int Total, ImmutableSortedSet<int> Numbers)
     {
         var live = Enumerable.Range(1, Total).Except(Numbers).ToList();
         var holders = live.Take(placement.Holders).ToList();
-        var reachable = live.Skip(placement.HoldersDown).Concat(placement.HaveReturned ? Numbers : []);
+        var reachable = live.Skip(placement.HoldersDown).ToList();
+        if (placement.HaveReturned)
+        {
+            reachable.AddRange(Numbers);
+        }
+
         var asked = reachable.TakeLast(placement.Replicas.Count(replica => replica.IsAsked)).ToList();
         var replicas = Enumerable.Range(1, Total).Select(number => new ReplicaPlacement(
             placement.Replicas[number - 1].Name,

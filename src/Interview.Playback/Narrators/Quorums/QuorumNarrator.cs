@@ -82,12 +82,7 @@ internal sealed class QuorumNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        yield return NarrateAt(
-            GetEvents(TraceEventKind.Crash).Take(DownNames.Length).LastOrDefault()?.Number ?? Scene.Begin,
-            $"{Prose.FormatCount(N, "replica holds", "replicas hold")} the old value"
-                + (DownNames.Length > 0 ? $", and {Prose.FormatList(DownNames, "is", "are")} down." : "."),
-            $"A write waits for {Prose.FormatCount(W, "confirmation")} (W), "
-                + $"and a read for {Prose.FormatCount(R, "answer")} (R).");
+        yield return NarrateStart();
         if (!Placement.WriteWorks)
         {
             yield return NarrateRefusal(
@@ -108,6 +103,22 @@ internal sealed class QuorumNarrator : Narrator
         {
             yield return moment;
         }
+    }
+
+    private Moment NarrateStart()
+    {
+        var lastCrash = GetEvents(TraceEventKind.Crash).Take(DownNames.Length).LastOrDefault();
+        var happens = $"{Prose.FormatCount(N, "replica holds", "replicas hold")} the old value";
+        if (DownNames.Length > 0)
+        {
+            happens += $", and {Prose.FormatList(DownNames, "is", "are")} down";
+        }
+
+        return NarrateAt(
+            lastCrash?.Number ?? Scene.Begin,
+            $"{happens}.",
+            $"A write waits for {Prose.FormatCount(W, "confirmation")} (W), "
+                + $"and a read for {Prose.FormatCount(R, "answer")} (R).");
     }
 
     private IEnumerable<Moment> NarrateOutages()
@@ -142,14 +153,14 @@ internal sealed class QuorumNarrator : Narrator
             Events[^2],
             $"The reader asks {Prose.FormatList(ListNames(replica => replica.IsAsked))}.",
             R == 1 ? "Any replica may answer." : $"Any {R} replicas may answer, and the newest answer wins.");
+        var conclusion = InvariantHolds
+            ? $"more than N = {N}, so the two have to overlap."
+            : $"and only a sum above N = {N} guarantees an overlap.";
         yield return NarrateAt(
             Events[^1],
             InvariantHolds ? "The read sees the write." : "Only the old value comes back. The read missed the write.",
             $"The write is on {Prose.FormatCount(Placement.Holders, "replica")}, and the read asks {R}. "
-            + $"That's {Placement.QuorumSum}, "
-            + (InvariantHolds
-                ? $"more than N = {N}, so the two have to overlap."
-                : $"and only a sum above N = {N} guarantees an overlap."));
+            + $"That's {Placement.QuorumSum}, {conclusion}");
     }
 
     private Moment NarrateRefusal(string sentence, int quorum, int live) => NarrateAt(
@@ -178,7 +189,8 @@ internal sealed class QuorumNarrator : Narrator
     {
         if (Placement.StandIns == 0)
         {
-            return $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {(InvariantHolds ? "" : "not ")}greater than [n|N = {N}]";
+            var comparison = InvariantHolds ? "greater than" : "not greater than";
+            return $"[w|W] + [r|R] = [w|{W}] + [r|{R}] = {Placement.QuorumSum}, {comparison} [n|N = {N}]";
         }
 
         return $"[w|W − stand-ins] + [r|R] = [w|{W} − {Placement.StandIns}] + [r|{R}] = {Placement.QuorumSum} "

@@ -31,6 +31,9 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
         };
     }
 
+    private static bool StartsOrEndsOutage(RunEvent runEvent) =>
+        runEvent.Kind is TraceEventKind.Crash or TraceEventKind.Restart || runEvent.Event.Name == "is back";
+
     private IEnumerable<string> ListLanes(string role) =>
         trace.Lanes.Where(lane => lane.Role == role).Select(lane => lane.Id);
 
@@ -39,25 +42,26 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
 
     private Replica CreateReplica(string id, string name, string? change)
     {
-        var outages = _events.Where(runEvent => runEvent.Lane == id
-            && runEvent is { Kind: TraceEventKind.Crash or TraceEventKind.Restart } or { Event.Name: "is back" });
+        var outages = _events.Where(runEvent => runEvent.Lane == id && StartsOrEndsOutage(runEvent));
         return new Replica(
             name,
-            FindArrival(Writer),
-            FindArrival(Reader),
+            FindArrival(id, Writer),
+            FindArrival(id, Reader),
             [.. outages.Select(fault => getTime(fault.Number))],
             change);
-
-        double? FindArrival(string client) =>
-            ListReceipts(id).FirstOrDefault(receipt => receipt.Cause!.Lane == client) is { } arrival
-                ? getTime(arrival.Number)
-                : null;
     }
 
-    private OperationResult? FindWriteResult() =>
-        ListReceipts(Writer).ElementAtOrDefault(system.WriteQuorum - 1) is { } lastReply
-            ? new OperationResult(getTime(lastReply.Number), "saved")
-            : FindFailure(Writer);
+    private double? FindArrival(string replica, string client)
+    {
+        var arrival = ListReceipts(replica).FirstOrDefault(receipt => receipt.Cause!.Lane == client);
+        return arrival is null ? null : getTime(arrival.Number);
+    }
+
+    private OperationResult? FindWriteResult()
+    {
+        var lastReply = ListReceipts(Writer).ElementAtOrDefault(system.WriteQuorum - 1);
+        return lastReply is null ? FindFailure(Writer) : new OperationResult(getTime(lastReply.Number), "saved");
+    }
 
     private OperationResult? FindReadResult()
     {
@@ -71,8 +75,9 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
             : new OperationResult(getTime(_events.Count - 1), "sees new", Outcome.Holds);
     }
 
-    private OperationResult? FindFailure(string client) =>
-        _events.FirstOrDefault(runEvent => runEvent.Lane == client && runEvent.Mentions("is refused")) is { } refusal
-            ? new OperationResult(getTime(refusal.Number), "failed", Outcome.Unavailable)
-            : null;
+    private OperationResult? FindFailure(string client)
+    {
+        var refusal = _events.FirstOrDefault(runEvent => runEvent.Lane == client && runEvent.Mentions("is refused"));
+        return refusal is null ? null : new OperationResult(getTime(refusal.Number), "failed", Outcome.Unavailable);
+    }
 }

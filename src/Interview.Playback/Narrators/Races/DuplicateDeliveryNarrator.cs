@@ -11,7 +11,7 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
 
     protected override string Declarations => $"""
         marker processed
-        {(IsExternal ? $"counter {Column}" : $"shared {Column} = 0 in {ToIdentifier(Store.Text, "totals")}")}
+        {EffectDeclaration}
         promise {Column} = 1
         failure "The {Message} is marked as processed, but the {Subject} is never {Done}." when {Column} = 0
         failure "{(IsConcurrent ? "Both checks pass, and" : "After the crash,")} the {Subject} is {Done} twice."
@@ -35,6 +35,9 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
     private Slot Store => GetLabelSlot("store", IsExternal ? "provider" : "balance");
 
     private string Column => ToIdentifier(Effect.Plural, "effects");
+
+    private string EffectDeclaration =>
+        IsExternal ? $"counter {Column}" : $"shared {Column} = 0 in {ToIdentifier(Store.Text, "totals")}";
 
     private bool IsExternal => HasSetting("consumer", "external-effect");
 
@@ -62,24 +65,42 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
             "external-effect" => [claim, call, "commit"],
             _ => [check, apply, Mark],
         };
-        return (client, CrashStep) switch
+        if (client == 0 && CrashStep is { } crashStep)
         {
-            (0, { } step) => [.. steps.Take(step), "crash"],
-            (1, _) when !IsConcurrent => [$"after A; {steps[0]}", .. steps[1..]],
-            _ => steps,
-        };
+            return [.. steps.Take(crashStep), "crash"];
+        }
+
+        if (client == 1 && !IsConcurrent)
+        {
+            return [$"after A; {steps[0]}", .. steps[1..]];
+        }
+
+        return steps;
     }
 
-    protected override ScenarioResult Conclude(ScenarioResult result) => InvariantHolds switch
+    protected override ScenarioResult Conclude(ScenarioResult result)
     {
-        true when GetFact("twice") > 0 => new(
-            Outcome.Lucky,
-            $"This run has one {Effect}, but two {Actor.Plural} that race can cause two.",
-            $"Here, {GetName(1)} doesn't start until {GetName(0)} has ended."),
-        true when IsExternal && !HasSetting("downstream-key") => new(
-            Outcome.Lucky,
-            $"This run has one {Effect}, but a crash right after the call would cause two.",
-            $"A rollback can't undo a call to the {Store}."),
-        _ => result,
-    };
+        if (!InvariantHolds)
+        {
+            return result;
+        }
+
+        if (GetFact("twice") > 0)
+        {
+            return new(
+                Outcome.Lucky,
+                $"This run has one {Effect}, but two {Actor.Plural} that race can cause two.",
+                $"Here, {GetName(1)} doesn't start until {GetName(0)} has ended.");
+        }
+
+        if (IsExternal && !HasSetting("downstream-key"))
+        {
+            return new(
+                Outcome.Lucky,
+                $"This run has one {Effect}, but a crash right after the call would cause two.",
+                $"A rollback can't undo a call to the {Store}.");
+        }
+
+        return result;
+    }
 }

@@ -36,11 +36,11 @@ internal sealed class LostUpdateNarrator : RaceNarrator
         var end = level is null ? "; count Saved" : "\ncommit; count Saved";
         var read = $"{begin}read {Column} -> v";
         var write = $"write {Column} = v + 1 \"Writes {{v}} + 1\"";
+        var onLoss = level is null ? "retry" : "stop";
         var (first, last) = Settings.Text("style") switch
         {
             "atomic-increment" => ("", $"{begin}*update {Column} = {Column} + 1 \"Adds 1\""),
-            "compare-and-set" =>
-                (read, $"*compare-and-set {Column} from v to v + 1 or {(level is null ? "retry" : "stop")}"),
+            "compare-and-set" => (read, $"*compare-and-set {Column} from v to v + 1 or {onLoss}"),
             "row-lock" => ($"{begin}*read {Column} -> v for update", write),
             _ => (read, write),
         };

@@ -15,7 +15,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         failure "The {Actor} skips {Item.WithArticle} that commits late." when published < {EventCount}
         failure "A payment's later {Item} reaches the broker first."
         warning "No {Item} is lost, but the crash causes duplicates." when duplicates > 0
-        success "{(IsPolling ? $"Every committed {Item} is published" : $"The payment's {Item.Plural} stay in order")}."
+        success "{SuccessText}."
         """;
 
     protected override bool MatchesModel => false;
@@ -30,15 +30,22 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
 
     private int EventCount => GetInt(IsPolling ? "transactions" : "relays");
 
+    private string SuccessText =>
+        IsPolling ? $"Every committed {Item} is published" : $"The payment's {Item.Plural} stay in order";
+
     private Slot Actor => GetLabelSlot("actor", "relay");
 
     private Slot Item => GetLabelSlot("item", "event");
 
-    protected override string GetName(int client) => IsPolling switch
+    protected override string GetName(int client)
     {
-        false => $"{Actor.Label} {RaceSelection.GetLetter(client)}",
-        true => client == EventCount ? Actor.Label : $"T{client + 1}",
-    };
+        if (IsPolling)
+        {
+            return client == EventCount ? Actor.Label : $"T{client + 1}";
+        }
+
+        return $"{Actor.Label} {RaceSelection.GetLetter(client)}";
+    }
 
     protected override IEnumerable<string> ListSteps(int client)
     {
@@ -75,7 +82,10 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
     {
         var poll = HasSetting("relay", "by-number") ? "poll by id" : $"*poll by {Settings.Text("relay")}";
         var waits = Enumerable.Range(0, EventCount).Select(client => $"after {RaceSelection.GetLetter(client)}; ");
-        string[] steps = [$"{poll}; publish", $"{string.Concat(waits)}{poll}; publish"];
-        return HasSetting("crash") ? [steps[0], $"{steps[1]}; restart", steps[0]] : steps;
+        var pollAnyTime = $"{poll}; publish";
+        var pollAfterCommits = $"{string.Concat(waits)}{poll}; publish";
+        return HasSetting("crash")
+            ? [pollAnyTime, $"{pollAfterCommits}; restart", pollAnyTime]
+            : [pollAnyTime, pollAfterCommits];
     }
 }

@@ -19,8 +19,7 @@ internal abstract class RaceNarrator : Narrator
     /// <summary>More than enough turns for any retries that the model does within a client's last step.</summary>
     private const int ExtraTurns = 8;
 
-    public string Program => Declarations + string.Concat(Clients.Select(client =>
-        $"\nthread {RaceSelection.GetLetter(client)} \"{GetName(client)}\"\n{string.Join('\n', ListSteps(client))}"));
+    public string Program => Declarations + string.Concat(Clients.Select(FormatThread));
 
     public RaceView View => field ??= CreateView();
 
@@ -51,10 +50,15 @@ internal abstract class RaceNarrator : Narrator
     public static bool Narrates(IScenario scenario) => GetNarratorType(scenario.Id).IsSubclassOf(typeof(RaceNarrator));
 
     /// <summary>Creates a scenario's narrator, or returns null if the scenario isn't a race.</summary>
-    public static RaceNarrator? Find(IScenario scenario, Settings settings, RunWording? wording = null) =>
-        Narrates(scenario)
-            ? (RaceNarrator)Create(story: null, settings, scenario.Run(settings, seed: 1), wording: wording)
-            : null;
+    public static RaceNarrator? Find(IScenario scenario, Settings settings, RunWording? wording = null)
+    {
+        if (!Narrates(scenario))
+        {
+            return null;
+        }
+
+        return (RaceNarrator)Create(story: null, settings, scenario.Run(settings, seed: 1), wording: wording);
+    }
 
     public sealed override ScenarioResult Summarize() => View.Apply(Conclude(View.Summary.Summarize()));
 
@@ -68,8 +72,13 @@ internal abstract class RaceNarrator : Narrator
     /// <summary>Runs the cards for some choices in the scenario's model. Null if the model has other steps.</summary>
     public RaceRun? Replay(IEnumerable<ushort> choices)
     {
+        if (!MatchesModel)
+        {
+            return null;
+        }
+
         var order = ListTurns(choices).SelectMany(turn => Enumerable.Repeat(turn.Client, turn.Cards));
-        return MatchesModel ? RaceRun.Start(RaceRun.CreateSystem(ProgramText.Parse(Program)), order) : null;
+        return RaceRun.Start(RaceRun.CreateSystem(ProgramText.Parse(Program)), order);
     }
 
     /// <summary>For each choice in the scenario's model, who acts, and with how many cards at most.</summary>
@@ -87,13 +96,9 @@ internal abstract class RaceNarrator : Narrator
     /// <summary>Turns a slot's text into the name of a table or column.</summary>
     protected static string ToIdentifier(string text, string fallback)
     {
-        if (text.ToLowerInvariant().Replace(' ', '_') is { Length: > 2 } name and not ("name" or "processed")
-            && ProgramRules.IsName(name))
-        {
-            return name;
-        }
-
-        return fallback;
+        var name = text.ToLowerInvariant().Replace(' ', '_');
+        var isReserved = name is "name" or "processed";
+        return name.Length > 2 && !isReserved && ProgramRules.IsName(name) ? name : fallback;
     }
 
     /// <summary>Gets a slot whose text is safe inside a program's label.</summary>
@@ -116,11 +121,19 @@ internal abstract class RaceNarrator : Narrator
         .Prepend((Sentence: "Nothing has been sent yet.", Detail: ""))
         .Select(step => new Moment(step.Sentence, step.Detail, [], IsKept: null, Event: null));
 
+    private string FormatThread(int client) =>
+        $"\nthread {RaceSelection.GetLetter(client)} \"{GetName(client)}\"\n{string.Join('\n', ListSteps(client))}";
+
     private RaceView CreateView()
     {
         var race = RaceCache.GetOrExplore(Program) ?? throw new InvalidOperationException(RaceCache.TooLargeMessage);
         var selection = RaceSelection.Parse(Selection);
-        return new RaceView(race, ExcerptNote is null ? selection : selection with { Order = [] }, OpeningOrder)
+        if (ExcerptNote is not null)
+        {
+            selection = selection with { Order = [] };
+        }
+
+        return new RaceView(race, selection, OpeningOrder)
         {
             IsExcerpt = ExcerptNote is not null,
             Note = ExcerptNote ?? $"{Remark} {ExplainCount(race)}".Trim(),
@@ -134,7 +147,7 @@ internal abstract class RaceNarrator : Narrator
             return "";
         }
 
-        return $"Questions count {Prose.FormatNumber(count)} interleavings of a fixed number of steps. Here, each card is a "
-            + "step, and a connection that waits or stops sends nothing.";
+        return $"Questions count {Prose.FormatNumber(count)} interleavings of a fixed number of steps. "
+            + "Here, each card is a step, and a connection that waits or stops sends nothing.";
     }
 }

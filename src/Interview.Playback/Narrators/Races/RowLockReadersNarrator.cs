@@ -10,7 +10,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
     protected override int ClientCount => 2;
 
     protected override string Declarations => $"""
-        shared {Column} = {Initial} in {(Row.IsDefault ? "accounts" : ToIdentifier(Row.Plural, "records"))}
+        shared {Column} = {Initial} in {Table}
         counter Added hidden
         promise {Column} = Added + {Initial}
         """;
@@ -28,6 +28,8 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
     private Slot NewValue => GetLabelSlot("value-2", "110");
 
     private Slot FinalValue => GetLabelSlot("value-3", "111");
+
+    private string Table => Row.IsDefault ? "accounts" : ToIdentifier(Row.Plural, "records");
 
     /// <summary>A mock's own values needn't be numbers, so its row counts versions instead.</summary>
     private string Column => OldValue.IsDefault ? "balance" : "version";
@@ -67,22 +69,27 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
         var action = $"{verb} {(outcome == "new value" ? NewValue : OldValue)}";
         var start = GetInt("reader");
         var commit = GetInt("writer") + 5;
-        return outcome switch
+        if (outcome == "error 40001")
         {
-            "error 40001" => new(
+            return new(
                 Outcome.Unavailable,
                 $"T2 waits {wait}, and then fails with a serialization error.",
-                $"Its snapshot at {start} s is older than T1's commit at {commit} s."),
-            _ when GetFact("waits") > 0 => new(
+                $"Its snapshot at {start} s is older than T1's commit at {commit} s.");
+        }
+
+        if (GetFact("waits") > 0)
+        {
+            return new(
                 Outcome.Unavailable,
                 $"T2 waits {wait} for the lock, and then {action}.",
-                $"It starts at {start} s, and T1 commits at {commit} s."),
-            _ => new(
-                result.Outcome,
-                $"T2 {action}, the last committed value, without waiting.",
-                HasSetting("statement", "select")
-                    ? "A plain SELECT takes no row lock."
-                    : $"No lock is held at {start} s. {result.Sentence}"),
-        };
+                $"It starts at {start} s, and T1 commits at {commit} s.");
+        }
+
+        return new(
+            result.Outcome,
+            $"T2 {action}, the last committed value, without waiting.",
+            HasSetting("statement", "select")
+                ? "A plain SELECT takes no row lock."
+                : $"No lock is held at {start} s. {result.Sentence}");
     }
 }

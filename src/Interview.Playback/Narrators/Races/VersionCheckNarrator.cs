@@ -16,7 +16,7 @@ internal sealed class VersionCheckNarrator : RaceNarrator
     protected override int ClientCount => Math.Min(Writers, VersionCheckScenario.MaxScheduledWriters);
 
     protected override string Declarations => $$"""
-        shared version = 0 in {{(Store.IsDefault ? "records" : ToIdentifier(Store.Plural, "records"))}}
+        shared version = 0 in {{Table}}
         promise version = {{ClientCount}}
         failure "Nothing is overwritten, but {{RetryText}}, this run saves {version} of {{ClientCount}} changes."
         success "Every change is saved, but that can take {{ClientCount * (ClientCount + 1) / 2}} attempts."
@@ -27,18 +27,30 @@ internal sealed class VersionCheckNarrator : RaceNarrator
     /// <summary>The clients take turns, which is what rounds are.</summary>
     protected override Sequence<int>? OpeningOrder => Sequence.Of<int>([]);
 
-    protected override string? ExcerptNote => this switch
+    protected override string? ExcerptNote
     {
-        _ when Writers > ClientCount =>
-            $"The picture shows the first {ClientCount} of {Writers} {Actor.Plural}. The result counts all of them.",
-        { Resends: true, MaxRetries: null or > MaxResendsShown } =>
-            $"The picture stops after {MaxResendsShown} retries. The later ones fail in the same way.",
-        _ => null,
-    };
+        get
+        {
+            if (Writers > ClientCount)
+            {
+                return $"The picture shows the first {ClientCount} of {Writers} {Actor.Plural}. "
+                    + "The result counts all of them.";
+            }
+
+            if (Resends && MaxRetries is null or > MaxResendsShown)
+            {
+                return $"The picture stops after {MaxResendsShown} retries. The later ones fail in the same way.";
+            }
+
+            return null;
+        }
+    }
 
     private Slot Actor => GetLabelSlot("actor", "service");
 
     private Slot Store => GetLabelSlot("store", "database");
+
+    private string Table => Store.IsDefault ? "records" : ToIdentifier(Store.Plural, "records");
 
     private int Writers => GetInt("writers");
 
@@ -48,26 +60,23 @@ internal sealed class VersionCheckNarrator : RaceNarrator
     private int? MaxRetries =>
         HasSetting("arrival", "lockstep") ? ScenarioPageUrl.ParseNumber(Settings.Text("retries")) : 0;
 
-    private string RetryText => MaxRetries switch
+    private string RetryText
     {
-        0 => "without retries",
-        _ when Resends => "without a fresh read",
-        _ => "with limited retries",
-    };
+        get
+        {
+            if (MaxRetries == 0)
+            {
+                return "without retries";
+            }
+
+            return Resends ? "without a fresh read" : "with limited retries";
+        }
+    }
 
     protected override string GetName(int client) => $"{Actor.Label} {RaceSelection.GetLetter(client)}";
 
-    protected override IEnumerable<string> ListSteps(int client)
-    {
-        var onLoss = MaxRetries switch
-        {
-            0 => "stop",
-            _ when Resends => $"resend {Math.Min(MaxRetries ?? MaxResendsShown, MaxResendsShown)}",
-            { } limit when limit < ClientCount - 1 => $"retry {limit}",
-            _ => "retry",
-        };
-        return ["read version -> v", $"*compare-and-set version from v to v + 1 or {onLoss} \"Saved\""];
-    }
+    protected override IEnumerable<string> ListSteps(int client) =>
+        ["read version -> v", $"*compare-and-set version from v to v + 1 or {FormatLossAction()} \"Saved\""];
 
     protected override ScenarioResult Conclude(ScenarioResult result)
     {
@@ -92,5 +101,20 @@ internal sealed class VersionCheckNarrator : RaceNarrator
             Resends && MaxRetries != 0
                 ? "A retry with the old version can't succeed."
                 : $"One wins per round, until retries run out. You see {ClientCount} of {Writers}.");
+    }
+
+    private string FormatLossAction()
+    {
+        if (MaxRetries == 0)
+        {
+            return "stop";
+        }
+
+        if (Resends)
+        {
+            return $"resend {Math.Min(MaxRetries ?? MaxResendsShown, MaxResendsShown)}";
+        }
+
+        return MaxRetries < ClientCount - 1 ? $"retry {MaxRetries}" : "retry";
     }
 }

@@ -22,17 +22,14 @@ internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows
     public static ContradictionLayout Compute(HistoryFile file, IllegalCore core)
     {
         var history = file.Operations;
-        int[] shown =
-            [.. core.Operations.Concat(core.Context).Take(HistoryVerdictText.MaxListed)
-                .OrderBy(item => history[item].Call)];
-        (long Time, bool IsReturn)[] moments =
-        [
-            .. shown.Select(item => (history[item].Call, false))
-                .Concat(shown.Where(item => history[item].Return is not null)
-                    .Select(item => (history[item].Return!.Value, true)))
-                .Distinct()
-                .Order(),
-        ];
+        var shown = core.Operations.Concat(core.Context)
+            .Take(HistoryVerdictText.MaxListed)
+            .OrderBy(item => history[item].Call)
+            .ToArray();
+        var calls = shown.Select(item => (Time: history[item].Call, IsReturn: false));
+        var returns = shown.Where(item => history[item].Return is not null)
+            .Select(item => (Time: history[item].Return!.Value, IsReturn: true));
+        var moments = calls.Concat(returns).Distinct().Order().ToArray();
         var gap = (double)Width / moments.Length;
         var rows = shown.Index().Select(row =>
         {

@@ -16,12 +16,16 @@ internal static class HistoryAnalyzer
     {
         var file = HistoryFile.Read(text, initial);
         var history = file.Operations;
-        if (history.Length is 0 or > TryLimits.MaxOperations)
+        if (history.IsEmpty)
         {
-            throw new FormatException(history.IsEmpty
-                ? "Line 1, column 1: expected an operation, found nothing."
-                : $"The history has {TryPageText.FormatNumber(history.Length)} operations. We check up to "
-                    + $"{TryPageText.FormatNumber(TryLimits.MaxOperations)}.");
+            throw new FormatException("Line 1, column 1: expected an operation, found nothing.");
+        }
+
+        if (history.Length > TryLimits.MaxOperations)
+        {
+            throw new FormatException(
+                $"The history has {TryPageText.FormatNumber(history.Length)} operations. "
+                + $"We check up to {TryPageText.FormatNumber(TryLimits.MaxOperations)}.");
         }
 
         return file.Kind switch

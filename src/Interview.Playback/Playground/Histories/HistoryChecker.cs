@@ -31,31 +31,41 @@ internal sealed class HistoryChecker<TState>(
     public ImmutableArray<ObjectVerdict> CheckObjects(ConsistencyResult whole)
     {
         var objects = Enumerable.Range(0, _history.Length).ToLookup(GetKey, StringComparer.Ordinal);
-        var atFault = whole.BlockingOperation is { } stuck ? GetKey(stuck) : null;
-        var first = atFault is null ? null : Explain([.. objects[atFault]], whole);
-        return
-        [
-            .. objects.Select(same => new ObjectVerdict(
-                same.Key,
-                same.Key == atFault ? first!
-                : whole.Outcome == Outcome.Legal || (objects.Count == 1 && whole.Outcome == Outcome.Unknown) ? whole
-                : Explain([.. same], Check([.. same], isExplained: false)))),
-        ];
+        var faultyKey = whole.BlockingOperation is { } stuck ? GetKey(stuck) : null;
+        var faultyResult = faultyKey is null ? null : Explain([.. objects[faultyKey]], whole);
+        var wholeCoversEachObject =
+            whole.Outcome == Outcome.Legal || (objects.Count == 1 && whole.Outcome == Outcome.Unknown);
+        return [.. objects.Select(operations => new ObjectVerdict(operations.Key, CheckObject(operations)))];
+
+        ConsistencyResult CheckObject(IGrouping<string, int> operations)
+        {
+            if (operations.Key == faultyKey)
+            {
+                return faultyResult!;
+            }
+
+            if (wholeCoversEachObject)
+            {
+                return whole;
+            }
+
+            return Explain([.. operations], Check([.. operations], isExplained: false));
+        }
     }
 
     /// <summary>Every linearizable history is sequentially consistent, so only the others need a search.</summary>
     public ConsistencyResult CheckSequential(ConsistencyResult whole)
     {
-        var isShort = _history.Length <= MaxOperationsToShrink;
-
-        // Each state holds all objects.
-        var objects = _history.DistinctBy(operation => operation.Input.Key, StringComparer.Ordinal).Count();
-        var states = TryLimits.MaxStates / (isShort ? 1 : Math.Max(10, objects));
         if (whole.Outcome == Outcome.Legal)
         {
             return whole;
         }
 
+        var isShort = _history.Length <= MaxOperationsToShrink;
+
+        // Each state holds all objects.
+        var objects = _history.DistinctBy(operation => operation.Input.Key, StringComparer.Ordinal).Count();
+        var states = isShort ? TryLimits.MaxStates : TryLimits.MaxStates / Math.Max(10, objects);
         return RunUntilCanceled(
             () => Consistency.Sequential(new ObjectsModel<TState>(model), _history, states, cancel), isShort);
     }
@@ -97,19 +107,37 @@ internal sealed class HistoryChecker<TState>(
             [.. operations.Select(item => part[item])];
     }
 
-    private ConsistencyResult Explain(int[] same, ConsistencyResult verdict)
+    private ConsistencyResult Explain(int[] objectOperations, ConsistencyResult verdict)
     {
         if (verdict.Outcome != Outcome.Illegal)
         {
             return verdict;
         }
 
-        var isRegister = file.Kind == ObjectKind.Register;
-        var values = same.DistinctBy(item => _history[item].Input.Value, StringComparer.Ordinal).Count();
-        var suspects = same.Length <= MaxOperationsToShrink || (isRegister && values <= MaxTableValues) ? same
-            : isRegister && verdict.BlockingOperation is { } stuck ? ListNearby(stuck, same)
-            : [];
+        var suspects = ListSuspects(objectOperations, verdict.BlockingOperation);
         return suspects.Length == 0 ? verdict : verdict with { Core = Check(suspects, isExplained: true).Core };
+    }
+
+    /// <summary>The operations to shrink to a contradiction. None if that would take too long.</summary>
+    private int[] ListSuspects(int[] objectOperations, int? blockingOperation)
+    {
+        if (objectOperations.Length <= MaxOperationsToShrink)
+        {
+            return objectOperations;
+        }
+
+        if (file.Kind != ObjectKind.Register)
+        {
+            return [];
+        }
+
+        var values = objectOperations.DistinctBy(item => _history[item].Input.Value, StringComparer.Ordinal).Count();
+        if (values <= MaxTableValues)
+        {
+            return objectOperations;
+        }
+
+        return blockingOperation is { } stuck ? ListNearby(stuck, objectOperations) : [];
     }
 
     /// <summary>
@@ -120,30 +148,42 @@ internal sealed class HistoryChecker<TState>(
     /// A legal history stays legal after removing a read, or a write whose value is never observed. A contradiction in
     /// this subset is therefore one in the whole history. A failed CAS can observe any value but one, so it's omitted.
     /// </remarks>
-    private int[] ListNearby(int stuck, int[] same)
+    private int[] ListNearby(int stuck, int[] objectOperations)
     {
-        int[] usable = [.. same.Where(item => _history[item] is not { Input.Verb: Verb.CompareAndSet, Result: "no" })];
-        var storing = usable.Where(item => _history[item].Input.Verb != Verb.Read)
+        var usable = objectOperations
+            .Where(item => _history[item] is not { Input.Verb: Verb.CompareAndSet, Result: "no" })
+            .ToArray();
+        var writesByValue = usable.Where(item => _history[item].Input.Verb != Verb.Read)
             .ToLookup(item => _history[item].Input.Value, StringComparer.Ordinal);
         var end = _history[stuck].Return ?? long.MaxValue;
-        var kept = usable.Where(item => _history[item].Call <= end).OrderBy(item => _history[item].Call)
-            .TakeLast(MaxOperationsToShrink / 5).Append(stuck).Intersect(usable).ToHashSet();
-        var open = new Queue<int>(kept);
-        while (kept.Count <= MaxOperationsToShrink && open.TryDequeue(out var next))
+        var recent = usable.Where(item => _history[item].Call <= end)
+            .OrderBy(item => _history[item].Call)
+            .TakeLast(MaxOperationsToShrink / 5);
+        var nearby = recent.Append(stuck).Intersect(usable).ToHashSet();
+        var open = new Queue<int>(nearby);
+        while (nearby.Count <= MaxOperationsToShrink && open.TryDequeue(out var next))
         {
             var operation = _history[next];
-            var found = operation.Input.Verb switch
+            var observed = operation.Input.Verb switch
             {
                 Verb.Read => operation.Result,
                 Verb.Write => null,
                 _ => operation.Input.Expected,
             };
-            foreach (var source in found is null ? [] : storing[found].Where(kept.Add))
+            if (observed is null)
             {
-                open.Enqueue(source);
+                continue;
+            }
+
+            foreach (var source in writesByValue[observed])
+            {
+                if (nearby.Add(source))
+                {
+                    open.Enqueue(source);
+                }
             }
         }
 
-        return kept.Count <= MaxOperationsToShrink ? [.. kept.Order()] : [];
+        return nearby.Count <= MaxOperationsToShrink ? [.. nearby.Order()] : [];
     }
 }

@@ -11,6 +11,9 @@ public sealed class HistoryExcerpt
     /// <summary>How many operations precede a contradiction that's too long for one excerpt.</summary>
     private const int LeadInCount = 10;
 
+    /// <summary>How many operations precede a contradiction that fits in one excerpt.</summary>
+    private const int ShortLeadInCount = 2;
+
     /// <summary>Chooses the operations.</summary>
     /// <param name="report">The history and its verdicts.</param>
     /// <param name="from">The first one's number in the order of calls, from 1; null to show what's wrong.</param>
@@ -19,10 +22,13 @@ public sealed class HistoryExcerpt
         var history = report.History;
         var byCall = Enumerable.Range(0, history.Length).OrderBy(item => history[item].Call).ToArray();
         Excerpt = Excerpt.From(from ?? GetStart(report, byCall), Size, history.Length);
-        var atFault = from is null && report.Cores.FirstOrDefault() is { } core
-            ? core.Operations.Concat(core.Context).Take(HistoryVerdictText.MaxListed)
-            : [];
-        Indexes = [.. byCall.Skip(Excerpt.First).Take(Excerpt.Count).Union(atFault).Order()];
+        var shown = byCall.Skip(Excerpt.First).Take(Excerpt.Count);
+        if (from is null && report.Cores.FirstOrDefault() is { } core)
+        {
+            shown = shown.Union(core.Operations.Concat(core.Context).Take(HistoryVerdictText.MaxListed));
+        }
+
+        Indexes = [.. shown.Order()];
         Operations = [.. Indexes.Select(item => history[item])];
         Marks = HistoryMarks.Of(report, Indexes);
     }
@@ -43,7 +49,8 @@ public sealed class HistoryExcerpt
 
     private static int GetStart(HistoryReport report, int[] byCall)
     {
-        if (report.Cores.FirstOrDefault() is not { } core)
+        var core = report.Cores.FirstOrDefault();
+        if (core is null)
         {
             return report.Linearizable.BlockingOperation is { } stuck
                 ? 1 + Array.IndexOf(byCall, stuck) - LeadInCount
@@ -52,6 +59,8 @@ public sealed class HistoryExcerpt
 
         var last = Array.FindLastIndex(byCall, core.Operations.Contains);
         var first = Array.FindIndex(byCall, core.Operations.Contains);
-        return 1 + (last - first < Size - 2 ? first - 2 : last - LeadInCount);
+        var fitsInExcerpt = last - first < Size - ShortLeadInCount;
+        var startIndex = fitsInExcerpt ? first - ShortLeadInCount : last - LeadInCount;
+        return startIndex + 1;
     }
 }

@@ -41,8 +41,9 @@ internal sealed record HistoryLayout(
         {
             rows.Add(new HistoryClientRow(Truncate(client, MaxLabelLength / 2), top));
             var taken = new List<double>();
-            foreach (var (index, operation) in history.Index().Where(entry => entry.Item.Client == client)
-                .OrderBy(entry => entry.Item.Call))
+            var operations =
+                history.Index().Where(entry => entry.Item.Client == client).OrderBy(entry => entry.Item.Call);
+            foreach (var (index, operation) in operations)
             {
                 var from = moments[(operation.Call, false)];
                 var to = operation.Return is { } at ? moments[(at, true)] : end;
@@ -73,19 +74,20 @@ internal sealed record HistoryLayout(
         var returning =
             history.Where(operation => operation.Return is not null).ToLookup(operation => operation.Return!.Value);
         var places = new Dictionary<(long Time, bool IsReturn), double>();
-        (long Time, bool IsReturn)[] moments =
-        [
-            .. history.Select(operation => (operation.Call, false)).Concat(returning.Select(same => (same.Key, true)))
-                .Distinct().Order(),
-        ];
+        var calls = history.Select(operation => (Time: operation.Call, IsReturn: false));
+        var returns = returning.Select(group => (Time: group.Key, IsReturn: true));
+        var moments = calls.Concat(returns).Distinct().Order().ToArray();
         var gap = Math.Clamp(DefaultWidth / moments.Length, 12, 64);
         var at = left - gap;
         foreach (var moment in moments)
         {
             at += gap;
-            foreach (var operation in moment.IsReturn ? returning[moment.Time] : [])
+            if (moment.IsReturn)
             {
-                at = Math.Max(at, places[(operation.Call, false)] + GetWidth(operation));
+                foreach (var operation in returning[moment.Time])
+                {
+                    at = Math.Max(at, places[(operation.Call, false)] + GetWidth(operation));
+                }
             }
 
             places.Add(moment, at);

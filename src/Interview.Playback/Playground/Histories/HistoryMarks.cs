@@ -27,16 +27,27 @@ internal sealed class HistoryMarks
     {
         var places = shown.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
         var marks = report.Linearizable.Outcome == Outcome.Legal
-            ? report.Linearizable.Order.Where(places.ContainsKey).Select((operation, place) => KeyValuePair.Create(
-                operation, new HistoryMark("order", (place + 1).ToString(CultureInfo.InvariantCulture))))
-            : report.Cores.SelectMany(core => MarkAll(core.Operations, new HistoryMark("core", "!"))
-                .Concat(MarkAll(core.Context, new HistoryMark("context", "+"))));
+            ? MarkOrder(report.Linearizable.Order.Where(places.ContainsKey))
+            : report.Cores.SelectMany(MarkContradiction);
         return new HistoryMarks(marks.Where(mark => places.ContainsKey(mark.Key))
             .Select(mark => KeyValuePair.Create(places[mark.Key], mark.Value)));
     }
 
     /// <summary>The mark of an operation, or null where it has none.</summary>
     public HistoryMark? Find(int operation) => _marks.GetValueOrDefault(operation);
+
+    private static IEnumerable<KeyValuePair<int, HistoryMark>> MarkOrder(IEnumerable<int> order)
+    {
+        foreach (var (place, operation) in order.Index())
+        {
+            var number = (place + 1).ToString(CultureInfo.InvariantCulture);
+            yield return KeyValuePair.Create(operation, new HistoryMark("order", number));
+        }
+    }
+
+    private static IEnumerable<KeyValuePair<int, HistoryMark>> MarkContradiction(IllegalCore core) =>
+        MarkAll(core.Operations, new HistoryMark("core", "!"))
+            .Concat(MarkAll(core.Context, new HistoryMark("context", "+")));
 
     private static IEnumerable<KeyValuePair<int, HistoryMark>> MarkAll(
         ImmutableArray<int> operations, HistoryMark mark) =>

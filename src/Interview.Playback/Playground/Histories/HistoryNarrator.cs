@@ -19,14 +19,10 @@ internal sealed class HistoryNarrator
         _report = report;
         _excerpt = part;
         var operations = part.Operations.Index();
-        _steps =
-        [
-            .. operations.Select(entry => (Time: entry.Item.Call, IsReturn: false, entry.Index))
-                .Concat(operations.Where(entry => entry.Item.Return is not null)
-                    .Select(entry => (Time: entry.Item.Return!.Value, IsReturn: true, entry.Index)))
-                .Order()
-                .Select(step => (step.Index, step.IsReturn)),
-        ];
+        var calls = operations.Select(entry => (Time: entry.Item.Call, IsReturn: false, entry.Index));
+        var returns = operations.Where(entry => entry.Item.Return is not null)
+            .Select(entry => (Time: entry.Item.Return!.Value, IsReturn: true, entry.Index));
+        _steps = [.. calls.Concat(returns).Order().Select(step => (step.Index, step.IsReturn))];
     }
 
     public static StagedRun Narrate(HistoryReport report, HistoryExcerpt part) =>
@@ -40,14 +36,17 @@ internal sealed class HistoryNarrator
         TryPageText.Truncate($"{operation.Input}", 50);
 
     /// <summary>A bar's alternative labels, from longest to shortest.</summary>
-    private static string FormatLabels(Operation<Request, string> operation) => string.Join('|', new[]
+    private static string FormatLabels(Operation<Request, string> operation)
     {
-        HistoryLayout.FormatLabel(operation),
-        operation.Input.Verb is Verb.Read or Verb.Dequeue
-            ? $"→ {operation.Result ?? "?"}"
-            : $"← {operation.Input.Value}",
-        operation.Input.Verb is Verb.Read or Verb.Dequeue ? operation.Result ?? "?" : operation.Input.Value,
-    }.Select(words => TryPageText.Truncate(words, 40).Replace('|', '¦')));
+        var result = operation.Result ?? "?";
+        var value = FetchesValue(operation) ? result : operation.Input.Value;
+        var arrow = FetchesValue(operation) ? "→" : "←";
+        string[] labels = [HistoryLayout.FormatLabel(operation), $"{arrow} {value}", value];
+        return string.Join('|', labels.Select(label => TryPageText.Truncate(label, 40).Replace('|', '¦')));
+    }
+
+    private static bool FetchesValue(Operation<Request, string> operation) =>
+        operation.Input.Verb is Verb.Read or Verb.Dequeue;
 
     private StagedRun Narrate()
     {
@@ -73,16 +72,21 @@ internal sealed class HistoryNarrator
 
         foreach (var (index, item) in _excerpt.Operations.Index())
         {
-            // An operation without a response ends where the next one in its lane begins.
             var call = _steps.IndexOf((index, false));
-            var end = item.Return is not null
-                ? _steps.IndexOf((index, true)) + 1
-                : call + 1 + _steps.Skip(call + 1).TakeWhile(step => GetLane(step.Operation) != GetLane(index)).Count();
-            SceneStyle? look = _excerpt.Marks.Find(index)?.Kind == "core" ? SceneStyle.Wrong
-                : item.End == OperationEnd.Unknown ? SceneStyle.Believed
-                : null;
-            var hue = item.Input.Verb is Verb.Read or Verb.Dequeue ? 0 : 1;
-            picture.Bars.Add(new(GetLane(index), call + 0.25, end, FormatLabels(item), hue, look)
+            int end;
+            if (item.Return is null)
+            {
+                // An operation without a response ends where the next one in its lane begins.
+                var stepsBetween = _steps.Skip(call + 1).TakeWhile(step => GetLane(step.Operation) != GetLane(index));
+                end = call + 1 + stepsBetween.Count();
+            }
+            else
+            {
+                end = _steps.IndexOf((index, true)) + 1;
+            }
+
+            var hue = FetchesValue(item) ? 0 : 1;
+            picture.Bars.Add(new(GetLane(index), call + 0.25, end, FormatLabels(item), hue, GetLook(index))
             {
                 Lost = item.End == OperationEnd.Failed ? end : null,
             });
@@ -91,42 +95,52 @@ internal sealed class HistoryNarrator
         return picture;
     }
 
+    private SceneStyle? GetLook(int index)
+    {
+        if (_excerpt.Marks.Find(index)?.Kind == "core")
+        {
+            return SceneStyle.Wrong;
+        }
+
+        return _excerpt.Operations[index].End == OperationEnd.Unknown ? SceneStyle.Believed : null;
+    }
+
     private Moment NarrateCall(int index)
     {
         var operation = _excerpt.Operations[index];
-        return new Moment(
-            $"{FormatClient(operation)} sends {FormatRequest(operation)}.",
-            $"At {_report.File.TimeOf(operation.Call)}."
-                + (operation.Return is null
-                    ? " No response ever arrives: it can take effect at any later time, or never."
-                    : ""),
-            [],
-            IsKept: null,
-            Event: null);
+        var why = $"At {_report.File.TimeOf(operation.Call)}.";
+        if (operation.Return is null)
+        {
+            why += " No response ever arrives: it can take effect at any later time, or never.";
+        }
+
+        var happens = $"{FormatClient(operation)} sends {FormatRequest(operation)}.";
+        return new Moment(happens, why, [], IsKept: null, Event: null);
     }
 
     private Moment NarrateResponse(int index)
     {
         var operation = _excerpt.Operations[index];
-        var mark = _excerpt.Marks.Find(index);
-        var answer = TryPageText.Truncate(HistoryVerdictText.FormatResponse(operation), 30);
-        var meaning = mark?.Kind switch
+        var client = FormatClient(operation);
+        var request = FormatRequest(operation);
+        var time = $"At {_report.File.TimeOf(operation.Return!.Value)}.";
+        if (operation.End == OperationEnd.Failed)
         {
-            _ when operation.End == OperationEnd.Failed => " It had no effect.",
-            "order" => $" It's number {mark.Sign} in an order that explains every result.",
-            "core" => " This result is part of the contradiction.",
-            "context" => " One of the contradictory results gets its value from this operation.",
-            _ => "",
+            return new Moment(
+                $"{client} learns that {request} failed.", $"{time} It had no effect.", [], IsKept: null, Event: null);
+        }
+
+        var response = TryPageText.Truncate(HistoryVerdictText.FormatResponse(operation), 30);
+        var answer = response.Length > 0 ? response : "nothing";
+        var mark = _excerpt.Marks.Find(index);
+        var why = mark?.Kind switch
+        {
+            "order" => $"{time} It's number {mark.Sign} in an order that explains every result.",
+            "core" => $"{time} This result is part of the contradiction.",
+            "context" => $"{time} One of the contradictory results gets its value from this operation.",
+            _ => time,
         };
-        return new Moment(
-            operation.End == OperationEnd.Failed
-                ? $"{FormatClient(operation)} learns that {FormatRequest(operation)} failed."
-                : $"{FormatClient(operation)} gets {(answer.Length > 0 ? answer : "nothing")} for "
-                    + $"{FormatRequest(operation)}.",
-            $"At {_report.File.TimeOf(operation.Return!.Value)}.{meaning}",
-            [],
-            IsKept: null,
-            Event: null);
+        return new Moment($"{client} gets {answer} for {request}.", why, [], IsKept: null, Event: null);
     }
 
     private Moment NarrateVerdict()

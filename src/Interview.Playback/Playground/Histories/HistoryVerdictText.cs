@@ -40,10 +40,7 @@ internal static class HistoryVerdictText
     {
         Outcome.Legal => "Each operation could have taken effect at one moment between its call and its return: the "
             + "numbers are an order that explains every result.",
-        Outcome.Illegal => "No order of the operations respects real time and explains every result."
-            + (!report.Cores.Any() && report.Linearizable.BlockingOperation is { } stuck
-                ? $" The longest order gets stuck at {FormatWithSourceTimes(report.File, report.History[stuck])}."
-                : ""),
+        Outcome.Illegal => ExplainNotLinearizable(report),
         _ => DescribeInconclusive(report.Linearizable),
     };
 
@@ -61,20 +58,24 @@ internal static class HistoryVerdictText
             return null;
         }
 
-        return "! marks the operations that contradict each other"
-            + (Array.Exists(cores, core => !core.Context.IsEmpty)
-                ? ", + marks where a value that they saw comes from."
-                : ".");
+        const string Legend = "! marks the operations that contradict each other";
+        var hasContext = Array.Exists(cores, core => !core.Context.IsEmpty);
+        return hasContext ? $"{Legend}, + marks where a value that they saw comes from." : $"{Legend}.";
     }
 
     /// <summary>Explains how to read the operations of a core.</summary>
-    public static string ExplainCore(IllegalCore core) => core.Operations.Length switch
+    public static string ExplainCore(IllegalCore core)
     {
-        1 => "No order explains this result:",
-        var count when core.IsMinimal =>
-            $"These {count} operations contradict each other. Remove any one, and the rest is consistent:",
-        var count => $"These {count} operations contradict each other. Fewer might be enough:",
-    };
+        var count = core.Operations.Length;
+        if (count == 1)
+        {
+            return "No order explains this result:";
+        }
+
+        return core.IsMinimal
+            ? $"These {count} operations contradict each other. Remove any one, and the rest is consistent:"
+            : $"These {count} operations contradict each other. Fewer might be enough:";
+    }
 
     /// <summary>An operation on one line: client, request, and start and end times.</summary>
     public static string FormatOperation(Operation<Request, string> operation) =>
@@ -121,10 +122,7 @@ internal static class HistoryVerdictText
         Outcome.Legal =>
             "One order preserves each client's order and explains every result, but doesn't respect real time: "
             + FormatSequence(report, report.Sequential.Order),
-        Outcome.Illegal => "No order that preserves each client's order explains every result."
-            + (report.Sequential.Core is { } core
-                ? $" These can't all hold: {FormatSequence(report, core.Operations)}"
-                : ""),
+        Outcome.Illegal => ExplainNotSequential(report),
         _ => DescribeInconclusive(report.Sequential),
     };
 
@@ -138,12 +136,41 @@ internal static class HistoryVerdictText
         _ => ("Writes follow reads", "A write takes effect after the writes that its client had read."),
     };
 
-    private static string FormatWithTimes(Operation<Request, string> operation, Func<long, string> time) =>
-        $"{TryPageText.Truncate(operation.Client, 40)}: {HistoryLayout.FormatLabel(operation)} ({time(operation.Call)}"
-        + (operation.Return is { } end ? $" to {time(end)})" : ", never answered)");
+    private static string ExplainNotLinearizable(HistoryReport report)
+    {
+        var text = "No order of the operations respects real time and explains every result.";
+        if (!report.Cores.Any() && report.Linearizable.BlockingOperation is { } stuck)
+        {
+            text += $" The longest order gets stuck at {FormatWithSourceTimes(report.File, report.History[stuck])}.";
+        }
 
-    private static string FormatSequence(HistoryReport report, ImmutableArray<int> operations) =>
-        string.Join("; ", operations.Take(MaxListed).Select(item => report.History[item]).Select(operation =>
-            $"{TryPageText.Truncate(operation.Client, 40)} {HistoryLayout.FormatLabel(operation)}"))
-        + $"{FormatOverflow(operations.Length)}.";
+        return text;
+    }
+
+    private static string ExplainNotSequential(HistoryReport report)
+    {
+        var text = "No order that preserves each client's order explains every result.";
+        if (report.Sequential.Core is { } core)
+        {
+            text += $" These can't all hold: {FormatSequence(report, core.Operations)}";
+        }
+
+        return text;
+    }
+
+    private static string FormatWithTimes(Operation<Request, string> operation, Func<long, string> formatTime)
+    {
+        var start = formatTime(operation.Call);
+        var times = operation.Return is { } end ? $"{start} to {formatTime(end)}" : $"{start}, never answered";
+        return $"{TryPageText.Truncate(operation.Client, 40)}: {HistoryLayout.FormatLabel(operation)} ({times})";
+    }
+
+    private static string FormatSequence(HistoryReport report, ImmutableArray<int> operations)
+    {
+        var labels = operations.Take(MaxListed)
+            .Select(item => report.History[item])
+            .Select(operation =>
+                $"{TryPageText.Truncate(operation.Client, 40)} {HistoryLayout.FormatLabel(operation)}");
+        return $"{string.Join("; ", labels)}{FormatOverflow(operations.Length)}.";
+    }
 }

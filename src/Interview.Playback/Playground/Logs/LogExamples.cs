@@ -49,7 +49,15 @@ internal static class LogExamples
             """),
     ];
 
-    private static string ExportLog(string scenario) => ScenarioCatalog.Find(scenario) is { } found
-        ? ShiVizText.Of(found.Run(Settings.Read(found, "").Settings, 1).Trace)
-        : "";
+    private static string ExportLog(string scenarioId)
+    {
+        var scenario = ScenarioCatalog.Find(scenarioId);
+        if (scenario is null)
+        {
+            return "";
+        }
+
+        var defaults = Settings.Read(scenario, "").Settings;
+        return ShiVizText.Of(scenario.Run(defaults, seed: 1).Trace);
+    }
 }

@@ -42,20 +42,19 @@ internal static class LogNarrator
 
     private static Moment NarrateEvent(Trace trace, TraceEvent traceEvent, int place)
     {
-        string GetHost(TraceEvent each) => TryPageText.Truncate(trace.Lanes[each.Lane].Id, 30);
+        var why = $"Event {TryPageText.FormatNumber(traceEvent.Stamp[traceEvent.Lane])} of {GetHost(traceEvent)}.";
+        if (traceEvent.Cause is { } cause)
+        {
+            var sent = trace.Events[cause];
+            why += $" It has heard from {GetHost(sent)}: “{TryPageText.Truncate(sent.Text, 70)}”";
+        }
 
-        var heard = traceEvent.Cause is { } cause
-            ? $" It has heard from {GetHost(trace.Events[cause])}: "
-                + $"“{TryPageText.Truncate(trace.Events[cause].Text, 70)}”"
-            : "";
-        return new Moment(
-            traceEvent.Text.Length > 0
-                ? TryPageText.Truncate(traceEvent.Text, 110)
-                : "The log has no text for this event.",
-            $"Event {TryPageText.FormatNumber(traceEvent.Stamp[traceEvent.Lane])} of {GetHost(traceEvent)}.{heard}",
-            [],
-            IsKept: null,
-            place);
+        var happens = traceEvent.Text.Length > 0
+            ? TryPageText.Truncate(traceEvent.Text, 110)
+            : "The log has no text for this event.";
+        return new Moment(happens, why, [], IsKept: null, place);
+
+        string GetHost(TraceEvent logged) => TryPageText.Truncate(trace.Lanes[logged.Lane].Id, 30);
     }
 
     /// <summary>An event's time is its step. Messages sent before the excerpt enter from the left edge.</summary>
@@ -63,22 +62,27 @@ internal static class LogNarrator
     {
         var events = trace.Events.Slice(part.First, part.Count);
         var senders = events.Select(traceEvent => traceEvent.Cause).OfType<int>().Select(cause => trace.Events[cause]);
-        var cast = new NodeAliases(
+        var aliases = new NodeAliases(
             events.Concat(senders).Select(traceEvent => trace.Lanes[traceEvent.Lane].Id),
             NodeAliases.MaxLanes,
             "Others");
-        int GetLane(TraceEvent traceEvent) => cast.GetIndex(trace.Lanes[traceEvent.Lane].Id);
+        int GetLane(TraceEvent traceEvent) => aliases.GetIndex(trace.Lanes[traceEvent.Lane].Id);
 
-        var picture = new LanesScene(cast.Nodes) { End = events.Length + 1 };
+        var picture = new LanesScene(aliases.Nodes) { End = events.Length + 1 };
         foreach (var (place, traceEvent) in events.Index())
         {
             var number = events.Length <= MaxNumberedEvents ? $"{traceEvent.Stamp[traceEvent.Lane]}" : "";
-            picture.Marks.Add(new(GetLane(traceEvent), place + 1, number, Hue: GetLane(traceEvent)));
-            if (traceEvent.Cause is { } cause
-                && GetLane(trace.Events[cause]) is var sender
-                && sender != GetLane(traceEvent))
+            var lane = GetLane(traceEvent);
+            picture.Marks.Add(new(lane, place + 1, number, Hue: lane));
+            if (traceEvent.Cause is not { } cause)
             {
-                picture.Arrows.Add(new(sender, GetLane(traceEvent), Math.Max(0, cause - part.First + 1), place + 1));
+                continue;
+            }
+
+            var senderLane = GetLane(trace.Events[cause]);
+            if (senderLane != lane)
+            {
+                picture.Arrows.Add(new(senderLane, lane, Math.Max(0, cause - part.First + 1), place + 1));
             }
         }
 

@@ -12,6 +12,7 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
 {
     private const int PartSize = 60;
     private const int MaxTextLength = 240;
+    private const int MaxListedLines = 5;
 
     /// <summary>With more processes, the clocks don't fit next to the events, and idle processes are omitted.</summary>
     private const int MaxStampedProcesses = 8;
@@ -29,19 +30,20 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
                 ? [.. Enumerable.Range(0, Whole.Lanes.Length)]
                 : [.. events.Select(traceEvent => traceEvent.Lane).Distinct().Order()];
             var answered = events.Select(traceEvent => traceEvent.Cause).OfType<int>().ToHashSet();
-            return new Trace(
-                [.. lanes.Select(lane =>
-                    Whole.Lanes[lane] with { Id = TryPageText.Truncate(Whole.Lanes[lane].Id, 60) })],
-                [
-                    .. events.Select((traceEvent, place) => new TraceEvent(
-                        Array.IndexOf(lanes, traceEvent.Lane),
-                        traceEvent.Kind == TraceEventKind.Send && !answered.Contains(Part.First + place)
-                            ? TraceEventKind.Local
-                            : traceEvent.Kind,
-                        TryPageText.Truncate(traceEvent.Text, MaxTextLength),
-                        traceEvent.Cause >= Part.First ? traceEvent.Cause - Part.First : null,
-                        [.. lanes.Select(lane => traceEvent.Stamp[lane])])),
-                ]);
+            var shownLanes = lanes.Select(index => Whole.Lanes[index])
+                .Select(lane => lane with { Id = TryPageText.Truncate(lane.Id, 60) });
+            return new Trace([.. shownLanes], [.. events.Select(ToShownEvent)]);
+
+            TraceEvent ToShownEvent(TraceEvent traceEvent, int place)
+            {
+                var isUnansweredSend = traceEvent.Kind == TraceEventKind.Send && !answered.Contains(Part.First + place);
+                return new TraceEvent(
+                    Array.IndexOf(lanes, traceEvent.Lane),
+                    isUnansweredSend ? TraceEventKind.Local : traceEvent.Kind,
+                    TryPageText.Truncate(traceEvent.Text, MaxTextLength),
+                    traceEvent.Cause >= Part.First ? traceEvent.Cause - Part.First : null,
+                    [.. lanes.Select(lane => traceEvent.Stamp[lane])]);
+            }
         }
     }
 
@@ -51,7 +53,7 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
         [] => null,
         [var only] => $"Line {only} isn't part of any event, so we skipped it.",
         var lines => $"We skipped {TryPageText.FormatNumber(lines.Length)} lines that aren't part of any event: "
-            + $"{string.Join(", ", lines.Take(5))}{(lines.Length > 5 ? ", and more" : "")}.",
+            + $"{ListLines(lines)}.",
     };
 
     /// <summary>Checks the limits and the clocks of one run.</summary>
@@ -67,6 +69,12 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
         EnsureWithinLimit(log.EventCount, TryLimits.MaxEvents, "events");
         EnsureWithinLimit(log.ProcessCount, TryLimits.MaxProcesses, "processes");
         return new LogReport(runs, index, log.ToTrace(), Excerpt.From(from, PartSize, log.EventCount));
+    }
+
+    private static string ListLines(ImmutableArray<int> lines)
+    {
+        var listed = string.Join(", ", lines.Take(MaxListedLines));
+        return lines.Length > MaxListedLines ? $"{listed}, and more" : listed;
     }
 
     private static void EnsureWithinLimit(int count, int limit, string what)

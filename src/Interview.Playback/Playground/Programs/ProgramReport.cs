@@ -20,10 +20,15 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
 
     /// <summary>Reads a program and tries every order. Only one that's too large to draw gets counts.</summary>
     /// <exception cref="FormatException">The text isn't a valid program; the message says where.</exception>
-    internal static ProgramReport Analyze(string text, string selection, CancellationToken cancel) =>
-        ProgramWidget.Create(text, selection) is { } widget
-            ? new ProgramReport(Promise: "", Counts: null, States: 0, widget)
-            : Analyze(text, Counting.Requests, selection, cancel) with { Noun = "order" };
+    internal static ProgramReport Analyze(string text, string selection, CancellationToken cancel)
+    {
+        if (ProgramWidget.Create(text, selection) is { } widget)
+        {
+            return new ProgramReport(Promise: "", Counts: null, States: 0, widget);
+        }
+
+        return Analyze(text, Counting.Requests, selection, cancel) with { Noun = "order" };
+    }
 
     /// <summary>Reads a program and counts its schedules.</summary>
     /// <param name="text">The program.</param>
@@ -38,14 +43,14 @@ public sealed record ProgramReport(string Promise, RunTotals? Counts, int States
             ? "Every thread ends"
             : $"In the end {ProgramText.Format(system.Program.Promise)}";
         var (space, states) = ScheduleSpace.Count(system, TryLimits.MaxStates, cancel);
-        if (!system.Program.Promise.IsEmpty && space?.CountWhere(system.AllEnded) < space?.Total)
-        {
-            promise += ", and every thread ends";
-        }
-
         if (space is null)
         {
             return new ProgramReport(promise, Counts: null, states, Widget: null);
+        }
+
+        if (!system.Program.Promise.IsEmpty && space.CountWhere(system.AllEnded) < space.Total)
+        {
+            promise += ", and every thread ends";
         }
 
         return new(promise, new(space.Total, space.Wrong), states, ProgramWidget.Create(text, selection, counting))

@@ -30,7 +30,8 @@ internal static class ProgramWidget
 
     public static WidgetFrame? CreateFrame(string program, string selection)
     {
-        if (RaceCache.GetOrExplore(program) is not { } race)
+        var race = RaceCache.GetOrExplore(program);
+        if (race is null)
         {
             return null;
         }

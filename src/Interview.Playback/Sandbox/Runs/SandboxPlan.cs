@@ -23,26 +23,30 @@ internal sealed record SandboxPlan(
             SystemKind.All.FirstOrDefault(systemKind => AreEqual(systemKind.Id, query("system") ?? Default.System.Id));
         if (system is null)
         {
-            return (null, $"The system must be one of these: {string.Join(", ", SystemKind.All.Select(GetId))}.");
+            var systemIds = string.Join(", ", SystemKind.All.Select(kind => kind.Id));
+            return (null, $"The system must be one of these: {systemIds}.");
         }
 
         var rule = query("rule") ?? Default.Rule;
         if (!system.Rules.Any(entry => AreEqual(entry.Id, rule)))
         {
-            return (
-                null, $"The rule must be one of these: {string.Join(", ", system.Rules.Select(entry => entry.Id))}.");
+            var ruleIds = string.Join(", ", system.Rules.Select(entry => entry.Id));
+            return (null, $"The rule must be one of these: {ruleIds}.");
         }
 
-        if (ParseNumber(query("servers"), Default.Servers) is not (>= MinServers and <= MaxServers and var servers))
+        var servers = ParseNumber(query("servers"), Default.Servers);
+        if (servers is null or < MinServers or > MaxServers)
         {
             return (null, "A cluster has 3 to 7 servers.");
         }
 
-        return ParseNumber(query("seed"), Default.Seed) is { } seed
-            ? WithActions(new(system, servers, rule, seed, []), query("acts") ?? string.Empty)
-            : (null, "The seed must be a whole number from 0 to 2,147,483,647.");
+        var seed = ParseNumber(query("seed"), Default.Seed);
+        if (seed is null)
+        {
+            return (null, "The seed must be a whole number from 0 to 2,147,483,647.");
+        }
 
-        static string GetId(SystemKind kind) => kind.Id;
+        return WithActions(new(system, servers.Value, rule, seed.Value, []), query("acts") ?? string.Empty);
     }
 
     /// <summary>A non-negative integer, the fallback if the text is missing, or null if it's invalid.</summary>

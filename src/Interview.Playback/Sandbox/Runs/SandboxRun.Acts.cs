@@ -3,7 +3,7 @@ namespace Interview.Playback.Sandbox.Runs;
 // User actions on a run. An action with no effect, such as dropping a delivered message, is skipped.
 internal sealed partial class SandboxRun
 {
-    private int _done;
+    private int _appliedActions;
 
     private void Apply(SandboxAction act)
     {
@@ -53,32 +53,49 @@ internal sealed partial class SandboxRun
             return;
         }
 
-        _cut[first, other] = _cut[other, first] = isCut;
+        _cut[first, other] = isCut;
+        _cut[other, first] = isCut;
         var pair = $"{_system.Names[first]} and {_system.Names[other]}";
-        var sides = ListPartitions();
-        var (happens, why) = (isCut, sides.Count) switch
+        if (isCut)
         {
-            (true, 1) => ($"The link between {pair} is cut.", "Neither can tell a cut link from a crashed server."),
-            (true, _) => ("The network splits.", $"The sides are {string.Join(" | ", sides)}."),
-            _ when !_cut.Cast<bool>().Contains(true) => ("The network has healed.", "Lost messages stay lost."),
-            _ => ($"{pair} are connected again.", "Other links are still cut."),
-        };
-        Narrate(happens, why);
+            NarrateCut(pair);
+        }
+        else if (_cut.Cast<bool>().Contains(true))
+        {
+            Narrate($"{pair} are connected again.", "Other links are still cut.");
+        }
+        else
+        {
+            Narrate("The network has healed.", "Lost messages stay lost.");
+        }
+    }
+
+    private void NarrateCut(string pair)
+    {
+        var sides = ListPartitions();
+        if (sides.Count == 1)
+        {
+            Narrate($"The link between {pair} is cut.", "Neither can tell a cut link from a crashed server.");
+        }
+        else
+        {
+            Narrate("The network splits.", $"The sides are {string.Join(" | ", sides)}.");
+        }
     }
 
     private List<string> ListPartitions()
     {
         var sides = new List<string>();
-        var left = Enumerable.Range(0, _system.Members).ToList();
-        while (left.Count > 0)
+        var unassigned = Enumerable.Range(0, _system.Members).ToList();
+        while (unassigned.Count > 0)
         {
-            var side = new List<int> { left[0] };
-            left.RemoveAt(0);
+            var side = new List<int> { unassigned[0] };
+            unassigned.RemoveAt(0);
             for (var place = 0; place < side.Count; place++)
             {
                 var from = side[place];
-                side.AddRange(left.Where(to => _system.HasLink(from, to) && !_cut[from, to]));
-                left.RemoveAll(side.Contains);
+                side.AddRange(unassigned.Where(to => _system.HasLink(from, to) && !_cut[from, to]));
+                unassigned.RemoveAll(side.Contains);
             }
 
             sides.Add(string.Join(", ", side.Order().Select(node => _system.Names[node])));
@@ -94,7 +111,8 @@ internal sealed partial class SandboxRun
 
     private void ApplyToMessage(SandboxAction act)
     {
-        if (ListInFlight().FirstOrDefault(pendingEvent => pendingEvent.Id == act.Target) is not { } flight)
+        var flight = ListInFlight().FirstOrDefault(pendingEvent => pendingEvent.Id == act.Target);
+        if (flight is null)
         {
             return;
         }
@@ -109,7 +127,12 @@ internal sealed partial class SandboxRun
             return;
         }
 
-        (flight.Held, flight.Delay) = (flight.Delay == 0 ? Now : flight.Held, flight.Delay + DelayMs);
+        if (flight.Delay == 0)
+        {
+            flight.Held = Now;
+        }
+
+        flight.Delay += DelayMs;
         Schedule(flight, flight.Due + DelayMs);
         Narrate($"{what} is delayed by a second.", $"Until it arrives, {to} can't tell it from a lost one.");
     }

@@ -14,39 +14,30 @@ internal sealed partial class SandboxRun
     public RunSegment Play(int fromMs, int untilMs)
     {
         RunUntil(fromMs);
-        var stretch = new RunSegment(Now, untilMs) { Names = _system.Names, Members = _system.Members };
-        (_segment, _flights, _frames) = (stretch, [.. ListInFlight()], new NodeSnapshot?[_down.Length]);
+        var segment = new RunSegment(Now, untilMs) { Names = _system.Names, Members = _system.Members };
+        _segment = segment;
+        _flights = [.. ListInFlight()];
+        _frames = new NodeSnapshot?[_down.Length];
         if (_caption is not null)
         {
-            stretch.News.Add(_caption);
+            segment.News.Add(_caption);
         }
 
         for (var node = 0; node < _down.Length; node++)
         {
             Record(node);
-            foreach (var other in Enumerable.Range(0, node < _system.Members ? node : 0))
-            {
-                if (_system.HasLink(other, node))
-                {
-                    stretch.Links.Add([other, node]);
-                }
-            }
         }
 
+        RecordLinks(segment);
         Advance(untilMs);
-        _flights.ForEach(pendingEvent => stretch.Flights.Add(new(
-            pendingEvent.Id,
-            pendingEvent.From,
-            pendingEvent.To,
-            pendingEvent.Since,
-            pendingEvent.Due,
-            pendingEvent.End ?? pendingEvent.Due,
-            pendingEvent.Held,
-            pendingEvent.Delay,
-            _system.GetBadge(pendingEvent))));
-        _leaderChanges.ForEach(stretch.Reigns.Add);
-        stretch.Broken = Broken;
-        return stretch;
+        foreach (var flight in _flights)
+        {
+            segment.Flights.Add(CreateMessageSnapshot(flight));
+        }
+
+        _leaderChanges.ForEach(segment.Reigns.Add);
+        segment.Broken = Broken;
+        return segment;
     }
 
     public void Narrate(string happens, string why)
@@ -56,7 +47,11 @@ internal sealed partial class SandboxRun
     }
 
     /// <summary>Records a process as the leader from now on, or -1 for no leader.</summary>
-    public void SetLeader(int node, int hue) => _leaderChanges.Add(_leader = new(Now, node, hue));
+    public void SetLeader(int node, int hue)
+    {
+        _leader = new(Now, node, hue);
+        _leaderChanges.Add(_leader);
+    }
 
     /// <summary>Records that a process is no longer the leader.</summary>
     public void ClearLeader(int node)
@@ -66,6 +61,31 @@ internal sealed partial class SandboxRun
             SetLeader(-1, 0);
         }
     }
+
+    private void RecordLinks(RunSegment segment)
+    {
+        for (var node = 0; node < _system.Members; node++)
+        {
+            for (var other = 0; other < node; other++)
+            {
+                if (_system.HasLink(other, node))
+                {
+                    segment.Links.Add([other, node]);
+                }
+            }
+        }
+    }
+
+    private MessageSnapshot CreateMessageSnapshot(PendingEvent flight) => new(
+        flight.Id,
+        flight.From,
+        flight.To,
+        flight.Since,
+        flight.Due,
+        flight.End ?? flight.Due,
+        flight.Held,
+        flight.Delay,
+        _system.GetBadge(flight));
 
     private void Record(int node)
     {
@@ -78,9 +98,11 @@ internal sealed partial class SandboxRun
             ? new TimerSnapshot(_system.GetTimerName(node, next.Id), next.Since, next.Due)
             : null;
         var frame = new NodeSnapshot(Now, node, IsUp(node), _system.GetAppearance(node), timer, _system.Score);
-        if (_frames[node] is not { } last || last with { At = Now } != frame)
+        var previous = _frames[node];
+        if (previous is null || previous with { At = Now } != frame)
         {
-            _segment.Frames.Add(_frames[node] = frame);
+            _frames[node] = frame;
+            _segment.Frames.Add(frame);
         }
     }
 }

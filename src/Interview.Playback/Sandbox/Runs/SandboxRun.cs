@@ -26,13 +26,16 @@ internal sealed partial class SandboxRun
         _plan = plan;
         _system = plan.System.Create(plan, this);
         var count = _system.Names.Count;
-        (_timers, _random) = (new List<PendingEvent>[count], new SandboxRandom[count]);
+        _timers = new List<PendingEvent>[count];
+        _random = new SandboxRandom[count];
         _down = new bool[count];
         _cut = new bool[count, count];
         for (var node = 0; node < count; node++)
         {
+            _timers[node] = [];
+
             // Each process has its own generator, so removing a fault elsewhere doesn't change its random numbers.
-            (_timers[node], _random[node]) = ([], new SandboxRandom(((ulong)plan.Seed << 8) + (ulong)node));
+            _random[node] = new SandboxRandom(((ulong)plan.Seed << 8) + (ulong)node);
         }
     }
 
@@ -98,7 +101,7 @@ internal sealed partial class SandboxRun
             _isStarted = _isStarted,
             _sent = _sent,
             _queued = _queued,
-            _done = _done,
+            _appliedActions = _appliedActions,
             _leader = _leader,
             _caption = _caption,
         };
@@ -132,6 +135,8 @@ internal sealed partial class SandboxRun
     private void Schedule(PendingEvent pending, int due)
     {
         pending.Due = due;
+
+        // The upper half of the priority is the due time. The lower half breaks ties in the order of scheduling.
         _queue.Enqueue(pending, ((long)due << 32) + _queued++);
     }
 
@@ -139,8 +144,8 @@ internal sealed partial class SandboxRun
     {
         while (Broken is null)
         {
-            var actAt = _done < _plan.Acts.Length ? _plan.Acts[_done].AtMs : int.MaxValue;
-            var nextAt = _queue.TryPeek(out var next, out var order) ? (int)(order >> 32) : int.MaxValue;
+            var actAt = _appliedActions < _plan.Acts.Length ? _plan.Acts[_appliedActions].AtMs : int.MaxValue;
+            var nextAt = _queue.TryPeek(out var next, out var priority) ? (int)(priority >> 32) : int.MaxValue;
             if (Math.Min(actAt, nextAt) > untilMs)
             {
                 Now = Math.Max(Now, untilMs);
@@ -150,7 +155,7 @@ internal sealed partial class SandboxRun
             Now = Math.Min(actAt, nextAt);
             if (actAt < nextAt)
             {
-                Apply(_plan.Acts[_done++]);
+                Apply(_plan.Acts[_appliedActions++]);
                 continue;
             }
 

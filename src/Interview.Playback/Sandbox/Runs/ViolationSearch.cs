@@ -14,7 +14,8 @@ internal static class ViolationSearch
         var tried = 0;
         while (steps < MaxSteps && !cancel.IsCancellationRequested)
         {
-            var plan = CreateRandomPlan(settings with { Seed = ++tried }, random);
+            tried++;
+            var plan = CreateRandomPlan(settings with { Seed = tried }, random);
             var run = new SandboxRun(plan).RunUntil(RunMs);
             steps += run.Steps + 50;
             if (run.Broken is not null)
@@ -38,9 +39,11 @@ internal static class ViolationSearch
         {
             var at = around + random.NextInclusive(0, spread);
             var node = random.NextInclusive(0, members - 1);
-            var end = at
-                + (random.NextInclusive(0, 1) == 0 ? random.NextInclusive(1, 20) : random.NextInclusive(300, 5000));
-            var others = Enumerable.Range(0, members).Where(other => other != node).ToArray();
+            var isBrief = random.NextInclusive(0, 1) == 0;
+            var (shortestMs, longestMs) = isBrief ? (1, 20) : (300, 5000);
+            var end = at + random.NextInclusive(shortestMs, longestMs);
+
+            // Half of the faults are crashes, a quarter isolate the node, and a quarter cut one of its links.
             var kind = random.NextInclusive(0, 3);
             if (kind < 2)
             {
@@ -50,7 +53,14 @@ internal static class ViolationSearch
                 continue;
             }
 
-            foreach (var other in kind == 2 ? others : [others[random.NextInclusive(0, others.Length - 1)]])
+            var others = Enumerable.Range(0, members).Where(other => other != node).ToArray();
+            var cutsOneLink = kind == 3;
+            if (cutsOneLink)
+            {
+                others = [others[random.NextInclusive(0, others.Length - 1)]];
+            }
+
+            foreach (var other in others)
             {
                 acts.Add(new(at, SandboxActionKind.Cut, node, other));
                 acts.Add(new(end + 900, SandboxActionKind.Reconnect, node, other));

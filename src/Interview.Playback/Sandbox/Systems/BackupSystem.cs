@@ -64,8 +64,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             _saved.Add(message.Number);
             CheckSaved([message.Number]);
         }
-        else if (message.Kind == ReplicationMessageKind.Heartbeat && flight.From == MonitorState.Primary
-            && ((ReplicationClient)_states[^1]).Target != flight.From)
+        else if (message.Kind == ReplicationMessageKind.Heartbeat && NeedsRedirectTo(flight.From))
         {
             var moved = new ReplicationMessage(ReplicationMessageKind.Moved, MonitorState.Epoch, MonitorState.Primary);
             Run.Send(Servers, Servers + 1, moved);
@@ -79,12 +78,11 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         {
             // The library's monitor asks once. This one tries again if an answer is missing.
             Run.SetTimer(self, SuspicionTimer, SuspicionMs, SuspicionMs);
+            var why = Plan.HasRule("any")
+                ? "It will promote the first backup that answers."
+                : "It waits for every other server to answer: any of them may have the only copy of a saved write.";
             Run.Narrate(
-                $"M suspects {Names[MonitorState.Primary]}, and starts epoch {Format(MonitorState.Epoch)}.",
-                Plan.HasRule("any")
-                    ? "It will promote the first backup that answers."
-                    : "It waits for every other server to answer: "
-                        + "any of them may have the only copy of a saved write.");
+                $"M suspects {Names[MonitorState.Primary]}, and starts epoch {Format(MonitorState.Epoch)}.", why);
         }
     }
 
@@ -106,9 +104,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             },
             replica.Log.Count,
             place => new(Format(replica.Log[place]), replica.LogEpoch + 1, _saved.Contains(replica.Log[place]))),
-        ReplicationClient client => new("client", client.Sent == 0
-            ? "writer"
-            : _saved.Contains(client.Sent) ? $"{Format(client.Sent)} saved" : $"write {Format(client.Sent)} …"),
+        ReplicationClient client => new("client", GetClientLabel(client)),
         _ => new("monitor", "monitor"),
     };
 
@@ -143,10 +139,24 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     public override string DescribeRestart(int self) =>
         self < Servers ? "It still has its log, and it starts as a backup." : "It listens for heartbeats again.";
 
+    private bool NeedsRedirectTo(int server) =>
+        server == MonitorState.Primary && ((ReplicationClient)_states[^1]).Target != server;
+
+    private string GetClientLabel(ReplicationClient client)
+    {
+        if (client.Sent == 0)
+        {
+            return "writer";
+        }
+
+        return _saved.Contains(client.Sent) ? $"{Format(client.Sent)} saved" : $"write {Format(client.Sent)} …";
+    }
+
     private void Step(int self, Input<ReplicationMessage> input, int epoch)
     {
         var before = _states[self];
-        var after = _states[self] = _node.On(self, before, input, Effects);
+        var after = _node.On(self, before, input, Effects);
+        _states[self] = after;
         ApplyEffects(self, epoch);
         if (before is not Replica { IsPrimary: false } || after is not Replica { IsPrimary: true } primary)
         {
@@ -168,7 +178,8 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     private void CheckSaved(IEnumerable<int> writes)
     {
         var log = ((Replica)_states[MonitorState.Primary]).Log.Items;
-        if (writes.Where(write => log.LastIndexOf(write) < 0).DefaultIfEmpty().Max() is > 0 and var lost)
+        var lost = writes.Where(write => log.LastIndexOf(write) < 0).DefaultIfEmpty().Max();
+        if (lost > 0)
         {
             Run.ReportViolation(
                 "Saved writes survive",

@@ -52,11 +52,13 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         var number = flight.Tag;
         if (_transactions[number][self] is null)
         {
-            var isBusy = IsInDoubt(self);
-            _transactions[number][self] =
-                isBusy ? new Participant(ParticipantPhase.Aborted) : _node.Start(self, Effects);
-            if (!isBusy)
+            if (IsInDoubt(self))
             {
+                _transactions[number][self] = new Participant(ParticipantPhase.Aborted);
+            }
+            else
+            {
+                _transactions[number][self] = _node.Start(self, Effects);
                 _locked[self] = number;
             }
         }
@@ -67,18 +69,19 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     public override void FireTimer(int self, int timer)
     {
         var number = timer / TimersPerTransaction;
-        if (timer % TimersPerTransaction == NextTransactionTimer)
+        var kind = timer % TimersPerTransaction;
+        if (kind == NextTransactionTimer)
         {
             Begin();
         }
-        else if (timer % TimersPerTransaction == DecisionTimer && Plan.HasRule("guess"))
+        else if (kind == DecisionTimer && Plan.HasRule("guess"))
         {
             Step(self, number, CreateDelivery(0, new(CommitMessageKind.Decide, CommitDecision.Abort)));
         }
         else
         {
-            Step(self, number, CreateTimerInput(self, timer % TimersPerTransaction));
-            if (timer % TimersPerTransaction == DecisionTimer)
+            Step(self, number, CreateTimerInput(self, kind));
+            if (kind == DecisionTimer)
             {
                 Run.Narrate(
                     $"{Names[self]} is in doubt, and asks the coordinator.",
@@ -90,7 +93,8 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     public override void Restart(int self)
     {
         var number = self == 0 ? _transactions.Count - 1 : _locked[self];
-        if (_transactions[number][self] is not { } crashed)
+        var crashed = _transactions[number][self];
+        if (crashed is null)
         {
             return;
         }
@@ -103,7 +107,7 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     {
         var look = self == 0
             ? new NodeAppearance("coordinator", $"txn {Format(_transactions.Count)}", 1) { Leads = true }
-            : new NodeAppearance("participant", IsInDoubt(self) ? "locked" : "free", IsInDoubt(self) ? 6 : 0);
+            : GetParticipantAppearance(self);
         return WithLog(look, _transactions.Count, number => _transactions[number][self] switch
         {
             Coordinator { Outcome: CommitDecision.Commit } or Participant { Phase: ParticipantPhase.Committed } =>
@@ -143,6 +147,9 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     private bool IsInDoubt(int self) => _transactions[_locked[self]][self] is Participant { IsInDoubt: true };
 
+    private NodeAppearance GetParticipantAppearance(int self) =>
+        IsInDoubt(self) ? new("participant", "locked", Hue: 6) : new("participant", "free");
+
     private void Begin()
     {
         var number = _transactions.Count;
@@ -163,15 +170,11 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     {
         _transactions[number][self] = after;
         ApplyEffects(self, number, number * TimersPerTransaction);
-        if (after is Coordinator { Outcome: not CommitDecision.None and var outcome }
-            && before is not Coordinator { Outcome: not CommitDecision.None })
+        var wasDecided = before is Coordinator { Outcome: not CommitDecision.None };
+        if (!wasDecided && after is Coordinator { Outcome: not CommitDecision.None } coordinator)
         {
             Run.SetTimer(0, (number * TimersPerTransaction) + NextTransactionTimer, 1300, 1900);
-            var commits = outcome == CommitDecision.Commit;
-            _ = commits ? _committed.Add(number) : _committed.Remove(number);
-            Run.Narrate($"Transaction {Format(number + 1)} {(commits ? "commits" : "aborts")}.", commits
-                ? "Every server voted yes. The coordinator logs the decision, then tells them one by one."
-                : "The coordinator has no record of a yes from every server.");
+            RecordDecision(number, coordinator.Outcome);
         }
         else if (after is Participant { HoldsLocks: false }
             && !CommitSafety.AllAgree(_transactions[number].OfType<CommitProcess>()))
@@ -182,6 +185,24 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
                 Plan.HasRule("guess")
                     ? "A server voted yes, heard nothing, and aborted. The decision was to commit."
                     : "The coordinator forgot that it had decided to commit, and told the rest to abort.");
+        }
+    }
+
+    private void RecordDecision(int number, CommitDecision decision)
+    {
+        if (decision == CommitDecision.Commit)
+        {
+            _committed.Add(number);
+            Run.Narrate(
+                $"Transaction {Format(number + 1)} commits.",
+                "Every server voted yes. The coordinator logs the decision, then tells them one by one.");
+        }
+        else
+        {
+            _committed.Remove(number);
+            Run.Narrate(
+                $"Transaction {Format(number + 1)} aborts.",
+                "The coordinator has no record of a yes from every server.");
         }
     }
 }

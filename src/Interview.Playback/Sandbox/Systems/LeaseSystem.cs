@@ -89,7 +89,8 @@ internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         var wasHolding = _states[self] is LeaseHolder { IsHolding: true };
         _states[self] = _node.On(self, _states[self], input, Effects);
         ApplyEffects(self);
-        if (wasHolding == _states[self] is LeaseHolder { IsHolding: true })
+        var isHolding = _states[self] is LeaseHolder { IsHolding: true };
+        if (isHolding == wasHolding)
         {
             return;
         }

@@ -38,7 +38,8 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         if (self >= Servers)
         {
             _slots[self].Add(InitialState);
-            Run.SetTimer(self, 0, self == Servers ? 300 : 1500, self == Servers ? 600 : 3500);
+            var (shortestMs, longestMs) = self == Servers ? (300, 600) : (1500, 3500);
+            Run.SetTimer(self, 0, shortestMs, longestMs);
         }
     }
 
@@ -94,15 +95,18 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     public override NodeAppearance GetAppearance(int self)
     {
         var slots = _slots[self];
-        var isProposer = self >= Servers;
         var round = slots.Count == 0 ? 0 : slots[^1].Round;
-        var look = new NodeAppearance(
-            isProposer ? "proposer" : "acceptor", round == 0 ? "idle" : $"round {Format(round)}")
+        var label = round == 0 ? "idle" : $"round {Format(round)}";
+        if (self >= Servers)
         {
-            Hue = isProposer ? self - Servers + 1 : round == 0 ? 0 : 2 - (round % 2),
-            Votes = isProposer ? BitOperations.PopCount(slots[^1].Heard) : 0,
-        };
-        return WithLog(look, isProposer ? 0 : slots.Count, slot =>
+            return new NodeAppearance("proposer", label, Hue: self - Servers + 1)
+            {
+                Votes = BitOperations.PopCount(slots[^1].Heard),
+            };
+        }
+
+        var look = new NodeAppearance("acceptor", label, Hue: round == 0 ? 0 : GetRoundHue(round));
+        return WithLog(look, slots.Count, slot =>
         {
             var value = slots[slot].Value;
             return new(value == None ? "" : $"{value}", GetHue(value), _chosen.GetValueOrDefault(slot) == value);
@@ -112,10 +116,15 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     public override MessageBadge GetBadge(PendingEvent flight)
     {
         var message = (SynodMessage)flight.Message!;
-        var hue = 2 - (message.Round % 2);
+        var hue = GetRoundHue(message.Round);
+        var isBetweenProposers = flight.From >= Servers && flight.To >= Servers;
+        if (isBetweenProposers)
+        {
+            return new("result", $"{message.Value}!", hue);
+        }
+
         return message.Kind switch
         {
-            _ when Math.Min(flight.From, flight.To) >= Servers => new("result", $"{message.Value}!", hue),
             SynodMessageKind.Prepare => new("prepare request", $"{Format(message.Round)}?", hue),
             SynodMessageKind.Promise => new("promise", message.Value == None ? "✓" : $"✓{message.Value}", hue),
             SynodMessageKind.Accept => new("proposal", $"{message.Value}", GetHue(message.Value)),
@@ -138,6 +147,9 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
     private static int GetHue(char value) => value switch { SynodNode.X => 1, SynodNode.Y => 2, _ => 0 };
 
+    /// <summary>A round has its proposer's hue: 1 for P1's odd rounds, and 2 for P2's even ones.</summary>
+    private static int GetRoundHue(int round) => 2 - (round % 2);
+
     /// <summary>Has a proposer that learned the result notify the other, and pause before the next slot.</summary>
     private void Learn(PendingEvent flight, SynodMessage message)
     {
@@ -150,9 +162,15 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         }
 
         var isResult = flight.From >= Servers;
-        slots[slot] = isResult
-            ? slots[slot] with { Chosen = message.Value }
-            : _node.On(self, slots[slot], CreateDelivery(flight), Effects);
+        if (isResult)
+        {
+            slots[slot] = slots[slot] with { Chosen = message.Value };
+        }
+        else
+        {
+            slots[slot] = _node.On(self, slots[slot], CreateDelivery(flight), Effects);
+        }
+
         ApplyEffects(self, slot);
         if (slots[slot].Chosen == None)
         {
@@ -161,25 +179,30 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
 
         if (!isResult)
         {
-            Run.Send(self, (2 * Servers) + 1 - self, message, slot);
+            var otherProposer = self == Servers ? Servers + 1 : Servers;
+            Run.Send(self, otherProposer, message, slot);
         }
 
         var isBehind = !isResult && _chosen.ContainsKey(slot + 1);
         slots.Add(InitialState);
-        Run.SetTimer(self, 0, isBehind ? 10 : 400, isBehind ? 10 : 4000);
+        var (shortestMs, longestMs) = isBehind ? (10, 10) : (400, 4000);
+        Run.SetTimer(self, 0, shortestMs, longestMs);
     }
 
     private void RecordAccept(int self, int slot, SynodMessage accept)
     {
         var key = (slot, accept.Round);
-        if (BitOperations.PopCount(_accepted[key] = _accepted.GetValueOrDefault(key) | (1UL << self)) != Majority)
+        var acceptorBits = _accepted.GetValueOrDefault(key) | (1UL << self);
+        _accepted[key] = acceptorBits;
+        if (BitOperations.PopCount(acceptorBits) != Majority)
         {
             return;
         }
 
         if (_chosen.TryAdd(slot, accept.Value))
         {
-            Run.SetLeader(Servers + 1 - (accept.Round % 2), GetHue(accept.Value));
+            var proposer = int.IsOddInteger(accept.Round) ? Servers : Servers + 1;
+            Run.SetLeader(proposer, GetHue(accept.Value));
             Run.Narrate(
                 $"{accept.Value} is chosen for slot {Format(slot + 1)}.",
                 $"{Format(Majority)} of {Format(Servers)} acceptors have it, so any later majority includes one.");

@@ -59,11 +59,13 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         }
 
         var client = _clients[self - Servers];
-        client.Serial = client.Serial + 1;
+        client.Serial++;
         client.IsWaiting = true;
         client.Floor = _latest;
         client.Target = (client.Target + 1) % Servers;
         var kind = self == Servers ? RegisterMessageKind.Put : RegisterMessageKind.Get;
+
+        // The writer's request IDs are even, and the reader's are odd.
         var request = (client.Serial * 2) + self - Servers;
         Run.Send(self, client.Target, new Message(kind, request, (char)(Zero + client.Serial), default));
         Run.SetTimer(self, 0, TimeoutMs, TimeoutMs);
@@ -96,12 +98,7 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         if (self >= Servers)
         {
             var client = _clients[self - Servers];
-            return new("client", (self == Servers, client.IsWaiting) switch
-            {
-                (var writes, _) when client.Serial == 0 => writes ? "writer" : "reader",
-                (true, var waits) => waits ? $"write {Format(client.Serial)} …" : $"{Format(client.Serial)} saved",
-                (false, var waits) => waits ? "read …" : $"read {Format(client.Result)}",
-            });
+            return new("client", self == Servers ? GetWriterLabel(client) : GetReaderLabel(client));
         }
 
         var value = _servers[self].Value - Zero;
@@ -149,16 +146,20 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         if (before is AbdQuery && after.Phase is AbdRecord record)
         {
             var (version, value) = Effects.Sent[0].Message.Internal.Version;
+
+            // A cluster has fewer than eight servers, so this orders the versions by clock, and then by server.
             _versions.TryAdd(value - Zero, (version.Clock * 8L) + version.Server);
-            if (Plan.HasRule(record.Read is null ? "w1" : "lazy"))
+            var isWrite = record.Read is null;
+            if (isWrite && Plan.HasRule("w1"))
             {
-                var kind = record.Read is null ? RegisterMessageKind.PutOk : RegisterMessageKind.GetOk;
-                Run.Send(self, record.Client, new Message(kind, record.Request, value, default));
-                after = record.Read is null ? after with { Phase = null } : _servers[self] with { Phase = null };
-                if (record.Read is not null)
-                {
-                    Effects.Clear();
-                }
+                Run.Send(self, record.Client, new Message(RegisterMessageKind.PutOk, record.Request, value, default));
+                after = after with { Phase = null };
+            }
+            else if (!isWrite && Plan.HasRule("lazy"))
+            {
+                Run.Send(self, record.Client, new Message(RegisterMessageKind.GetOk, record.Request, value, default));
+                after = _servers[self] with { Phase = null };
+                Effects.Clear();
             }
         }
 
@@ -182,30 +183,42 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             return;
         }
 
-        var value = self == Servers ? client.Serial : answer.Value - Zero;
+        var isWriter = self == Servers;
+        var value = isWriter ? client.Serial : answer.Value - Zero;
         client.IsWaiting = false;
         client.Result = value;
-        Run.SetTimer(self, 0, self == Servers ? 500 : 50, self == Servers ? 1500 : 500);
+        var (shortestMs, longestMs) = isWriter ? (500, 1500) : (50, 500);
+        Run.SetTimer(self, 0, shortestMs, longestMs);
         if (_versions[value] > _versions[_latest])
         {
             _latest = value;
         }
 
-        if (self == Servers)
+        if (isWriter)
         {
             _saved++;
-            Run.Narrate($"Write {Format(value)} is saved.", Plan.HasRule("w1")
+            var why = Plan.HasRule("w1")
                 ? $"{Names[from]} answered as soon as it had the write itself."
-                : $"{Names[from]} asked a majority for the latest version, then stored the next one on a majority.");
+                : $"{Names[from]} asked a majority for the latest version, then stored the next one on a majority.";
+            Run.Narrate($"Write {Format(value)} is saved.", why);
         }
         else if (_versions[value] < _versions[(int)client.Floor])
         {
-            var why = Plan.HasRule("lazy")
-                ? "An earlier read saw a write that only a minority had, and didn't copy it to a majority."
-                : $"The servers that answered missed the write: R + W isn't more than {Format(Servers)}.";
-            var lateNote = value > client.Floor ? $"Write {Format(client.Floor)} was slow, and landed last. " : "";
-            var happens = $"The reader gets {Format(value)}, but {Format(client.Floor)} had replaced it.";
-            Run.ReportViolation("Reads are fresh", happens, lateNote + why);
+            ReportStaleRead(value, client.Floor);
         }
+    }
+
+    private void ReportStaleRead(int value, long floor)
+    {
+        var why = Plan.HasRule("lazy")
+            ? "An earlier read saw a write that only a minority had, and didn't copy it to a majority."
+            : $"The servers that answered missed the write: R + W isn't more than {Format(Servers)}.";
+        if (value > floor)
+        {
+            why = $"Write {Format(floor)} was slow, and landed last. {why}";
+        }
+
+        var happens = $"The reader gets {Format(value)}, but {Format(floor)} had replaced it.";
+        Run.ReportViolation("Reads are fresh", happens, why);
     }
 }

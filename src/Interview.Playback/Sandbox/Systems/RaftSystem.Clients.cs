@@ -12,21 +12,18 @@ internal sealed partial class RaftSystem
     private SandboxClient[] _clients = [new(), new()];
     private long _saved;
 
-    private NodeAppearance GetClientAppearance(int self) => (self == Servers, _clients[self - Servers]) switch
+    private NodeAppearance GetClientAppearance(int self)
     {
-        (true, { Serial: 0 }) => new("client", "writer"),
-        (false, { Serial: 0 }) => new("client", "reader"),
-        (true, var client) =>
-            new("client", client.IsWaiting ? $"write {Format(client.Serial)} …" : $"{Format(client.Serial)} saved"),
-        (false, var client) => new("client", client.IsWaiting ? "read …" : $"read {Format(client.Result)}"),
-    };
+        var client = _clients[self - Servers];
+        return new("client", self == Servers ? GetWriterLabel(client) : GetReaderLabel(client));
+    }
 
     private void HandleClientTimer(int self, int timer)
     {
         var client = _clients[self - Servers];
         if (timer == ThinkTimer)
         {
-            client.Serial = client.Serial + 1;
+            client.Serial++;
             client.IsWaiting = true;
             client.Floor = _saved;
         }
@@ -50,32 +47,45 @@ internal sealed partial class RaftSystem
     private void HandleReply(int self, RaftMessage message)
     {
         var client = _clients[self - Servers];
-        if (client.IsWaiting && message is ClientRefusal { Leader: >= 0 } refusal
-            && refusal.Serial == client.Serial && refusal.Leader != client.Target)
+        if (!client.IsWaiting)
         {
-            client.Target = refusal.Leader;
-            SendRequest(self, client);
+            return;
         }
-        else if (client.IsWaiting && message is ClientReply reply && reply.Serial == client.Serial)
+
+        if (message is ClientRefusal refusal && refusal.Serial == client.Serial)
         {
-            client.IsWaiting = false;
-            client.Result = reply.Value;
-            Run.CancelTimer(self, TimeoutTimer);
-            Run.SetTimer(self, ThinkTimer, 500, 1100);
-            if (self == Servers)
+            var namesAnotherLeader = refusal.Leader >= 0 && refusal.Leader != client.Target;
+            if (namesAnotherLeader)
             {
-                _saved = client.Serial;
-                CheckSaved();
+                client.Target = refusal.Leader;
+                SendRequest(self, client);
             }
-            else if (reply.Value < client.Floor)
-            {
-                Run.ReportViolation(
-                    "Reads are fresh",
-                    $"The reader gets {Format(reply.Value)}, but {Format(client.Floor)} was already saved.",
-                    Plan.HasRule("early")
-                        ? "The leader acknowledged the write before a majority had it."
-                        : "A leader answered from memory, without checking with a majority that it's up to date.");
-            }
+        }
+        else if (message is ClientReply reply && reply.Serial == client.Serial)
+        {
+            CompleteRequest(self, client, reply);
+        }
+    }
+
+    private void CompleteRequest(int self, SandboxClient client, ClientReply reply)
+    {
+        client.IsWaiting = false;
+        client.Result = reply.Value;
+        Run.CancelTimer(self, TimeoutTimer);
+        Run.SetTimer(self, ThinkTimer, 500, 1100);
+        if (self == Servers)
+        {
+            _saved = client.Serial;
+            CheckSaved();
+        }
+        else if (reply.Value < client.Floor)
+        {
+            Run.ReportViolation(
+                "Reads are fresh",
+                $"The reader gets {Format(reply.Value)}, but {Format(client.Floor)} was already saved.",
+                Plan.HasRule("early")
+                    ? "The leader acknowledged the write before a majority had it."
+                    : "A leader answered from memory, without checking with a majority that it's up to date.");
         }
     }
 }

@@ -155,7 +155,8 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
     private void Step(int self, Input<RaftMessage> input)
     {
         var before = _servers[self];
-        var after = _servers[self] = (RaftServer)_node.On(self, before, input, Effects);
+        var after = (RaftServer)_node.On(self, before, input, Effects);
+        _servers[self] = after;
         ApplyEffects(self);
         if (after.Role == RaftRole.Leader && before.Role != RaftRole.Leader)
         {
@@ -196,10 +197,12 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
             _latestTerm = term;
             Run.SetLeader(self, term);
             var stale = Enumerable.Range(0, Servers)
-                .Where(item => item != self && Run.IsUp(item) && _servers[item].Role == RaftRole.Leader).ToList();
-            Run.Narrate($"{Names[self]} leads term {Format(term)}.", stale.Count > 0
+                .Where(node => node != self && Run.IsUp(node) && _servers[node].Role == RaftRole.Leader)
+                .ToList();
+            var why = stale.Count > 0
                 ? $"{Names[stale[0]]} still thinks it's the leader, but it can't get a majority anymore."
-                : $"It got {Format(Majority)} of {Format(Servers)} votes. Its heartbeats reset the others' timers.");
+                : $"It got {Format(Majority)} of {Format(Servers)} votes. Its heartbeats reset the others' timers.";
+            Run.Narrate($"{Names[self]} leads term {Format(term)}.", why);
             CheckSaved();
         }
     }
@@ -219,12 +222,13 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         var saved = Math.Max(_saved, _committed);
         if (last < saved || isShort)
         {
+            var cause = Plan.HasRule("early")
+                ? "The old leader answered before a majority had a copy."
+                : "Voters must refuse a candidate whose log is behind their own.";
             Run.ReportViolation(
                 "Saved writes survive",
                 last < saved ? $"Write {Format(saved)} was saved, and now it's gone." : "A committed entry is gone.",
-                $"{Names[leader]} leads now, and doesn't have it. " + (Plan.HasRule("early")
-                    ? "The old leader answered before a majority had a copy."
-                    : "Voters must refuse a candidate whose log is behind their own."));
+                $"{Names[leader]} leads now, and doesn't have it. {cause}");
         }
     }
 }

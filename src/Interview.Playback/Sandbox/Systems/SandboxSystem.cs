@@ -29,9 +29,17 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
     protected int Majority => (Servers / 2) + 1;
 
     /// <summary>Whether the servers that are up still make a majority, as a sentence.</summary>
-    protected string Quorum => Enumerable.Range(0, Servers).Count(run.IsUp) is var up && up >= Majority
-        ? $"A majority is {Format(Majority)} of {Format(Servers)}, so the other {Format(up)} can continue."
-        : $"A majority is {Format(Majority)} of {Format(Servers)}. With {Format(up)} left, nothing can be saved.";
+    protected string Quorum
+    {
+        get
+        {
+            var upCount = Enumerable.Range(0, Servers).Count(run.IsUp);
+            var majority = $"A majority is {Format(Majority)} of {Format(Servers)}";
+            return upCount >= Majority
+                ? $"{majority}, so the other {Format(upCount)} can continue."
+                : $"{majority}. With {Format(upCount)} left, nothing can be saved.";
+        }
+    }
 
     public abstract void Start(int self);
 
@@ -65,13 +73,32 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
     protected static string[] CreateNames(string prefix, int count, params string[] more) =>
         [.. Enumerable.Range(1, count).Select(number => prefix + Format(number)), .. more];
 
-    /// <summary>Returns a node's appearance with the last cells of its log added.</summary>
-    protected static NodeAppearance WithLog(NodeAppearance look, int length, Func<int, StorageCell> cell) => look with
+    protected static string GetWriterLabel(SandboxClient writer)
     {
-        Skipped = Math.Max(0, length - MaxVisibleCells),
-        Cells = [.. Enumerable.Range(Math.Max(0, length - MaxVisibleCells), Math.Min(length, MaxVisibleCells))
-            .Select(cell)],
-    };
+        if (writer.Serial == 0)
+        {
+            return "writer";
+        }
+
+        return writer.IsWaiting ? $"write {Format(writer.Serial)} …" : $"{Format(writer.Serial)} saved";
+    }
+
+    protected static string GetReaderLabel(SandboxClient reader)
+    {
+        if (reader.Serial == 0)
+        {
+            return "reader";
+        }
+
+        return reader.IsWaiting ? "read …" : $"read {Format(reader.Result)}";
+    }
+
+    /// <summary>Returns a node's appearance with the last cells of its log added.</summary>
+    protected static NodeAppearance WithLog(NodeAppearance look, int length, Func<int, StorageCell> cell)
+    {
+        var skipped = Math.Max(0, length - MaxVisibleCells);
+        return look with { Skipped = skipped, Cells = [.. Enumerable.Range(skipped, length - skipped).Select(cell)] };
+    }
 }
 
 /// <summary>Carries messages and timers between the run and the simulator's node code.</summary>

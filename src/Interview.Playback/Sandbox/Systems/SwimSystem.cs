@@ -79,7 +79,8 @@ internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSyst
     private void Step(int self, Input<SwimMessage> input)
     {
         var before = _members[self].Views;
-        var after = (_members[self] = _node.On(self, _members[self], input, Effects)).Views;
+        _members[self] = _node.On(self, _members[self], input, Effects);
+        var after = _members[self].Views;
         ApplyEffects(self);
         for (var other = 0; other < Servers; other++)
         {
