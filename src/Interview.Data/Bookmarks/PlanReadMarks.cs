@@ -17,11 +17,14 @@ internal static class PlanReadMarks
     public static async Task Remove(InterviewDb db, Guid user, IReadOnlyCollection<string> items)
     {
         var plan = db.StudyPlans.Where(row => row.UserId == user);
-        if (await plan.Select(row => row.Ticks).SingleOrDefaultAsync() is { } ticks)
+        var ticks = await plan.Select(row => row.Ticks).SingleOrDefaultAsync();
+        if (ticks is null)
         {
-            var rest = ticks.RemoveRange(
-                ticks.Keys.Where(tick => items.Contains(FindItem(tick), StringComparer.Ordinal)));
-            await plan.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, rest));
+            return;
         }
+
+        var readMarks = ticks.Keys.Where(tick => items.Contains(FindItem(tick), StringComparer.Ordinal));
+        var remaining = ticks.RemoveRange(readMarks);
+        await plan.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Ticks, remaining));
     }
 }

@@ -118,7 +118,7 @@ public sealed class SavedItemStore : IDisposable
         _transactions.Run(
             async db =>
             {
-                await Change(db, user, [item], row => row.SetProperty(kept => kept.IsBookmarked, isBookmarked));
+                await Change(db, user, [item], rows => rows.SetProperty(row => row.IsBookmarked, isBookmarked));
                 await DeletionLog.Remove(db, DeletionKind.Bookmark, user, item);
                 if (!isBookmarked)
                 {
@@ -133,7 +133,7 @@ public sealed class SavedItemStore : IDisposable
         _transactions.Run(
             async db =>
             {
-                var deleted = await Change(db, user, items, row => row.SetProperty(kept => kept.IsRead, isRead));
+                var deleted = await Change(db, user, items, rows => rows.SetProperty(row => row.IsRead, isRead));
                 if (!isRead)
                 {
                     await PlanReadMarks.Remove(db, user, items);
@@ -155,7 +155,7 @@ public sealed class SavedItemStore : IDisposable
         await _transactions.Run(
             async db =>
             {
-                await Change(db, user, [item], row => row.SetProperty(kept => kept.Note, text));
+                await Change(db, user, [item], rows => rows.SetProperty(row => row.Note, text));
                 if (text is null)
                 {
                     await DeletionLog.Add(db, DeletionKind.Note, user, _time.GetNow(), item);
@@ -173,28 +173,41 @@ public sealed class SavedItemStore : IDisposable
     /// </summary>
     internal static async Task Merge(InterviewDb db, Guid visitor, Guid account)
     {
-        var own = db.KeptItems.Where(row => row.UserId == account);
-        var common = db.KeptItems.Where(
-            row => row.UserId == visitor && own.Select(known => known.Item).Contains(row.Item));
-        foreach (var kept in await common.ToListAsync())
+        var accountRows = db.KeptItems.Where(row => row.UserId == account);
+        var conflicts = db.KeptItems.Where(
+            row => row.UserId == visitor && accountRows.Select(accountRow => accountRow.Item).Contains(row.Item));
+        foreach (var visitorRow in await conflicts.ToListAsync())
         {
-            var joined = own.Where(row => row.Item == kept.Item);
-            var note = await joined.Select(row => row.Note).SingleAsync();
-            note = note is null || kept.Note is null || note == kept.Note
-                ? note ?? kept.Note
-                : $"{note}\n\n{kept.Note}";
-            await joined.ExecuteUpdateAsync(row => row
-                .SetProperty(known => known.IsBookmarked, known => known.IsBookmarked || kept.IsBookmarked)
-                .SetProperty(known => known.IsRead, known => known.IsRead || kept.IsRead)
-                .SetProperty(known => known.Note, note));
+            var target = accountRows.Where(row => row.Item == visitorRow.Item);
+            var accountNote = await target.Select(row => row.Note).SingleAsync();
+            var note = MergeNotes(accountNote, visitorRow.Note);
+            await target.ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.IsBookmarked, row => row.IsBookmarked || visitorRow.IsBookmarked)
+                .SetProperty(row => row.IsRead, row => row.IsRead || visitorRow.IsRead)
+                .SetProperty(row => row.Note, note));
         }
 
-        await common.ExecuteDeleteAsync();
+        await conflicts.ExecuteDeleteAsync();
     }
 
     /// <summary>Deletes those of the rows that have no bookmark, read mark, or note left.</summary>
     internal static Task<int> DeleteEmpty(IQueryable<KeptItemRow> rows) =>
         rows.Where(row => !row.IsBookmarked && !row.IsRead && row.Note == null).ExecuteDeleteAsync();
+
+    private static string? MergeNotes(string? accountNote, string? visitorNote)
+    {
+        if (accountNote is null)
+        {
+            return visitorNote;
+        }
+
+        if (visitorNote is null || visitorNote == accountNote)
+        {
+            return accountNote;
+        }
+
+        return $"{accountNote}\n\n{visitorNote}";
+    }
 
     private static ImmutableArray<SavedItem> AddPlanReadMarks(ImmutableArray<SavedItem> stored, LearnerState state)
     {
@@ -205,12 +218,10 @@ public sealed class SavedItemStore : IDisposable
             return stored;
         }
 
-        return
-        [
-            .. stored.Select(saved => readInPlan.Contains(saved.Item) ? saved with { IsRead = true } : saved)
-                .Concat(readInPlan.Select(item => new SavedItem(item, false, IsRead: true, false)))
-                .DistinctBy(saved => saved.Item, StringComparer.Ordinal),
-        ];
+        var marked = stored.Select(saved => readInPlan.Contains(saved.Item) ? saved with { IsRead = true } : saved);
+        var fromPlan = readInPlan.Select(
+            item => new SavedItem(item, IsBookmarked: false, IsRead: true, HasNote: false));
+        return [.. marked.Concat(fromPlan).DistinctBy(saved => saved.Item, StringComparer.Ordinal)];
     }
 
     private async Task<ImmutableArray<SavedItem>> ListStored(Guid user, CancellationToken cancel) =>
@@ -227,10 +238,10 @@ public sealed class SavedItemStore : IDisposable
         db.KeptItems.AddRange(items.Except(known, StringComparer.Ordinal)
             .Select(item => new KeptItemRow { UserId = user, Item = item, ChangedAt = now }));
         await db.SaveChangesAsync();
-        await rows.ExecuteUpdateAsync(row =>
+        await rows.ExecuteUpdateAsync(setters =>
         {
-            change(row);
-            row.SetProperty(kept => kept.ChangedAt, now);
+            change(setters);
+            setters.SetProperty(row => row.ChangedAt, now);
         });
         return await DeleteEmpty(rows);
     }

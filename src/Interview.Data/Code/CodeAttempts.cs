@@ -80,18 +80,28 @@ public sealed class CodeAttempts
     private static IQueryable<AttemptRow> QueryJudged(InterviewDb db, Guid user) =>
         db.Attempts.Where(row => row.UserId == user && row.SessionId == null && row.Verdict != null);
 
-    private static IQueryable<AttemptRow> QueryNewestFirst(
-        InterviewDb db, Guid user, string exercise) => QueryJudged(db, user)
-        .Where(row => row.QuestionId == exercise)
-        .OrderByDescending(row => row.At)
-        .ThenByDescending(row => row.Try);
+    private static IQueryable<AttemptRow> QueryNewestFirst(InterviewDb db, Guid user, string exercise) =>
+        QueryJudged(db, user)
+            .Where(row => row.QuestionId == exercise)
+            .OrderByDescending(row => row.At)
+            .ThenByDescending(row => row.Try);
+
+    private static int GetTryNumber(AttemptRow? last, DateTimeOffset now)
+    {
+        if (last is null || now - last.At >= MaxGapBetweenTries)
+        {
+            return 1;
+        }
+
+        return last.Try + 1;
+    }
 
     private async Task<CodeAttemptOutcome> Add(
         InterviewDb db, Guid user, CodeQuestion exercise, string response, Verdict verdict)
     {
         await db.LockUser(user);
         var last = await QueryNewestFirst(db, user, exercise.Id).FirstOrDefaultAsync();
-        if ((last?.Response, last?.ContentHash) == (response, exercise.ContentHash))
+        if (last is not null && last.Response == response && last.ContentHash == exercise.ContentHash)
         {
             return CodeAttemptOutcome.Unchanged;
         }
@@ -112,7 +122,7 @@ public sealed class CodeAttempts
             QuestionId = exercise.Id,
             ContentHash = exercise.ContentHash,
             Seed = 0,
-            Try = now - last?.At < MaxGapBetweenTries ? last!.Try + 1 : 1,
+            Try = GetTryNumber(last, now),
             Response = response,
             Score = CodeQuestion.ScoreOf(verdict)!.Value,
             Certainty = null,

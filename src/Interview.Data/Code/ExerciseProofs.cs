@@ -30,9 +30,13 @@ public sealed class ExerciseProofs : IDisposable
 
         var faults = _cache.Get<Fault[]>(exercise.ContentHash)
             ?? await _queue.Run(author, stop => exercise.Prove(stop).ToArray(), cancel);
-        return faults is null
-            ? [new Fault($"questions/{exercise.Id}.md", 1, "The judge is busy.", "Try again in a moment.")]
-            : [.. _cache.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 })];
+        if (faults is null)
+        {
+            return [new Fault($"questions/{exercise.Id}.md", 1, "The judge is busy.", "Try again in a moment.")];
+        }
+
+        _cache.Set(exercise.ContentHash, faults, new MemoryCacheEntryOptions { Size = 1 });
+        return [.. faults];
     }
 
     /// <summary>
@@ -59,7 +63,8 @@ public sealed class ExerciseProofs : IDisposable
     {
         foreach (var question in questions)
         {
-            if (!(await FindFaults(author, question, cancel)).IsEmpty)
+            var faults = await FindFaults(author, question, cancel);
+            if (!faults.IsEmpty)
             {
                 return false;
             }

@@ -55,10 +55,7 @@ public sealed partial class SessionCode
     {
         foreach (var (row, exercise) in await LoadPending(session, cancel))
         {
-            // If the exercise can no longer be loaded, a reviewer decides.
-            var judgment = exercise is null
-                ? new Judgment(Verdict.Unknown, "")
-                : await _queue.Run(asker: null, stop => exercise.Judge(row.Response, stop), cancel);
+            var judgment = await Judge(exercise, row.Response, cancel);
             if (judgment is null)
             {
                 return false;
@@ -93,9 +90,13 @@ public sealed partial class SessionCode
         var rows = await same.ToListAsync();
         await same.ExecuteDeleteAsync();
         var item = db.SessionItems.Where(row => row.SessionId == judged.SessionId && row.Place == judged.Place);
-        var fallback =
-            verdict == Verdict.Holds ? null : await item.Select(row => row.PassingCode).SingleOrDefaultAsync();
-        var counted = fallback is null ? verdict : Verdict.Holds;
+        string? fallback = null;
+        if (verdict != Verdict.Holds)
+        {
+            fallback = await item.Select(row => row.PassingCode).SingleOrDefaultAsync();
+        }
+
+        var countedVerdict = fallback is null ? verdict : Verdict.Holds;
         var failedCode = fallback is null ? null : judged.Response;
         foreach (var row in rows)
         {
@@ -103,17 +104,28 @@ public sealed partial class SessionCode
             await AttemptLog.Add(db, row with
             {
                 Response = fallback ?? row.Response,
-                Score = CodeQuestion.ScoreOf(counted) ?? 0,
-                Verdict = counted.Word(),
+                Score = CodeQuestion.ScoreOf(countedVerdict) ?? 0,
+                Verdict = countedVerdict.Word(),
             });
         }
+    }
+
+    private async Task<Judgment?> Judge(CodeQuestion? exercise, string code, CancellationToken cancel)
+    {
+        // If the exercise can no longer be loaded, a reviewer decides.
+        if (exercise is null)
+        {
+            return new Judgment(Verdict.Unknown, "");
+        }
+
+        return await _queue.Run(asker: null, stop => exercise.Judge(code, stop), cancel);
     }
 
     private async Task SavePassingCode(InterviewDb db, Guid session, CodeQuestion exercise, string code)
     {
         await db.LockSession(session);
         var row = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == session);
-        if (row?.AcceptsText(_time.GetNow()) != true)
+        if (row is null || !row.AcceptsText(_time.GetNow()))
         {
             return;
         }
@@ -129,7 +141,8 @@ public sealed partial class SessionCode
         var waiting = new List<(AttemptRow, CodeQuestion?)>();
         foreach (var row in await QueryPending(db, session).ToListAsync(cancel))
         {
-            waiting.Add((row, await _questions.Load(db, row.QuestionId, row.ContentHash, cancel) as CodeQuestion));
+            var question = await _questions.Load(db, row.QuestionId, row.ContentHash, cancel);
+            waiting.Add((row, question as CodeQuestion));
         }
 
         return waiting;

@@ -114,8 +114,7 @@ public sealed class FormDrafts
         {
             var accountDraft = await QueryByName(db, account, visitorDraft.Name).SingleAsync();
 
-            // A submitted form leaves an empty draft, which must not displace unsent text.
-            var displaced = new[] { visitorDraft, accountDraft }.MinBy(row => (row.Text.Length > 0, row.ChangedAt))!;
+            var displaced = ChooseDisplaced(visitorDraft, accountDraft);
             var query = QueryByName(db, displaced.UserId, displaced.Name);
             if (displaced.Text.Length == 0 || visitorDraft.Text == accountDraft.Text)
             {
@@ -127,6 +126,19 @@ public sealed class FormDrafts
                 await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, name));
             }
         }
+    }
+
+    private static DraftRow ChooseDisplaced(DraftRow visitorDraft, DraftRow accountDraft)
+    {
+        // A submitted form leaves an empty draft, which must not displace unsent text.
+        var isVisitorEmpty = visitorDraft.Text.Length == 0;
+        var isAccountEmpty = accountDraft.Text.Length == 0;
+        if (isVisitorEmpty != isAccountEmpty)
+        {
+            return isVisitorEmpty ? visitorDraft : accountDraft;
+        }
+
+        return accountDraft.ChangedAt < visitorDraft.ChangedAt ? accountDraft : visitorDraft;
     }
 
     /// <summary>Emptying a form deletes its draft, unless the user then types in it again.</summary>
@@ -152,8 +164,10 @@ public sealed class FormDrafts
 
     private static async Task<bool> HasRoom(InterviewDb db, Guid user, string name, int length)
     {
-        var others = await db.Drafts
+        var otherLengths = await db.Drafts
             .Where(row => row.UserId == user && row.Name != name).Select(row => row.Text.Length).ToListAsync();
-        return length <= MaxTextLength && others.Count < MaxDrafts && others.Sum() + length <= MaxTotalLength;
+        return length <= MaxTextLength
+            && otherLengths.Count < MaxDrafts
+            && otherLengths.Sum() + length <= MaxTotalLength;
     }
 }

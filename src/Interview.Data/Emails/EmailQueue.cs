@@ -80,7 +80,8 @@ public sealed class EmailQueue
                 cancel);
             if (taken == 1)
             {
-                return new DueEmail(next.Id, next.ExpiresAt > now ? Unprotect<Email>(next.Locked) : null);
+                var email = next.ExpiresAt > now ? Unprotect<Email>(next.Locked) : null;
+                return new DueEmail(next.Id, email);
             }
         }
 
@@ -102,7 +103,8 @@ public sealed class EmailQueue
         }
 
         var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
-        var dueAt = _time.GetNow().AddMinutes(RetryDelaysMinutes[Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1]);
+        var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
+        var dueAt = _time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
         return await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
     }, cancel);
 
@@ -111,8 +113,8 @@ public sealed class EmailQueue
     /// </summary>
     internal static IQueryable<EmailRow> QueryDelayed(InterviewDb db, DateTimeOffset now)
     {
-        var again = now.AddMinutes(RetryDelaysMinutes[0]);
-        return db.Emails.Where(row => row.Tries > 1 || (row.Tries == 1 && row.DueAt <= again));
+        var firstRetryAt = now.AddMinutes(RetryDelaysMinutes[0]);
+        return db.Emails.Where(row => row.Tries > 1 || (row.Tries == 1 && row.DueAt <= firstRetryAt));
     }
 
     /// <summary>Deletes the queued emails of candidates who used the given browser.</summary>

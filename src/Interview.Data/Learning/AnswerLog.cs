@@ -62,31 +62,31 @@ public sealed class AnswerLog
             .ToDictionaryAsync(row => row.Id, cancel);
         var undecided = await LoadUndecidedItems(db, quizzes.Values.Where(row => row.Mode == QuizMode.Exam), cancel);
         var range = new AnswerRange();
-        await foreach (var tried in ReadAttempts(db, user, start, cancel).Where(IsPublic))
+        await foreach (var attempt in ReadAttempts(db, user, start, cancel).Where(IsPublic))
         {
-            if (tried.Session is not { } session)
+            if (attempt.Session is not { } session)
             {
-                range.AddSingle(tried.Answer, tried.Try);
+                range.AddSingle(attempt.Answer, attempt.Try);
                 continue;
             }
 
-            var item = (session, tried.Place);
+            var item = (session, attempt.Place);
             var quiz = quizzes.GetValueOrDefault(session);
-            var answer = quiz is null ? tried.Answer : tried.Answer with { Quiz = quiz.Quiz };
-            if (quiz is not { Mode: QuizMode.Exam } exam)
+            var answer = quiz is null ? attempt.Answer : attempt.Answer with { Quiz = quiz.Quiz };
+            if (quiz is not { Mode: QuizMode.Exam })
             {
-                range.AddInSession(answer, tried.Try, item);
+                range.AddInSession(answer, attempt.Try, item);
                 continue;
             }
 
-            if (exam.AcceptsText(now) || undecided[item].Contains(StoredVerdicts.Pending, StringComparer.Ordinal))
+            if (quiz.AcceptsText(now) || undecided[item].Contains(StoredVerdicts.Pending, StringComparer.Ordinal))
             {
-                range.MarkUnsettled(tried.Answer.At);
+                range.MarkUnsettled(attempt.Answer.At);
             }
 
-            if (exam.EndedAt(now) is not null && !undecided.Contains(item))
+            if (quiz.EndedAt(now) is not null && !undecided.Contains(item))
             {
-                range.AddInSession(answer with { IsInExam = true }, tried.Try, item);
+                range.AddInSession(answer with { IsInExam = true }, attempt.Try, item);
             }
         }
 
@@ -97,15 +97,20 @@ public sealed class AnswerLog
     private static async Task<ILookup<(Guid Session, int Place), string>> LoadUndecidedItems(
         InterviewDb db, IEnumerable<SessionRow> exams, CancellationToken cancel)
     {
-        var ofTeams = exams
+        var teamExamIds = exams
             .Where(exam => exam.Quiz.StartsWith(GradedAttempts.QuizSlugPrefix, StringComparison.Ordinal)
                 || exam.Quiz.StartsWith($"{TrialRuns.Slug}-", StringComparison.Ordinal))
             .Select(exam => (Guid?)exam.Id)
             .ToList();
-        var rows = ofTeams.Count == 0 ? [] : await db.Attempts
-            .Where(row => ofTeams.Contains(row.SessionId)
-                && (row.Verdict == StoredVerdicts.Pending || row.Verdict == StoredVerdicts.Unknown))
-            .ToListAsync(cancel);
+        List<AttemptRow> rows = [];
+        if (teamExamIds.Count > 0)
+        {
+            rows = await db.Attempts
+                .Where(row => teamExamIds.Contains(row.SessionId)
+                    && (row.Verdict == StoredVerdicts.Pending || row.Verdict == StoredVerdicts.Unknown))
+                .ToListAsync(cancel);
+        }
+
         return rows.ToLookup(row => (row.SessionId!.Value, row.Place!.Value), row => row.Verdict!);
     }
 
@@ -113,7 +118,7 @@ public sealed class AnswerLog
     /// Determines whether an attempt's question isn't reserved. A member's trial of a set must not bring reserved
     /// questions into reviews or progress.
     /// </summary>
-    private static bool IsPublic(LoggedAttempt tried) => !QuestionIds.IsReserved(tried.Answer.Question);
+    private static bool IsPublic(LoggedAttempt attempt) => !QuestionIds.IsReserved(attempt.Answer.Question);
 
     /// <summary>
     /// Reads attempts in the order of their index (see <c>InterviewDb</c>). Uses raw SQL because there are
@@ -125,9 +130,9 @@ public sealed class AnswerLog
         await db.Database.OpenConnectionAsync(cancel);
         try
         {
-            await foreach (var tried in ReadTries(db, user, start, cancel))
+            await foreach (var attempt in ReadTries(db, user, start, cancel))
             {
-                yield return tried;
+                yield return attempt;
             }
         }
         finally
@@ -157,25 +162,36 @@ public sealed class AnswerLog
         await using var reader = await command.ExecuteReaderAsync(cancel);
         while (await reader.ReadAsync(cancel))
         {
-            var score = reader.GetDouble(4);
+            var session = reader.IsDBNull(0) ? (Guid?)null : reader.GetGuid(0);
             yield return new LoggedAttempt(
-                reader.IsDBNull(0) ? null : reader.GetGuid(0),
-                reader.GetInt32(1),
-                reader.GetInt32(8),
-                new PastAnswer(
-                    reader.GetString(2),
-                    db.ReadTime(reader, 3),
-                    score,
-                    FirstTry.GetScore(score, hints: reader.GetInt32(10)),
-                    reader.GetInt32(5) is > 0 and var certainty ? (Certainty)certainty : null,
-                    reader.GetInt32(6) is >= 0 and var took ? TimeSpan.FromMilliseconds(took) : null,
-                    reader.GetBoolean(7))
-                {
-                    Seed = unchecked((ulong)reader.GetInt64(11)),
-                    IsHinted = reader.GetInt32(10) > 0,
-                    Miss = reader.GetString(9).Split(' ', 2) is [var hash, var response] ? (response, hash) : null,
-                });
+                session, Place: reader.GetInt32(1), Try: reader.GetInt32(8), ReadAnswer(db, reader));
         }
+    }
+
+    private static PastAnswer ReadAnswer(InterviewDb db, DbDataReader reader)
+    {
+        var question = reader.GetString(2);
+        var at = db.ReadTime(reader, 3);
+        var score = reader.GetDouble(4);
+        var certainty = reader.GetInt32(5);
+        var tookMs = reader.GetInt32(6);
+        var movesSchedule = reader.GetBoolean(7);
+        var miss = reader.GetString(9).Split(' ', 2);
+        var hints = reader.GetInt32(10);
+        var seed = reader.GetInt64(11);
+        return new PastAnswer(
+            question,
+            at,
+            score,
+            FirstTry.GetScore(score, hints),
+            certainty > 0 ? (Certainty)certainty : null,
+            tookMs >= 0 ? TimeSpan.FromMilliseconds(tookMs) : null,
+            movesSchedule)
+        {
+            Seed = unchecked((ulong)seed),
+            IsHinted = hints > 0,
+            Miss = miss is [var hash, var response] ? (response, hash) : null,
+        };
     }
 
     private static void AddParameter(DbCommand command, string name, object value)

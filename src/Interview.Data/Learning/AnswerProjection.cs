@@ -36,7 +36,12 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
 
         var initial = new Checkpoint((revision, inputs), DateTimeOffset.UnixEpoch, empty);
         var saved = _checkpoints.Get<Checkpoint>(user);
-        var start = saved is not null && saved.Key.Equals(initial.Key) && saved.End <= limit ? saved : initial;
+        var start = initial;
+        if (saved is not null && saved.Key.Equals(initial.Key) && saved.End <= limit)
+        {
+            start = saved;
+        }
+
         var range = await log.ReadFrom(user, start.End, cancel);
         if (range.LacksFirstTry && start != initial)
         {

@@ -29,10 +29,16 @@ internal sealed class AnswerRange
         }
 
         var isCode = !attempt.MovesSchedule;
-        var best = Math.Max(Answers[index].Score, attempt.Score);
-        Answers[index] = isCode
-            ? Answers[index] with { Score = best, FirstScore = best }
-            : Answers[index] with { Score = attempt.Score };
+        if (isCode)
+        {
+            var best = Math.Max(Answers[index].Score, attempt.Score);
+            Answers[index] = Answers[index] with { Score = best, FirstScore = best };
+        }
+        else
+        {
+            Answers[index] = Answers[index] with { Score = attempt.Score };
+        }
+
         _times[index] = (_times[index].First, attempt.At);
     }
 
@@ -47,13 +53,15 @@ internal sealed class AnswerRange
 
         var (index, lastTry) = _places[item];
         var answer = Answers[index];
-        Answers[index] = (attempt.IsInExam, IsLast: tryNumber > lastTry) switch
+        if (tryNumber > lastTry)
         {
-            (true, true) => attempt with { At = answer.At },
-            (false, true) => answer with { Score = attempt.Score },
-            (false, false) when tryNumber == 1 => attempt with { Score = answer.Score },
-            _ => answer,
-        };
+            Answers[index] = attempt.IsInExam ? attempt with { At = answer.At } : answer with { Score = attempt.Score };
+        }
+        else if (tryNumber == 1 && !attempt.IsInExam)
+        {
+            Answers[index] = attempt with { Score = answer.Score };
+        }
+
         _times[index] = (_times[index].First, attempt.At);
         _places[item] = (index, Math.Max(lastTry, tryNumber));
     }

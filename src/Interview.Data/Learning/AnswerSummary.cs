@@ -63,15 +63,20 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
         return next;
     }
 
-    private static Tally AddTo(Tally? tally, PastAnswer answer) =>
-        new((tally?.Count ?? 0) + 1, (tally?.Sum ?? 0) + (answer.WasKnown ? 1 : 0));
+    private static Tally AddTo(Tally? tally, PastAnswer answer)
+    {
+        var count = tally?.Count ?? 0;
+        var sum = tally?.Sum ?? 0;
+        return new Tally(count + 1, answer.WasKnown ? sum + 1 : sum);
+    }
 
     private void Apply(PastAnswer answer)
     {
         var id = answer.Question;
         var day = GetDay(answer.At);
         _skills[id] = SkillRecord.After(_skills.GetValueOrDefault(id), answer, Schedule);
-        _questions[id] = (Questions.GetValueOrDefault(id) ?? new QuestionHistory(answer)).Add(answer, day);
+        var history = Questions.GetValueOrDefault(id) ?? new QuestionHistory(answer);
+        _questions[id] = history.Add(answer, day);
         _byDay[day] = AddTo(_byDay.GetValueOrDefault(day), answer);
         if (answer.Certainty is { } certainty)
         {

@@ -24,12 +24,12 @@ public sealed class FirstRuns
     {
         var now = _time.GetNow();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var whole = db.Sessions.Where(session => session.Quiz == quiz
+        var fullRuns = db.Sessions.Where(session => session.Quiz == quiz
             && db.SessionItems.Count(item => item.SessionId == session.Id) == questions.Count);
-        var first = whole.Where(session => (session.FinishedAt != null || session.Deadline <= now)
-            && !whole.Any(earlier => earlier.UserId == session.UserId && earlier.StartedAt < session.StartedAt));
+        var firstRuns = fullRuns.Where(session => (session.FinishedAt != null || session.Deadline <= now)
+            && !fullRuns.Any(earlier => earlier.UserId == session.UserId && earlier.StartedAt < session.StartedAt));
         var marks = await (
-            from session in first
+            from session in firstRuns
             join item in db.SessionItems on session.Id equals item.SessionId
             select new
             {

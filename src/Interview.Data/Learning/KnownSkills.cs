@@ -27,15 +27,17 @@ public sealed class KnownSkills : IDisposable
     public async Task<IReadOnlyDictionary<string, SkillRecord>> GetForUser(
         LearnerState? state, CancellationToken cancel = default)
     {
-        if (state is not { User: var learner, AnswerVersion: { } version })
+        if (state?.AnswerVersion is null)
         {
             return ImmutableDictionary<string, SkillRecord>.Empty;
         }
 
-        if (!_cache.TryGetValue((learner, version), out IReadOnlyDictionary<string, SkillRecord>? skills))
+        var key = (state.User, state.AnswerVersion);
+        if (!_cache.TryGetValue(key, out IReadOnlyDictionary<string, SkillRecord>? skills))
         {
-            skills = (await _learners.Read(learner, cancel)).Answers.Skills;
-            _cache.Set((learner, version), skills, new MemoryCacheEntryOptions
+            var learner = await _learners.Read(state.User, cancel);
+            skills = learner.Answers.Skills;
+            _cache.Set(key, skills, new MemoryCacheEntryOptions
             {
                 AbsoluteExpirationRelativeToNow = CacheDuration,
                 Size = skills.Count,

@@ -68,7 +68,8 @@ public sealed class LearnerStates
     {
         var now = _time.GetNow();
         var since = now - now.TimeOfDay - (2 * AnswerRevision.MinAge);
-        if (await _queries.Run(db => _find(db, user, since, now)) is not { } row)
+        var row = await _queries.Run(db => _find(db, user, since, now));
+        if (row is null)
         {
             return new LearnerState(
                 user, LearnerSettings.Default, LearnerDays.Unknown, Plan: null, AnswerVersion: null);

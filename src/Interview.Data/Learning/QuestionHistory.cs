@@ -25,16 +25,23 @@ public sealed record QuestionHistory(PastAnswer First)
 
     internal QuestionHistory Add(PastAnswer answer, DateOnly day)
     {
-        var isReview = answer.MovesSchedule;
-        var isNewMiss = isReview && !answer.WasKnown && day > LastMissedOn;
-        return this with
+        var next = this with { HasFullScore = HasFullScore || answer.Score >= 1 };
+        if (!answer.MovesSchedule)
         {
-            HasFullScore = HasFullScore || answer.Score >= 1,
-            Reviews = Reviews + (isReview ? 1 : 0),
-            WasEverKnown = WasEverKnown || (isReview && answer.WasKnown),
-            FirstReviewedOn = isReview ? FirstReviewedOn ?? day : FirstReviewedOn,
-            MissedDays = MissedDays + (isNewMiss ? 1 : 0),
-            LastMissedOn = isNewMiss ? day : LastMissedOn,
+            return next;
+        }
+
+        next = next with
+        {
+            Reviews = Reviews + 1,
+            WasEverKnown = WasEverKnown || answer.WasKnown,
+            FirstReviewedOn = FirstReviewedOn ?? day,
         };
+        if (!answer.WasKnown && day > LastMissedOn)
+        {
+            next = next with { MissedDays = MissedDays + 1, LastMissedOn = day };
+        }
+
+        return next;
     }
 }

@@ -60,8 +60,9 @@ public sealed class QuestionRatings
         var before = await ReadAll(cancel);
         await _transactions.Run(db => Write(db, rated), cancel);
         _cached = rated.ToFrozenDictionary(StringComparer.Ordinal);
-        return rated.Count(now => !before.TryGetValue(now.Key, out var old) || old != now.Value)
-            + before.Keys.Count(question => !rated.ContainsKey(question));
+        var addedOrChanged = rated.Count(pair => !before.TryGetValue(pair.Key, out var old) || old != pair.Value);
+        var removed = before.Keys.Count(question => !rated.ContainsKey(question));
+        return addedOrChanged + removed;
     }
 
     private static async Task<int> Write(InterviewDb db, Dictionary<string, Rating> rated)

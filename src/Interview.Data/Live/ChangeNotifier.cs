@@ -61,8 +61,13 @@ internal sealed class ChangeNotifier
     {
         lock (_lock)
         {
-            if (_subscriptions.TryGetValue(id, out var subscriptions) && subscriptions.Remove(subscription)
-                && subscriptions.Count == 0)
+            if (!_subscriptions.TryGetValue(id, out var subscriptions))
+            {
+                return;
+            }
+
+            subscriptions.Remove(subscription);
+            if (subscriptions.Count == 0)
             {
                 _subscriptions.Remove(id);
             }

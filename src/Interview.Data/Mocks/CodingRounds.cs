@@ -46,9 +46,14 @@ public sealed class CodingRounds
     public async Task<string?> Submit(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
         const string Closed = "This mock doesn't accept any more attempts.";
-        if (await _sessions.Find(user, id, cancel) is not { } session
-            || _bank.FindExercise(session) is not { } exercise
-            || MockRules.FindRefusal(session, new(MockRole.Candidate, MockEventKind.Judged, "{}")) is not null)
+        var session = await _sessions.Find(user, id, cancel);
+        if (session is null)
+        {
+            return Closed;
+        }
+
+        var exercise = _bank.FindExercise(session);
+        if (exercise is null || !AcceptsAttempts(session))
         {
             return Closed;
         }
@@ -64,14 +69,16 @@ public sealed class CodingRounds
             return "That's the code of your last attempt. Change it first.";
         }
 
-        if (await _queue.Run(user, stop => Judge(exercise, code, stop), cancel) is not { } attempt)
+        var attempt = await _queue.Run(user, stop => Judge(exercise, code, stop), cancel);
+        if (attempt is null)
         {
             return "The judge is busy. Try again in a moment.";
         }
 
         var judged = new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, attempt.ToJson());
         await _attempts.Record(user, exercise, code, attempt.Verdict, cancel);
-        var outcome = await _sessions.Add(user, id, now => IsSameAsLastAttempt(now, code) ? [] : [judged], cancel);
+        var outcome = await _sessions.Add(
+            user, id, current => IsSameAsLastAttempt(current, code) ? [] : [judged], cancel);
         return outcome == MockOutcome.Succeeded ? null : Closed;
     }
 
@@ -87,6 +94,9 @@ public sealed class CodingRounds
             .Select(row => row.Id)
             .ToHashSetAsync(cancel);
     }
+
+    private static bool AcceptsAttempts(MockSession session) =>
+        MockRules.FindRefusal(session, new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, "{}")) is null;
 
     private static bool IsSameAsLastAttempt(MockSession session, string code) =>
         session.Events.LastOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Judged) is { } last

@@ -16,6 +16,8 @@ internal static class DocumentVersions
     /// <summary>Anything shorter is only a correction or a first few words.</summary>
     private const int MinSignificantLength = 40;
 
+    private const int MinDeletedLength = 5;
+
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(2);
 
     /// <summary>Successive deletions within this window count as one.</summary>
@@ -36,16 +38,13 @@ internal static class DocumentVersions
         var latest = await Query(db, old.SessionId, old.Paper)
             .Select(row => new { row.Until, row.Text.Length })
             .FirstOrDefaultAsync();
-        var age = old.Until - latest?.Until ?? TimeSpan.MaxValue;
+        var age = latest is null ? TimeSpan.MaxValue : old.Until - latest.Until;
         var isDue = age >= Interval && old.Text.Length >= MinSignificantLength;
-        var isLoss = CountDeletedCharacters(old, next) >= Math.Min(
-            MinSignificantLength, Math.Max(5, old.Text.Length / 2))
-            && !(age < DeletionWindow && latest!.Length > old.Text.Length + (MinSignificantLength / 2)
-                && HasContent(old.Paper, next));
-        if (isDue || isLoss || await db.MockEvents.AnyAsync(
-            eventRow => eventRow.SessionId == old.SessionId
-                && eventRow.Number > old.Number
-                && eventRow.Kind == MockEventKind.Stage))
+        var continuesDeletion = age < DeletionWindow
+            && latest!.Length > old.Text.Length + (MinSignificantLength / 2)
+            && HasContent(old.Paper, next);
+        var isLoss = IsSignificantDeletion(old, next) && !continuesDeletion;
+        if (isDue || isLoss || await HasStageChangedSince(db, old))
         {
             await Save(db, old);
         }
@@ -65,9 +64,20 @@ internal static class DocumentVersions
         await all.Where(row => row.Text == old.Text).ExecuteDeleteAsync();
         db.MockVersions.Add(old);
         await db.SaveChangesAsync();
-        var spare =
+        var newestSurplus =
             await Query(db, old.SessionId, old.Paper).Skip(MaxVersions).Select(row => row.Number).FirstOrDefaultAsync();
-        await all.Where(row => row.Number <= spare).ExecuteDeleteAsync();
+        await all.Where(row => row.Number <= newestSurplus).ExecuteDeleteAsync();
+    }
+
+    private static Task<bool> HasStageChangedSince(InterviewDb db, MockVersionRow old) =>
+        db.MockEvents.AnyAsync(eventRow => eventRow.SessionId == old.SessionId
+            && eventRow.Number > old.Number
+            && eventRow.Kind == MockEventKind.Stage);
+
+    private static bool IsSignificantDeletion(MockVersionRow old, string next)
+    {
+        var threshold = Math.Clamp(old.Text.Length / 2, MinDeletedLength, MinSignificantLength);
+        return CountDeletedCharacters(old, next) >= threshold;
     }
 
     private static bool HasContent(MockVersionRow row) => HasContent(row.Paper, row.Text);
@@ -90,8 +100,11 @@ internal static class DocumentVersions
             return old.Text.Length - next.Length;
         }
 
-        var start = old.Text.AsSpan().CommonPrefixLength(next);
-        var end = old.Text[start..].Reverse().Zip(next[start..].Reverse()).TakeWhile(two => two.First == two.Second);
-        return old.Text.Length - start - end.Count();
+        var prefixLength = old.Text.AsSpan().CommonPrefixLength(next);
+        var suffixLength = old.Text[prefixLength..].Reverse()
+            .Zip(next[prefixLength..].Reverse())
+            .TakeWhile(pair => pair.First == pair.Second)
+            .Count();
+        return old.Text.Length - prefixLength - suffixLength;
     }
 }

@@ -58,7 +58,9 @@ internal static class LearnerMocks
                 row => row.Paper == MockDocument.Private
                     && conducted.Select(sessionRow => sessionRow.Id).Contains(row.SessionId))
             .ExecuteDeleteAsync();
-        await QueryVersions(db, learner).ExecuteDeleteAsync(); // a team keeps only what it could read
+
+        // A team keeps only what it could read.
+        await QueryVersions(db, learner).ExecuteDeleteAsync();
         await conducted.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
         await QueryAsCandidate(db, learner)
             .Where(row => row.IsAssessed)
@@ -69,7 +71,13 @@ internal static class LearnerMocks
     public static async Task<bool> TryDelete(InterviewDb db, IQueryable<MockSessionRow> query)
     {
         var session = await query.SingleOrDefaultAsync();
-        if (session is null || await query.ExecuteDeleteAsync() == 0)
+        if (session is null)
+        {
+            return false;
+        }
+
+        var deleted = await query.ExecuteDeleteAsync();
+        if (deleted == 0)
         {
             return false;
         }

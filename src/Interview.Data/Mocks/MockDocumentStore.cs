@@ -17,7 +17,8 @@ internal static class MockDocumentStore
     public static async Task<MockVersionRow?> FindLatest(
         InterviewDb db, Guid id, MockDocument document, DateTimeOffset now)
     {
-        if (await Query(db, id, document).SingleOrDefaultAsync() is not { } row)
+        var row = await Query(db, id, document).SingleOrDefaultAsync();
+        if (row is null)
         {
             return null;
         }

@@ -39,7 +39,8 @@ public sealed class MockDocuments
             return new(MockOutcome.DocumentTooLong);
         }
 
-        var now = _time.GetNow(); // waiting for the database doesn't make a save late
+        // Waiting for the database doesn't make a save late.
+        var now = _time.GetNow();
         return await _transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {
             var access = await LockForWriting(db, user, id, paper);
@@ -49,13 +50,14 @@ public sealed class MockDocuments
             }
 
             var before = await MockDocumentStore.FindLatest(db, id, paper, now);
-            if (before is not null && (before.Text == text || (basedOn is { } number && number != before.Number)))
-            {
-                return new(MockOutcome.Succeeded, new DocumentText(before.Text, before.Number));
-            }
-
             if (before is not null)
             {
+                var isConflict = basedOn is not null && basedOn != before.Number;
+                if (before.Text == text || isConflict)
+                {
+                    return new(MockOutcome.Succeeded, new DocumentText(before.Text, before.Number));
+                }
+
                 await DocumentVersions.SaveIfSignificant(db, before, text);
             }
 
@@ -75,9 +77,10 @@ public sealed class MockDocuments
         }
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var versions = DocumentVersions.Query(db, session.Id, paper);
-        return [.. await versions.Select(row => new DocumentVersion(row.Number, row.Text, row.Until))
-            .ToListAsync(cancel)];
+        var versions = await DocumentVersions.Query(db, session.Id, paper)
+            .Select(row => new DocumentVersion(row.Number, row.Text, row.Until))
+            .ToListAsync(cancel);
+        return [.. versions];
     }
 
     /// <summary>Restores an earlier version of a document, and saves the current text as a version.</summary>
@@ -93,8 +96,14 @@ public sealed class MockDocuments
             }
 
             var wanted = DocumentVersions.Query(db, id, paper).Where(row => row.Number == version);
-            if (await wanted.Select(row => row.Text).SingleOrDefaultAsync() is not { } text
-                || await MockDocumentStore.FindLatest(db, id, paper, _time.GetNow()) is not { } before)
+            var text = await wanted.Select(row => row.Text).SingleOrDefaultAsync();
+            if (text is null)
+            {
+                return new(MockOutcome.NotFound);
+            }
+
+            var before = await MockDocumentStore.FindLatest(db, id, paper, _time.GetNow());
+            if (before is null)
             {
                 return new(MockOutcome.NotFound);
             }
@@ -123,7 +132,8 @@ public sealed class MockDocuments
     private static async Task<MockCommandResult<DocumentText>> SaveDocument(
         InterviewDb db, Guid id, MockDocument paper, string text, DateTimeOffset now)
     {
-        var saved = new DocumentText(text, await MockSessionStore.GetLastChange(db, id) + 1);
+        var lastChange = await MockSessionStore.GetLastChange(db, id);
+        var saved = new DocumentText(text, lastChange + 1);
         await MockDocumentStore.Save(db, id, paper, saved, now);
         await MockSessionStore.SetLastChange(db, id, saved.Number);
         return new(MockOutcome.Succeeded, saved);

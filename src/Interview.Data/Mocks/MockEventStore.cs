@@ -11,7 +11,8 @@ internal static class MockEventStore
     public static async Task<MockOutcome> Add(
         InterviewDb db, Guid user, Guid id, NewMockEvent next, DateTimeOffset now)
     {
-        if (await MockSessionStore.LockAndLoad(db, user, id) is not { } session)
+        var session = await MockSessionStore.LockAndLoad(db, user, id);
+        if (session is null)
         {
             return MockOutcome.NotFound;
         }

@@ -42,32 +42,34 @@ public sealed class MockInvitations
     public async Task<bool> CanJoin(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await MockSeats.QueryJoinable(db, inviteKey).AnyAsync(cancel)
-            || (user is { } person
-                && await MockSeats.QueryForUser(db, person).AnyAsync(row => row.InviteKey == inviteKey, cancel));
+        if (await MockSeats.QueryJoinable(db, inviteKey).AnyAsync(cancel))
+        {
+            return true;
+        }
+
+        return user is not null
+            && await MockSeats.QueryForUser(db, user.Value).AnyAsync(row => row.InviteKey == inviteKey, cancel);
     }
 
     /// <summary>Returns an invitation link's details, with the user's seat or the open one; null if unknown.</summary>
     public async Task<MockInvitation?> FindInvitation(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
+        var invited = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
+        if (invited is null)
         {
             return null;
         }
 
-        var isCandidate = invited.CandidateId is null
-            ? user is null || invited.InterviewerId != user
-            : invited.CandidateId == user;
-        return new MockInvitation(
-            invited.Mock, isCandidate ? MockRole.Candidate : MockRole.Interviewer, invited.Level, invited.Minutes);
+        return new MockInvitation(invited.Mock, GetRole(invited, user), invited.Level, invited.Minutes);
     }
 
     /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
     public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        if (await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel) is not { } invited)
+        var invited = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
+        if (invited is null)
         {
             return null;
         }
@@ -83,5 +85,16 @@ public sealed class MockInvitations
             .Where(row => row.InviteKey == inviteKey && row.ScheduledFor != null)
             .Select(row => new MockAppointment(row.Id, row.Mock, row.ScheduledFor!.Value, row.Minutes))
             .SingleOrDefaultAsync(cancel);
+    }
+
+    private static MockRole GetRole(MockSessionRow session, Guid? user)
+    {
+        if (session.CandidateId is not null)
+        {
+            return session.CandidateId == user ? MockRole.Candidate : MockRole.Interviewer;
+        }
+
+        var isInterviewer = user is not null && session.InterviewerId == user;
+        return isInterviewer ? MockRole.Interviewer : MockRole.Candidate;
     }
 }

@@ -24,8 +24,8 @@ internal static class MockOutages
                 .Where(row => ClockEvents.Contains(row.Kind) || row.Kind == MockEventKind.Stage)
                 .OrderBy(row => row.Number)
                 .ToListAsync();
-            var clock = events.FindLast(row => ClockEvents.Contains(row.Kind));
-            if (clock?.Kind is MockEventKind.Started or MockEventKind.Resumed)
+            var lastClockEvent = events.FindLast(row => ClockEvents.Contains(row.Kind));
+            if (lastClockEvent?.Kind is MockEventKind.Started or MockEventKind.Resumed)
             {
                 var number = await MockSessionStore.GetLastChange(db, id);
                 var pausedAt = events[^1].At > start ? events[^1].At : start;

@@ -47,8 +47,15 @@ internal static class MockRules
     }
 
     /// <summary>Determines whether a role can edit a document. Interviewers edit only their private notes.</summary>
-    public static bool CanWrite(MockRole role, MockDocument document) =>
-        Enum.IsDefined(document) && document == MockDocument.Private == (role == MockRole.Interviewer);
+    public static bool CanWrite(MockRole role, MockDocument document)
+    {
+        if (role == MockRole.Interviewer)
+        {
+            return document == MockDocument.Private;
+        }
+
+        return Enum.IsDefined(document) && document != MockDocument.Private;
+    }
 
     /// <summary>Determines whether a role can read a document.</summary>
     public static bool CanRead(MockRole role, MockDocument document) =>
@@ -93,8 +100,14 @@ internal static class MockRules
         MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true } && !HasManualGrades(session),
         MockEventKind.Swapped =>
             session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
-        MockEventKind.Said when session is { Match: not null, IsStarted: false } => true, // strangers say hi
-        _ when !session.IsStarted || session.IsEnded => false,
+
+        // Matched strangers can greet each other before the round starts.
+        MockEventKind.Said when session is { Match: not null, IsStarted: false } => true,
+        _ => session.IsStarted && !session.IsEnded && IsAllowedDuringRound(session, next),
+    };
+
+    private static bool IsAllowedDuringRound(MockSession session, NewMockEvent next) => next.Kind switch
+    {
         MockEventKind.Judged => session.Stage == 0
             && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingRounds.MaxAttempts,
         MockEventKind.Paused => !session.IsPaused,
@@ -124,8 +137,14 @@ internal static class MockRules
                 MockRole.Candidate,
             _ => MockRole.Interviewer,
         };
+        if (next.By != role)
+        {
+            return false;
+        }
+
         var isDesignRun = next.Kind == MockEventKind.Remarked
             && next.Text.StartsWith(DesignRunCue, StringComparison.Ordinal);
-        return next.By == role && (session.IsAlone || session.Role == (isDesignRun ? MockRole.Candidate : role));
+        var senderRole = isDesignRun ? MockRole.Candidate : role;
+        return session.IsAlone || session.Role == senderRole;
     }
 }

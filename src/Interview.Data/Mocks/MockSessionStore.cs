@@ -34,7 +34,8 @@ internal static class MockSessionStore
     /// <summary>Returns a user's view of an interview, or null if they aren't a participant.</summary>
     public static async Task<MockSession?> Load(InterviewDb db, Guid user, Guid id, CancellationToken cancel)
     {
-        if (await MockSeats.QueryForUser(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel) is not { } row)
+        var row = await MockSeats.QueryForUser(db, user).SingleOrDefaultAsync(row => row.Id == id, cancel);
+        if (row is null)
         {
             return null;
         }
@@ -46,11 +47,13 @@ internal static class MockSessionStore
             .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
             .ToListAsync(cancel);
         var isClosed = row.IsAssessed && await TeamOffboarding.QueryRevokedRooms(db).ContainsAsync(row.Id, cancel);
-        var session = ToSession(row, role, events, isClosed, await CandidateMocks.FindHost(db, row, cancel));
+        var host = await CandidateMocks.FindHost(db, row, cancel);
+        var session = ToSession(row, role, events, isClosed, host);
+        var snapshots = await MockSnapshots.Load(db, [row], cancel);
         return session with
         {
             Events = [.. session.Events.Where(mockEvent => MockRules.CanSee(session, mockEvent))],
-            Snapshot = (await MockSnapshots.Load(db, [row], cancel)).GetValueOrDefault(id),
+            Snapshot = snapshots.GetValueOrDefault(id),
         };
     }
 
@@ -77,22 +80,27 @@ internal static class MockSessionStore
     /// <param name="isClosed">Whether its interviewer can no longer review for the team.</param>
     /// <param name="host">The hosting team, or null for a practice interview.</param>
     public static MockSession ToSession(
-        MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host) => new(
-        row.Id,
-        row.Mock,
-        row.Level,
-        row.Minutes,
-        role,
-        row.InviteKey,
-        row is { CandidateId: not null, InterviewerId: not null } && !(row.IsAssessed && isClosed),
-        row.ScheduledFor,
-        row.CreatedAt,
-        row.ShareKey,
-        [.. events])
+        MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host)
+    {
+        var hasBothSeats = row.CandidateId is not null && row.InterviewerId is not null;
+        var isRevoked = row.IsAssessed && isClosed;
+        return new MockSession(
+            row.Id,
+            row.Mock,
+            row.Level,
+            row.Minutes,
+            role,
+            row.InviteKey,
+            HasPartner: hasBothSeats && !isRevoked,
+            row.ScheduledFor,
+            row.CreatedAt,
+            row.ShareKey,
+            [.. events])
         {
             Host = host,
             Match = row.MatchId,
         };
+    }
 
     public static Task<int> GetLastChange(InterviewDb db, Guid id) =>
         db.MockSessions.Where(row => row.Id == id).Select(row => row.LastChange).SingleAsync();

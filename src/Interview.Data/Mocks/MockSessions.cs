@@ -174,23 +174,18 @@ public sealed class MockSessions
         return await _transactions.Run<MockCommandResult<Guid?>>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);
-            if (session is not { HasPartner: true })
+            if (session is null)
             {
-                return new(session is null ? MockOutcome.NotFound : MockOutcome.NoPartner);
+                return new(MockOutcome.NotFound);
+            }
+
+            if (!session.HasPartner)
+            {
+                return new(MockOutcome.NoPartner);
             }
 
             var before = await db.MockSessions.SingleAsync(row => row.Id == id);
-            var row = new MockSessionRow
-            {
-                Id = Guid.CreateVersion7(now),
-                Mock = mock,
-                Level = before.Level,
-                Minutes = before.Minutes,
-                CandidateId = before.InterviewerId,
-                InterviewerId = before.CandidateId,
-                InviteKey = CreateKey(),
-                CreatedAt = now,
-            };
+            var row = CreateSwappedRound(before, mock, now);
             var swapped = new NewMockEvent(session.Role, MockEventKind.Swapped, $"{row.Id}");
             var outcome = await MockEventStore.Append(db, session, [swapped], now);
             if (outcome != MockOutcome.Succeeded)
@@ -213,14 +208,13 @@ public sealed class MockSessions
     public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            var own = MockSeats.QueryForUser(db, user).Where(row => row.Id == id
-                && (row.MatchId == null
-                    || db.MockEvents.Any(
-                        eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
-                && ((row.CandidateId == user && !row.IsAssessed)
-                    || (row.CandidateId == null
-                        && !(row.IsAssessed && db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id)))));
-            var wasDeleted = await LearnerMocks.TryDelete(db, own);
+            var own = MockSeats.QueryForUser(db, user).Where(row => row.Id == id);
+            var unmatchedOrEnded = own.Where(row => row.MatchId == null
+                || db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
+            var deletable = unmatchedOrEnded.Where(row => (row.CandidateId == user && !row.IsAssessed)
+                || (row.CandidateId == null
+                    && !(row.IsAssessed && db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id))));
+            var wasDeleted = await LearnerMocks.TryDelete(db, deletable);
             if (!wasDeleted)
             {
                 return MockOutcome.NotFound;
@@ -231,17 +225,30 @@ public sealed class MockSessions
             return MockOutcome.Succeeded;
         }, cancel);
 
+    private static MockSessionRow CreateSwappedRound(MockSessionRow before, string mock, DateTimeOffset now) => new()
+    {
+        Id = Guid.CreateVersion7(now),
+        Mock = mock,
+        Level = before.Level,
+        Minutes = before.Minutes,
+        CandidateId = before.InterviewerId,
+        InterviewerId = before.CandidateId,
+        InviteKey = CreateKey(),
+        CreatedAt = now,
+    };
+
     /// <summary>Adds the events, or returns null if the interview has changed since they were computed.</summary>
     private Task<MockOutcome?> AddIfUnchanged(
         Guid user, MockSession expected, ImmutableArray<NewMockEvent> events, CancellationToken cancel)
     {
         var now = _time.GetNow();
         var id = expected.Id;
-        var starts = events.Any(next => next.Kind == MockEventKind.Started);
-        var snapshot = starts ? _bank.CreateSnapshot(expected.Mock) : null;
+        var startsRound = events.Any(next => next.Kind == MockEventKind.Started);
+        var snapshot = startsRound ? _bank.CreateSnapshot(expected.Mock) : null;
         return _transactions.Run<MockOutcome?>(async db =>
         {
-            if (await MockSessionStore.LockAndLoad(db, user, id) is not { } session)
+            var session = await MockSessionStore.LockAndLoad(db, user, id);
+            if (session is null)
             {
                 return MockOutcome.NotFound;
             }

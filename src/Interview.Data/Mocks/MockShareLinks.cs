@@ -38,13 +38,13 @@ public sealed class MockShareLinks
     public async Task<MockSession?> FindShared(string shareKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        if (await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel)
-            is { CandidateId: { } candidate } row
-            && await MockSessionStore.Load(db, candidate, row.Id, cancel) is { ShowsReport: true } session)
+        var row = await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel);
+        if (row?.CandidateId is null)
         {
-            return session;
+            return null;
         }
 
-        return null;
+        var session = await MockSessionStore.Load(db, row.CandidateId.Value, row.Id, cancel);
+        return session is { ShowsReport: true } ? session : null;
     }
 }

@@ -37,14 +37,24 @@ public sealed record RoundAttempt(
 
     internal static RoundAttempt Of(string code, Judgment judgment, string? mistake)
     {
-        var steps = judgment.Run.SelectMany(step => step.Said
-            .Where(message => message != judgment.Message)
-            .Select(message => new AttemptStep(null, message, Matters: true))
-            .Prepend(new AttemptStep(GetLineNumber(step.Place), step.Told, step.Matters))
-            .Concat(step.Details.Select(detail => new AttemptStep(GetLineNumber(detail.Place), detail.Told, false))));
+        var steps = new List<AttemptStep>();
+        foreach (var step in judgment.Run)
+        {
+            steps.Add(new AttemptStep(GetLineNumber(step.Place), step.Told, step.Matters));
+            foreach (var message in step.Said.Where(message => message != judgment.Message))
+            {
+                steps.Add(new AttemptStep(Line: null, message, Matters: true));
+            }
+
+            foreach (var detail in step.Details)
+            {
+                steps.Add(new AttemptStep(GetLineNumber(detail.Place), detail.Told, Matters: false));
+            }
+        }
+
         if (judgment.Advice.Length > 0)
         {
-            steps = steps.Append(new AttemptStep(null, judgment.Advice, Matters: true));
+            steps.Add(new AttemptStep(Line: null, judgment.Advice, Matters: true));
         }
 
         ImmutableArray<AttemptStep> run = [.. steps.TakeLast(MaxSteps)];

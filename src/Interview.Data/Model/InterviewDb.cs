@@ -276,11 +276,11 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         settings.HasKey(row => row.UserId);
         settings.HasOne<UserRow>().WithOne().HasForeignKey<SettingsRow>(row => row.UserId)
             .OnDelete(DeleteBehavior.Restrict);
-        settings.ComplexProperty(row => row.Settings, chosen =>
+        settings.ComplexProperty(row => row.Settings, preferences =>
         {
-            chosen.Property(all => all.Theme).HasConversion<string>();
-            chosen.Property(all => all.Motion).HasConversion<string>();
-            chosen.Property(all => all.Level).HasConversion<string>();
+            preferences.Property(value => value.Theme).HasConversion<string>();
+            preferences.Property(value => value.Motion).HasConversion<string>();
+            preferences.Property(value => value.Level).HasConversion<string>();
         });
 
         // A partial index finds the few learners who want emails without a full scan.

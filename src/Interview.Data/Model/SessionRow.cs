@@ -40,7 +40,15 @@ internal sealed record SessionRow
     public bool MovesSchedule => Wishes is null || PracticeOptions.FromJson(Wishes).Wish != Wish.Cram;
 
     /// <summary>Returns the session's end time, or null if it's still running at the given time.</summary>
-    public DateTimeOffset? EndedAt(DateTimeOffset now) => FinishedAt ?? (Deadline <= now ? Deadline : null);
+    public DateTimeOffset? EndedAt(DateTimeOffset now)
+    {
+        if (FinishedAt is not null)
+        {
+            return FinishedAt;
+        }
+
+        return Deadline <= now ? Deadline : null;
+    }
 
     /// <summary>Determines whether typed text that arrives at the given time still counts.</summary>
     public bool AcceptsText(DateTimeOffset now) => EndedAt(now - TypedAnswers.Grace) is null;
@@ -48,6 +56,14 @@ internal sealed record SessionRow
     /// <summary>
     /// Determines whether an answer is on time, given when it was received and when it's being saved.
     /// </summary>
-    public bool AcceptsAnswer(DateTimeOffset receivedAt, DateTimeOffset now) =>
-        EndedAt(now) is not { } end || (end == Deadline && receivedAt < end && now < end + Submission.MaxSaveDelay);
+    public bool AcceptsAnswer(DateTimeOffset receivedAt, DateTimeOffset now)
+    {
+        if (EndedAt(now) is not { } end)
+        {
+            return true;
+        }
+
+        var endedAtDeadline = end == Deadline;
+        return endedAtDeadline && receivedAt < end && now < end + Submission.MaxSaveDelay;
+    }
 }

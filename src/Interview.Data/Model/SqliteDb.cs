@@ -62,10 +62,16 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
         LastBackupMarkerPath, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), cancel);
 
     /// <inheritdoc/>
-    public override async Task<DateTimeOffset?> GetLastBackupTime(
-        CancellationToken cancel) => File.Exists(LastBackupMarkerPath)
-        ? DateTimeOffset.Parse(await File.ReadAllTextAsync(LastBackupMarkerPath, cancel), CultureInfo.InvariantCulture)
-        : null;
+    public override async Task<DateTimeOffset?> GetLastBackupTime(CancellationToken cancel)
+    {
+        if (!File.Exists(LastBackupMarkerPath))
+        {
+            return null;
+        }
+
+        var text = await File.ReadAllTextAsync(LastBackupMarkerPath, cancel);
+        return DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
+    }
 
     /// <inheritdoc/>
     public override object ToColumnValue(DateTimeOffset time) => time.ToUnixTimeMilliseconds();

@@ -85,8 +85,8 @@ internal static class TeamTables
         model.Entity<AssessmentRow>(assessments =>
         {
             var terms = assessments.ComplexProperty(assessment => assessment.Terms);
-            terms.Property(all => all.Shows).HasConversion<string>();
-            terms.Property(all => all.Help).HasConversion<string>();
+            terms.Property(value => value.Shows).HasConversion<string>();
+            terms.Property(value => value.Help).HasConversion<string>();
             assessments.HasOne<OrganizationRow>().WithMany().HasForeignKey(assessment => assessment.OrganizationId)
                 .OnDelete(DeleteBehavior.Cascade);
             assessments.HasOne<SetVersionRow>().WithMany()

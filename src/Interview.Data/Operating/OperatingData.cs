@@ -19,8 +19,8 @@ public sealed class OperatingData
     public async Task<DatabaseStatistics> Read(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
-        var hour = now.AddHours(-1);
-        var day = now.AddDays(-1);
+        var hourAgo = now.AddHours(-1);
+        var dayAgo = now.AddDays(-1);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var migrations = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
         var accounts = await db.Accounts.CountAsync(cancel);
@@ -32,10 +32,10 @@ public sealed class OperatingData
             LastBackup = await db.GetLastBackupTime(cancel),
             Accounts = accounts,
             Visitors = await db.Users.CountAsync(cancel) - accounts,
-            AnswersOfHour = await db.Attempts.CountAsync(answer => answer.At > hour, cancel),
-            AnswersOfDay = await db.Attempts.CountAsync(answer => answer.At > day, cancel),
+            AnswersOfHour = await db.Attempts.CountAsync(answer => answer.At > hourAgo, cancel),
+            AnswersOfDay = await db.Attempts.CountAsync(answer => answer.At > dayAgo, cancel),
             RunningSessions = await db.Sessions.CountAsync(
-                session => session.StartedAt > day && session.FinishedAt == null
+                session => session.StartedAt > dayAgo && session.FinishedAt == null
                     && (session.Deadline == null || session.Deadline > now),
                 cancel),
             WaitingEmails = await db.Emails.CountAsync(cancel),

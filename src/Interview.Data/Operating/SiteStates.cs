@@ -45,8 +45,7 @@ public sealed class SiteStates
         var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
         return new SiteState
         {
-            // The database read its clock at some point between the two readings here, however slow it was.
-            ClockAhead = before > now ? before - now : TimeSpan.FromTicks(Math.Min(0, (after - now).Ticks)),
+            ClockAhead = EstimateClockAhead(before, after, databaseTime: now),
             Nodes = nodes.ConvertAll(row => new NodeReport(row.Id, row.Name, now - row.SeenAt, row.Figures)),
             Announcement = await db.Announcements.OrderByDescending(row => row.Id)
                 .Select(row => new Announcement(row.Text, row.EndsAt)).FirstOrDefaultAsync(cancel),
@@ -74,7 +73,8 @@ public sealed class SiteStates
         var found = ImmutableHashSet<Guid>.Empty;
         foreach (var account in operators)
         {
-            found = found.Union((await _signIns.ListForAccount(account, cancel)).Select(signIn => signIn.Id));
+            var signIns = await _signIns.ListForAccount(account, cancel);
+            found = found.Union(signIns.Select(signIn => signIn.Id));
         }
 
         return found;
@@ -97,6 +97,17 @@ public sealed class SiteStates
     /// <summary>Removes a node from the list on graceful shutdown.</summary>
     public Task Leave(Guid node, CancellationToken cancel = default) =>
         _transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
+
+    /// <summary>The database read its clock at some point between this node's readings, however slow it was.</summary>
+    private static TimeSpan EstimateClockAhead(DateTimeOffset before, DateTimeOffset after, DateTimeOffset databaseTime)
+    {
+        if (before > databaseTime)
+        {
+            return before - databaseTime;
+        }
+
+        return after < databaseTime ? after - databaseTime : TimeSpan.Zero;
+    }
 
     private static Task<int> ReadConnectionLimit(InterviewDb db, CancellationToken cancel) => db.Database
         .SqlQueryRaw<int>(

@@ -37,9 +37,17 @@ public sealed class DatabaseStatus(TimeProvider time)
         _ => IsOverload(error.InnerException),
     };
 
-    internal void MarkDown(string reason) => _latest = _latest is { EndedAt: null } current
-        ? current with { Reason = reason }
-        : new Outage(reason, time.GetNow(), EndedAt: null);
+    internal void MarkDown(string reason)
+    {
+        if (_latest is { EndedAt: null } current)
+        {
+            _latest = current with { Reason = reason };
+        }
+        else
+        {
+            _latest = new Outage(reason, time.GetNow(), EndedAt: null);
+        }
+    }
 
     internal void MarkUp()
     {

@@ -32,7 +32,8 @@ internal sealed record OutageCompensation(SessionRow Session, TimeRange Outage, 
 
         var earlier = JsonSerializer.Deserialize<List<TimeRange>>(session.CompensatedOutages ?? "[]")!;
         var overlapping = earlier.FindAll(range => range.GetOverlap(outage) > TimeSpan.Zero);
-        var lost = outage.Duration - TimeSpan.FromTicks(overlapping.Sum(range => range.GetOverlap(outage).Ticks));
+        var alreadyGiven = TimeSpan.FromTicks(overlapping.Sum(range => range.GetOverlap(outage).Ticks));
+        var lost = outage.Duration - alreadyGiven;
         if (lost < SiteHeartbeat.MinOutage)
         {
             return null;

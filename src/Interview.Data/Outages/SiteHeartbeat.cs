@@ -34,7 +34,8 @@ internal sealed class SiteHeartbeat(
         if (IsEnabled)
         {
             var timestamp = time.GetTimestamp();
-            _lastBeat = new OwnBeat(await transactions.Run(Write, cancel), timestamp);
+            var at = await transactions.Run(Write, cancel);
+            _lastBeat = new OwnBeat(at, timestamp);
         }
     }
 
@@ -98,9 +99,10 @@ internal sealed class SiteHeartbeat(
 
         // If this node has just sent a heartbeat itself, a gap only means that the wall clock jumped.
         var wasSilent = _lastBeat is not { } own || time.GetElapsedTime(own.Timestamp) >= MinOutage;
-        if (wasSilent && at - last.At >= MinOutage && !await WasRestoredSince(db, last.At))
+        var gap = at - last.At;
+        if (wasSilent && gap >= MinOutage && !await WasRestoredSince(db, last.At))
         {
-            await Compensate(db, now - (at - last.At), now);
+            await Compensate(db, now - gap, now);
 
             // Otherwise, the time that this took could look like the next outage.
             at = await GetDatabaseTime(db);

@@ -21,8 +21,7 @@ internal static class LearnerMatches
         foreach (var seat in await ListSeatsWithFeedbackFrom(db, learner).ToListAsync())
         {
             var isWithheld = seat is { FeedbackShownAt: null, FeedbackDueAt: null };
-            var feedback =
-                isWithheld ? null : (PartnerFeedback.FromJson(seat.Feedback!) with { From = "Anonymous" }).ToJson();
+            var feedback = isWithheld ? null : Anonymize(seat.Feedback!);
             await db.MatchSeats.Where(row => row.MatchId == seat.MatchId && row.UserId == seat.UserId)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Feedback, feedback));
         }
@@ -33,6 +32,12 @@ internal static class LearnerMatches
     /// <summary>Deletes the matches that two accounts of one person had with each other.</summary>
     public static Task DeleteMatchesBetween(InterviewDb db, Guid first, Guid other) =>
         QueryForLearner(db, first).Where(match => match.Seats.Any(seat => seat.UserId == other)).ExecuteDeleteAsync();
+
+    private static string Anonymize(string feedbackJson)
+    {
+        var feedback = PartnerFeedback.FromJson(feedbackJson) with { From = "Anonymous" };
+        return feedback.ToJson();
+    }
 
     private static IQueryable<MatchRow> QueryForLearner(InterviewDb db, Guid learner) => db.Matches.Where(
         match => db.MatchSeats.Where(seat => seat.UserId == learner).Select(seat => seat.MatchId).Contains(match.Id));

@@ -11,9 +11,14 @@ public static class MarkedHours
     public static string FormatHour(DateTime hour) => hour.ToString(Format, CultureInfo.InvariantCulture);
 
     /// <summary>Parses local hours, skipping invalid values.</summary>
-    public static IEnumerable<DateTime> Parse(IEnumerable<string> names) => names
-        .Select(name => DateTime.TryParseExact(name, Format, CultureInfo.InvariantCulture, default, out var hour)
-            ? hour
-            : (DateTime?)null)
-        .OfType<DateTime>();
+    public static IEnumerable<DateTime> Parse(IEnumerable<string> names)
+    {
+        foreach (var name in names)
+        {
+            if (DateTime.TryParseExact(name, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var hour))
+            {
+                yield return hour;
+            }
+        }
+    }
 }

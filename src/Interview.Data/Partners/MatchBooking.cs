@@ -71,26 +71,28 @@ internal static class MatchBooking
             match.StartsAt = work.Now;
         }
 
-        if (await work.FindPair(seat) is not var (own, partner)
-            || !PartnerFit.MayMeet(own.Seeker, partner.Seeker) || !CanAccept(own, match) || !CanAccept(partner, match))
+        if (await work.FindPair(seat) is not var (own, partner) || !CanBook(match, own, partner))
         {
             await End(work, match, MatchState.Withdrawn);
             return;
         }
 
         match.State = MatchState.Agreed;
-        seat.News = other.News = match.Kind == MatchOrigin.Now ? null : MatchEmailKind.Agreed;
-        var mine = await LoadExperience(work.Db, own);
-        var theirs = await LoadExperience(work.Db, partner);
-        seat.Mock = seat.Answers
-            ? TurnOrder.ChooseTask(mine, theirs, designs, other.Answers ? theirs.Wish : null)
-            : null;
-        other.Mock = other.Answers ? TurnOrder.ChooseTask(theirs, mine, designs, seat.Mock) : null;
+        seat.News = match.Kind == MatchOrigin.Now ? null : MatchEmailKind.Agreed;
+        other.News = seat.News;
+        var ownExperience = await LoadExperience(work.Db, own);
+        var partnerExperience = await LoadExperience(work.Db, partner);
+        var partnerWish = other.Answers ? partnerExperience.Wish : null;
+        seat.Mock = seat.Answers ? TurnOrder.ChooseTask(ownExperience, partnerExperience, designs, partnerWish) : null;
+        other.Mock = other.Answers ? TurnOrder.ChooseTask(partnerExperience, ownExperience, designs, seat.Mock) : null;
         await Book(work, own, seat);
         await Book(work, partner, other);
 
         // The first acceptance may be hours old, or made by the app on the user's behalf.
-        other.RemindAt ??= match.Kind == MatchOrigin.Now ? null : work.Now;
+        if (match.Kind != MatchOrigin.Now)
+        {
+            other.RemindAt ??= work.Now;
+        }
     }
 
     /// <summary>Ends a match. If it fell through, users resume searching, except the user who ended it.</summary>
@@ -108,15 +110,31 @@ internal static class MatchBooking
             seat.RemindAt = null;
             seat.IsUnaware = isCalledOff && seat != by && match.Kind != MatchOrigin.Now;
             seat.News = seat.IsUnaware ? MatchEmailKind.Canceled : null;
-            var partners = work.Db.Partners.AsTracking();
-            if (wasBooked && await partners.SingleOrDefaultAsync(row => row.UserId == seat.UserId) is { } own)
+            if (wasBooked)
             {
-                own.IsLooking |= seat.WasLooking && seat != by && seat.IsKept != false && !match.HaveMet;
-                if (match.HaveMet && !own.IsLooking)
-                {
-                    own.WaitsSince = null;
-                }
+                await UpdateSearch(work, match, seat);
             }
+        }
+    }
+
+    /// <summary>Updates a user's search for a partner after their booked match has ended.</summary>
+    private static async Task UpdateSearch(MatchContext work, MatchRow match, MatchSeatRow seat)
+    {
+        var profile = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(row => row.UserId == seat.UserId);
+        if (profile is null)
+        {
+            return;
+        }
+
+        var isResponsible = seat.HasEnded || seat.IsKept == false;
+        if (seat.WasLooking && !isResponsible && !match.HaveMet)
+        {
+            profile.IsLooking = true;
+        }
+
+        if (match.HaveMet && !profile.IsLooking)
+        {
+            profile.WaitsSince = null;
         }
     }
 
@@ -130,24 +148,37 @@ internal static class MatchBooking
         AsksFirst = asksFirst,
     };
 
-    private static bool CanAccept(PartnerUser person, MatchRow match) =>
-        (match.Kind == MatchOrigin.Now || person.CanBook) && !person.Seats.Any(
+    private static bool CanBook(MatchRow match, PartnerUser own, PartnerUser partner) =>
+        PartnerFit.MayMeet(own.Seeker, partner.Seeker) && CanAccept(own, match) && CanAccept(partner, match);
+
+    private static bool CanAccept(PartnerUser person, MatchRow match)
+    {
+        if (match.Kind != MatchOrigin.Now && !person.CanBook)
+        {
+            return false;
+        }
+
+        return !person.Seats.Any(
             seat => seat.Match.State == MatchState.Agreed && seat.Match.Slot.Period.Overlaps(match.Slot.Period));
+    }
 
     /// <summary>Stops a user's search, withdraws their other proposals, and schedules a confirmation request.</summary>
     private static async Task Book(MatchContext work, PartnerUser person, MatchSeatRow seat)
     {
         var match = seat.Match;
-        var record = person.Reliability;
+        var reliability = person.Reliability;
         var usual = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
-        var early = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: record.Misses > 0);
+        var early = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: reliability.Misses > 0);
         DateTimeOffset?[] reminders = [early, usual, match.StartsAt - Deadlines.ToCancel];
         seat.RemindAt = reminders.FirstOrDefault(time => time > work.Now);
-        seat.MustConfirm = record.MustConfirm && seat.RemindAt is not null;
-        person.Row.IsLooking &= match.Kind == MatchOrigin.Now;
+        seat.MustConfirm = reliability.MustConfirm && seat.RemindAt is not null;
         if (match.Kind == MatchOrigin.Now)
         {
             person.Row.InLineUntil = work.Now;
+        }
+        else
+        {
+            person.Row.IsLooking = false;
         }
 
         foreach (var other in person.Seats.Where(row => row.Match.State == MatchState.Proposed))
@@ -160,13 +191,15 @@ internal static class MatchBooking
         }
     }
 
-    private static async Task<Experience> LoadExperience(InterviewDb db, PartnerUser person) => person.Experience with
+    private static async Task<Experience> LoadExperience(InterviewDb db, PartnerUser person)
     {
-        Designs =
-        [
-            .. await MockSeats.QueryForUser(db, person.Id).Select(row => row.Mock).Distinct().ToListAsync(),
-            .. person.Seats.Where(seat => seat.Match.State == MatchState.Agreed)
-                .SelectMany(seat => seat.Match.Seats).Select(seat => seat.Mock).OfType<string>(),
-        ],
-    };
+        var experience = person.Experience;
+        var pastDesigns = await MockSeats.QueryForUser(db, person.Id).Select(row => row.Mock).Distinct().ToListAsync();
+        var bookedDesigns = person.Seats
+            .Where(seat => seat.Match.State == MatchState.Agreed)
+            .SelectMany(seat => seat.Match.Seats)
+            .Select(seat => seat.Mock)
+            .OfType<string>();
+        return experience with { Designs = [.. pastDesigns, .. bookedDesigns] };
+    }
 }

@@ -27,7 +27,8 @@ internal sealed class MatchContext(
     /// <summary>Returns a user's seat in a match, or null if they have none.</summary>
     public async Task<MatchSeatRow?> FindSeat(Guid user, Guid match)
     {
-        if (await Matches.SingleOrDefaultAsync(row => row.Id == match) is not { } found)
+        var found = await Matches.SingleOrDefaultAsync(row => row.Id == match);
+        if (found is null)
         {
             return null;
         }
@@ -43,11 +44,12 @@ internal sealed class MatchContext(
     /// <summary>Returns two users in the given order, or null if either has no profile.</summary>
     public async Task<(PartnerUser Own, PartnerUser Other)?> FindPair(Guid own, Guid? other)
     {
-        if (await People.Read(row => row.UserId == own || row.UserId == other) is not [var first, var two])
+        var people = await People.Read(row => row.UserId == own || row.UserId == other);
+        if (people is not [var first, var second])
         {
             return null;
         }
 
-        return first.Id == own ? (first, two) : (two, first);
+        return first.Id == own ? (first, second) : (second, first);
     }
 }

@@ -34,7 +34,8 @@ public sealed class MatchFeedback
             seat.HasSentFeedback = true;
             if (seat.Other is { } reader)
             {
-                reader.Feedback = (feedback with { From = view.OwnName }).ToJson();
+                var signed = feedback with { From = view.OwnName };
+                reader.Feedback = signed.ToJson();
                 reader.FeedbackDueAt = reader.Report is null ? work.Now + Deadlines.ToSendFeedback : null;
             }
 
@@ -48,13 +49,16 @@ public sealed class MatchFeedback
 
     /// <summary>Lists the feedback revealed to a user, oldest first, with the time each was revealed.</summary>
     public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> ListReceived(
-        Guid user, CancellationToken cancel = default) => await _store.Read(
-        async work => (await work.Db.MatchSeats
+        Guid user, CancellationToken cancel = default)
+    {
+        var seats = await _store.Read(
+            work => work.Db.MatchSeats
                 .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)
                 .OrderBy(seat => seat.FeedbackShownAt)
-                .ToListAsync(cancel))
-            .ConvertAll(seat => (seat.FeedbackShownAt!.Value, PartnerFeedback.FromJson(seat.Feedback!))),
-        cancel);
+                .ToListAsync(cancel),
+            cancel);
+        return seats.ConvertAll(seat => (seat.FeedbackShownAt!.Value, PartnerFeedback.FromJson(seat.Feedback!)));
+    }
 
     /// <summary>Releases a seat's pending feedback, if any.</summary>
     internal static void Release(MatchSeatRow seat, DateTimeOffset now)

@@ -30,11 +30,12 @@ public sealed class MatchRooms
                 return null;
             }
 
-            seat.ArrivedAt = seat.ArrivedAt ?? work.Now;
+            seat.ArrivedAt ??= work.Now;
             seat.RemindAt = null;
             seat.Note = null;
             await RecordPresence(work, seat, isEntering: true);
-            return (await MatchRounds.FindCurrent(work.Db, seat.Match))?.Id;
+            var round = await MatchRounds.FindCurrent(work.Db, seat.Match);
+            return round?.Id;
         }, cancel);
 
     /// <summary>
@@ -85,9 +86,16 @@ public sealed class MatchRooms
     /// Determines whether canceling now counts as a no-show. It doesn't if the partner has left a confirmation request
     /// unanswered for an hour.
     /// </summary>
-    internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now) =>
-        seat.Match.Kind != MatchOrigin.Now && now > seat.Match.StartsAt - Deadlines.ToCancel
-            && !IsConfirmationOverdue(seat.Other, now) && !seat.HasCome && !seat.MayNotKnow;
+    internal static bool IsTooLateToCancel(MatchSeatRow seat, DateTimeOffset now)
+    {
+        if (seat.Match.Kind == MatchOrigin.Now || now <= seat.Match.StartsAt - Deadlines.ToCancel)
+        {
+            return false;
+        }
+
+        var isExcused = IsConfirmationOverdue(seat.Other, now) || seat.HasCome || seat.MayNotKnow;
+        return !isExcused;
+    }
 
     internal static bool IsConfirmationOverdue(MatchSeatRow? seat, DateTimeOffset now) =>
         seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked, seat.Match.StartsAt);
@@ -101,12 +109,13 @@ public sealed class MatchRooms
             await MatchBooking.End(work, match, seat.HasAgreed ? MatchState.Withdrawn : MatchState.Declined, by: seat);
             if (seat.HasAgreed && match.Kind != MatchOrigin.Now)
             {
-                await Matchmaker.StopSearching(work, seat.UserId); // or the same would be proposed again
+                // Otherwise, the same match would be proposed again.
+                await Matchmaker.StopSearching(work, seat.UserId);
             }
         }
         else if (match is { State: MatchState.Agreed, HasBegun: true })
         {
-            await LeaveEarly(work, leaves: IsPresent(seat.Other, now) ? seat : seat.Other!);
+            await LeaveEarly(work, leaver: IsPresent(seat.Other, now) ? seat : seat.Other!);
         }
         else if (match.State == MatchState.Agreed && seat.HasCome && now >= match.StartsAt + Slot.Grace)
         {
@@ -114,7 +123,8 @@ public sealed class MatchRooms
         }
         else if (match.State == MatchState.Agreed)
         {
-            seat.IsKept = canMiss && IsTooLateToCancel(seat, now) ? false : null;
+            var isNoShow = canMiss && IsTooLateToCancel(seat, now);
+            seat.IsKept = isNoShow ? false : null;
             await MatchRounds.ConvertToSolo(work, match, stays: null);
             await MatchBooking.End(work, match, MatchState.Canceled, by: seat);
         }
@@ -124,11 +134,11 @@ public sealed class MatchRooms
     private static async Task RecordPresence(MatchContext work, MatchSeatRow seat, bool isEntering)
     {
         var match = seat.Match;
-        var isMeeting = IsPresent(seat.Other, work.Now);
+        var isPartnerPresent = IsPresent(seat.Other, work.Now);
         seat.SeenAt = work.Now;
-        if (!match.HasBegun && (isEntering || isMeeting))
+        if (!match.HasBegun && (isEntering || isPartnerPresent))
         {
-            match.HasBegun = isMeeting;
+            match.HasBegun = isPartnerPresent;
             await MatchRounds.AssignSeats(work, seat, match.Slot.MinutesFrom(work.Now)!.Value);
         }
     }
@@ -136,28 +146,30 @@ public sealed class MatchRooms
     private static async Task CheckPartnerPresence(MatchContext work, MatchSeatRow seat)
     {
         var match = seat.Match;
-        var isHere = IsPresent(seat.Other, work.Now);
-        if (isHere && match.WaitsSince is null)
+        var isPartnerPresent = IsPresent(seat.Other, work.Now);
+        if (isPartnerPresent && match.WaitsSince is null)
         {
             return;
         }
 
-        if (await MatchRounds.FindCurrent(work.Db, match) is not { IsStarted: true } round)
+        var round = await MatchRounds.FindCurrent(work.Db, match);
+        if (round is not { IsStarted: true })
         {
-            match.WaitsSince = null; // between rounds, there's no clock to stop
+            // Between rounds, there's no clock to stop.
+            match.WaitsSince = null;
             return;
         }
 
         var interviewer = round.Candidate.Other!.UserId;
-        if (isHere || match.WaitsSince is null)
+        if (isPartnerPresent || match.WaitsSince is null)
         {
-            match.WaitsSince = isHere ? null : work.Now;
-            await MatchRounds.SetClock(work, round, interviewer, runs: isHere);
+            match.WaitsSince = isPartnerPresent ? null : work.Now;
+            await MatchRounds.SetClock(work, round, interviewer, runs: isPartnerPresent);
             await MatchRounds.NotifyRooms(work.Db, match);
         }
         else if (work.Now >= match.WaitsSince + Deadlines.ToReturn)
         {
-            await LeaveEarly(work, leaves: seat.Other!);
+            await LeaveEarly(work, leaver: seat.Other!);
         }
     }
 
@@ -165,14 +177,14 @@ public sealed class MatchRooms
     /// Ends a match that a partner left early. Both users showed up, so both count as having attended. A lost
     /// connection never counts against them.
     /// </summary>
-    private static async Task LeaveEarly(MatchContext work, MatchSeatRow leaves)
+    private static async Task LeaveEarly(MatchContext work, MatchSeatRow leaver)
     {
-        var match = leaves.Match;
-        leaves.OwesInterview = await MatchRounds.ListForMatch(work.Db, match)
-            is [{ IsStarted: true } first, { IsStarted: false }]
-            && first.Candidate == leaves;
+        var match = leaver.Match;
+        var rounds = await MatchRounds.ListForMatch(work.Db, match);
+        leaver.OwesInterview = rounds is [{ IsStarted: true } first, { IsStarted: false }]
+            && first.Candidate == leaver;
         match.Seats.ForEach(seat => seat.IsKept = true);
-        await MatchRounds.ConvertToSolo(work, match, stays: leaves.Other);
-        await MatchBooking.End(work, match, MatchState.Left, by: leaves);
+        await MatchRounds.ConvertToSolo(work, match, stays: leaver.Other);
+        await MatchBooking.End(work, match, MatchState.Left, by: leaver);
     }
 }

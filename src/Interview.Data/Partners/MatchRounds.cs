@@ -15,9 +15,15 @@ internal static class MatchRounds
     /// <summary>Lists the rounds created so far for a match, in order.</summary>
     public static async Task<List<MatchRound>> ListForMatch(InterviewDb db, MatchRow match)
     {
+        // The user who asks first is the candidate of the second round.
         var seats = match.Seats.Where(seat => seat.RoundId is not null).OrderBy(seat => seat.AsksFirst).ToList();
+        if (seats.Count == 0)
+        {
+            return [];
+        }
+
         var ids = seats.ConvertAll(seat => seat.RoundId!.Value);
-        var rounds = ids.Count == 0 ? [] : await db.MockSessions
+        var rounds = await db.MockSessions
             .Where(row => ids.Contains(row.Id))
             .Select(row => new
             {
@@ -38,8 +44,11 @@ internal static class MatchRounds
     }
 
     /// <summary>Returns the first round that hasn't ended, or null.</summary>
-    public static async Task<MatchRound?> FindCurrent(InterviewDb db, MatchRow match) =>
-        (await ListForMatch(db, match)).Find(round => !round.IsEnded);
+    public static async Task<MatchRound?> FindCurrent(InterviewDb db, MatchRow match)
+    {
+        var rounds = await ListForMatch(db, match);
+        return rounds.Find(round => !round.IsEnded);
+    }
 
     /// <summary>Assigns a user's seats. The clock can start once both users have theirs.</summary>
     public static async Task AssignSeats(MatchContext work, MatchSeatRow seat, int minutes)
@@ -62,11 +71,11 @@ internal static class MatchRounds
 
         await db.SaveChangesAsync();
         var user = seat.UserId;
-        var own = seat.RoundId;
-        var other = seat.Other?.RoundId;
-        await db.MockSessions.Where(row => row.Id == own).ExecuteUpdateAsync(rows =>
+        var ownRound = seat.RoundId;
+        var partnerRound = seat.Other?.RoundId;
+        await db.MockSessions.Where(row => row.Id == ownRound).ExecuteUpdateAsync(rows =>
             rows.SetProperty(row => row.CandidateId, user).SetProperty(row => row.Minutes, minutes));
-        await db.MockSessions.Where(row => row.Id == other).ExecuteUpdateAsync(rows =>
+        await db.MockSessions.Where(row => row.Id == partnerRound).ExecuteUpdateAsync(rows =>
             rows.SetProperty(row => row.InterviewerId, user).SetProperty(row => row.Minutes, minutes));
         await NotifyRooms(db, seat.Match);
     }
@@ -93,8 +102,8 @@ internal static class MatchRounds
     {
         var db = work.Db;
         await NotifyRooms(db, match);
-        foreach (var round in (await ListForMatch(db, match)).Where(
-            round => round is { IsEnded: false, IsAlone: false }))
+        var rounds = await ListForMatch(db, match);
+        foreach (var round in rounds.Where(round => round is { IsEnded: false, IsAlone: false }))
         {
             var session = db.MockSessions.Where(row => row.Id == round.Id);
             if (!round.IsStarted)

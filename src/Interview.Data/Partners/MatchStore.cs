@@ -36,7 +36,8 @@ internal sealed class MatchStore(
         Guid user, Guid match, Func<MatchContext, MatchSeatRow, Task<T>> change, CancellationToken cancel) => Update(
         async work =>
         {
-            if (await work.FindSeat(user, match) is not { } seat)
+            var seat = await work.FindSeat(user, match);
+            if (seat is null)
             {
                 return default;
             }

@@ -30,9 +30,12 @@ public sealed record MatchSummary(Guid Id, MatchState State, MatchTime Time)
         {
             Kind = seat.Match.Kind,
             Moves = seat.Match.Moves,
-            NeedsAnswer = state == MatchState.Proposed
-                ? !seat.HasAgreed
-                : state == MatchState.Agreed && now >= seat.RemindAt,
+            NeedsAnswer = state switch
+            {
+                MatchState.Proposed => !seat.HasAgreed,
+                MatchState.Agreed => now >= seat.RemindAt,
+                _ => false,
+            },
             IsUnaware = seat.IsUnaware,
             OwesExcuse = seat is { IsKept: false, Excuse: null },
             HasFeedback = seat.FeedbackShownAt is not null,

@@ -15,8 +15,9 @@ internal static class MatchTimeouts
     public static bool IsDue(MatchRow match, DateTimeOffset now) => match.State switch
     {
         MatchState.Proposed => match.Seats.Count < 2 || now >= match.AnswerBy,
-        MatchState.Agreed => match.Seats.Count < 2 || now >= match.StartsAt || match.Seats.Exists(seat =>
-            (now >= seat.RemindAt && !seat.IsReminded) || HasLapsed(seat, now)),
+        MatchState.Agreed => match.Seats.Count < 2
+            || now >= match.StartsAt
+            || match.Seats.Exists(seat => IsReminderDue(seat, now) || HasLapsed(seat, now)),
         _ => false,
     };
 
@@ -53,8 +54,7 @@ internal static class MatchTimeouts
         }
         else
         {
-            match.Seats.FindAll(seat => now >= seat.RemindAt && !seat.IsReminded)
-                .ForEach(seat => (seat.IsReminded, seat.News) = (true, MatchEmailKind.StillGood));
+            RequestConfirmations(match, now);
         }
     }
 
@@ -64,18 +64,42 @@ internal static class MatchTimeouts
     /// </summary>
     public static async Task HandleNoShow(MatchContext work, MatchRow match)
     {
-        match.Seats.ForEach(seat =>
-            seat.IsKept = seat.HasCome ? true : match.Kind == MatchOrigin.Now || seat.MayNotKnow ? null : false);
+        foreach (var seat in match.Seats)
+        {
+            if (seat.HasCome)
+            {
+                seat.IsKept = true;
+            }
+            else
+            {
+                var isExcused = match.Kind == MatchOrigin.Now || seat.MayNotKnow;
+                seat.IsKept = isExcused ? null : false;
+            }
+        }
+
         await MatchRounds.ConvertToSolo(work, match, stays: null);
         await MatchBooking.End(work, match, MatchState.Missed);
     }
+
+    private static void RequestConfirmations(MatchRow match, DateTimeOffset now)
+    {
+        foreach (var seat in match.Seats.Where(seat => IsReminderDue(seat, now)))
+        {
+            seat.IsReminded = true;
+            seat.News = MatchEmailKind.StillGood;
+        }
+    }
+
+    private static bool IsReminderDue(MatchSeatRow seat, DateTimeOffset now) =>
+        now >= seat.RemindAt && !seat.IsReminded;
 
     private static bool HasLapsed(MatchSeatRow seat, DateTimeOffset now) =>
         seat is { MustConfirm: true, RemindAt: not null } && now >= Deadlines.OffAt(seat.Match.StartsAt);
 
     private static async Task EndIfOver(MatchContext work, MatchRow match)
     {
-        var quietSince = new[] { match.Seats.Min(seat => seat.SeenAt), match.Slot.End }.Max();
+        var bothSeenAt = match.Seats.Min(seat => seat.SeenAt);
+        var quietSince = bothSeenAt > match.Slot.End ? bothSeenAt.Value : match.Slot.End;
         if (work.Now >= quietSince + Overtime || await MatchRounds.FindCurrent(work.Db, match) is null)
         {
             match.Seats.ForEach(seat => seat.IsKept = true);

@@ -26,21 +26,24 @@ public sealed class MatchUpkeep
     /// </summary>
     public async Task Advance(CancellationToken cancel = default)
     {
-        var (due, barred, isMore) = await _store.Read(LoadDueWork, cancel);
+        var (due, barred, hasCleanup) = await _store.Read(LoadDueWork, cancel);
         foreach (var match in due)
         {
             await WorkItem.Run(_log, match, () => AdvanceMatch(match, barred, cancel), cancel);
         }
 
-        if (!isMore)
+        if (!hasCleanup)
         {
             return;
         }
 
         await _store.Update(async work =>
         {
-            (await QueryPendingFeedback(work).AsTracking().ToListAsync())
-                .ForEach(seat => MatchFeedback.Release(seat, work.Now));
+            foreach (var seat in await QueryPendingFeedback(work).AsTracking().ToListAsync())
+            {
+                MatchFeedback.Release(seat, work.Now);
+            }
+
             return await QueryStaleMatches(work).ExecuteDeleteAsync();
         }, cancel);
     }
@@ -61,7 +64,8 @@ public sealed class MatchUpkeep
     private Task AdvanceMatch(Guid id, HashSet<Guid> barred, CancellationToken cancel) =>
         _store.Update(async work =>
         {
-            if (await work.Matches.SingleOrDefaultAsync(row => row.Id == id) is not { } match)
+            var match = await work.Matches.SingleOrDefaultAsync(row => row.Id == id);
+            if (match is null)
             {
                 return;
             }
@@ -70,8 +74,8 @@ public sealed class MatchUpkeep
             if (barred.Contains(id) && match.EndedAt is null)
             {
                 await MatchRounds.ConvertToSolo(work, match, stays: null);
-                await MatchBooking.End(
-                    work, match, match.State == MatchState.Agreed ? MatchState.Canceled : MatchState.Withdrawn);
+                var endState = match.State == MatchState.Agreed ? MatchState.Canceled : MatchState.Withdrawn;
+                await MatchBooking.End(work, match, endState);
             }
         }, cancel);
 
@@ -79,11 +83,13 @@ public sealed class MatchUpkeep
     {
         var emailData =
             await _store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
-        var encrypted = emailData is not null && write(emailData) is { } email ? _emails.Protect(email) : null;
+        var email = emailData is null ? null : write(emailData);
+        var encrypted = email is null ? null : _emails.Protect(email);
         await _store.Update(async work =>
         {
             // Another node may have sent it, or the match may have changed since the email was written.
-            if (await work.FindSeat(user, match) is not { } seat || await LoadEmailData(work, seat) != emailData)
+            var seat = await work.FindSeat(user, match);
+            if (seat is null || await LoadEmailData(work, seat) != emailData)
             {
                 return;
             }
@@ -100,11 +106,12 @@ public sealed class MatchUpkeep
     /// <summary>Loads a notification's data, or returns null if none is pending or the user can't be emailed.</summary>
     private static async Task<MatchNotification?> LoadEmailData(MatchContext work, MatchSeatRow? seat)
     {
-        if (seat is not { News: { } news, UserId: var user })
+        if (seat?.News is not { } news)
         {
             return null;
         }
 
+        var user = seat.UserId;
         var recipient = await (
             from account in work.Db.Accounts
             where account.Id == user && account.EmailConfirmed && account.BlockedAt == null
@@ -122,21 +129,26 @@ public sealed class MatchUpkeep
         };
     }
 
-    private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool IsMore)> LoadDueWork(MatchContext work)
+    private static async Task<(List<Guid> Due, HashSet<Guid> Barred, bool HasCleanup)> LoadDueWork(MatchContext work)
     {
         var open = await work.Matches
             .Where(match => match.State == MatchState.Proposed || match.State == MatchState.Agreed).ToListAsync();
         var ids = open.SelectMany(match => match.Seats).Select(seat => seat.UserId).Distinct().ToList();
-        var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(user => user.Id);
-        var barred = open
-            .Where(match => match.Seats.ConvertAll(seat => people.GetValueOrDefault(seat.UserId))
-                is [{ } user, { } other] && !PartnerFit.MayMeet(user.Seeker, other.Seeker))
+        var users = await work.People.Read(row => ids.Contains(row.UserId));
+        var usersById = users.ToDictionary(user => user.Id);
+        var barred = open.Where(match => IsBarred(match, usersById)).Select(match => match.Id).ToHashSet();
+        var due = open.Where(match => MatchTimeouts.IsDue(match, work.Now))
             .Select(match => match.Id)
-            .ToHashSet();
-        return (
-            [.. open.Where(match => MatchTimeouts.IsDue(match, work.Now)).Select(match => match.Id).Union(barred)],
-            barred,
-            await QueryPendingFeedback(work).AnyAsync() || await QueryStaleMatches(work).AnyAsync());
+            .Union(barred)
+            .ToList();
+        var hasCleanup = await QueryPendingFeedback(work).AnyAsync() || await QueryStaleMatches(work).AnyAsync();
+        return (due, barred, hasCleanup);
+    }
+
+    private static bool IsBarred(MatchRow match, Dictionary<Guid, PartnerUser> usersById)
+    {
+        var users = match.Seats.ConvertAll(seat => usersById.GetValueOrDefault(seat.UserId));
+        return users is [{ } first, { } second] && !PartnerFit.MayMeet(first.Seeker, second.Seeker);
     }
 
     private static IQueryable<MatchSeatRow> QueryPendingFeedback(MatchContext work) =>

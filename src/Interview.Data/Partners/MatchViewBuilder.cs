@@ -12,13 +12,8 @@ internal static class MatchViewBuilder
     {
         var match = seat.Match;
         var both = await work.FindPair(seat);
-        var partner = both is var (own, other)
-            ? PartnerCard.Of(other, own) with
-            {
-                Level = seat.Other!.Level,
-                Name = match.WasAgreed ? other.Row.Name : null,
-            }
-            : new PartnerCard(seat.Level, Languages.None, 0);
+        var partner = CreatePartnerCard(seat, both);
+        var showsOwnMock = match.EndedAt is not null || seat.Mock == both?.Own.Row.Wish;
         var view = new MatchView(
             match.Id, match.Kind, GetEffectiveState(match, work.Now), MatchTime.Of(match.Slot), partner)
         {
@@ -29,7 +24,7 @@ internal static class MatchViewBuilder
             OtherTimes = [.. ListAlternativeTimes(seat, both, work.Now).Take(MaxAlternativeTimes).Select(MatchTime.Of)],
             AsksFirst = seat.AsksFirst,
             AskedMock = seat.Other?.Mock,
-            OwnMock = match.EndedAt is not null || seat.Mock == both?.Own.Row.Wish ? seat.Mock : null,
+            OwnMock = showsOwnMock ? seat.Mock : null,
             HasArrived = match.State == MatchState.Agreed ? seat.ArrivedAt is not null : seat.HasCome,
             HasPartnerArrived = match.HasBegun || seat.Other is { HasCome: true },
             IsUnaware = seat.IsUnaware,
@@ -44,14 +39,18 @@ internal static class MatchViewBuilder
 
     /// <summary>Returns the times to which a match can be rescheduled. Its current time counts as taken.</summary>
     public static IEnumerable<Slot> ListAlternativeTimes(
-        MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both, DateTimeOffset now) =>
-        both is var (own, other) && seat.Match is { EndedAt: null, Kind: not MatchOrigin.Now } match
-        && (match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel)
-            ? PartnerFit.FindSlots(
-                own.Seeker.Free.Intersect(other.Seeker.Free),
-                match.Rounds,
-                now + PartnerFit.GetNotice(own.Seeker, other.Seeker))
-            : [];
+        MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both, DateTimeOffset now)
+    {
+        if (both is null || !CanReschedule(seat.Match, now))
+        {
+            return [];
+        }
+
+        var (own, other) = both.Value;
+        var commonTime = own.Seeker.Free.Intersect(other.Seeker.Free);
+        var earliestStart = now + PartnerFit.GetNotice(own.Seeker, other.Seeker);
+        return PartnerFit.FindSlots(commonTime, seat.Match.Rounds, earliestStart);
+    }
 
     /// <summary>
     /// Returns a match's current state. An overdue match shows as ended, even before the background service records
@@ -64,6 +63,31 @@ internal static class MatchViewBuilder
         MatchState.Agreed when !match.HasBegun && match.Slot.MinutesFrom(now) is null => MatchState.Missed,
         var state => state,
     };
+
+    private static PartnerCard CreatePartnerCard(MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both)
+    {
+        if (both is null)
+        {
+            return new PartnerCard(seat.Level, Languages.None, 0);
+        }
+
+        var (own, other) = both.Value;
+        return PartnerCard.Of(other, own) with
+        {
+            Level = seat.Other!.Level,
+            Name = seat.Match.WasAgreed ? other.Row.Name : null,
+        };
+    }
+
+    private static bool CanReschedule(MatchRow match, DateTimeOffset now)
+    {
+        if (match.EndedAt is not null || match.Kind == MatchOrigin.Now)
+        {
+            return false;
+        }
+
+        return match.State == MatchState.Proposed || now <= match.StartsAt - Deadlines.ToCancel;
+    }
 
     private static MatchView WithRounds(MatchView view, MatchSeatRow seat, List<MatchRound> rounds)
     {

@@ -19,7 +19,11 @@ public sealed class Matches
     /// <summary>Returns a user's view of a match, or null if they aren't a participant.</summary>
     public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => _store.Read(
         async work =>
-            await work.FindSeat(user, match) is { } seat ? await MatchViewBuilder.Build(work, seat) : null, cancel);
+        {
+            var seat = await work.FindSeat(user, match);
+            return seat is null ? null : await MatchViewBuilder.Build(work, seat);
+        },
+        cancel);
 
     /// <summary>
     /// Returns the match to show on every page: one that needs a response, was just canceled, or is next. Returns null
@@ -34,8 +38,7 @@ public sealed class Matches
             .ToListAsync(cancel);
         return matches.Select(match => MatchSummary.Of(match.Seats.Find(seat => seat.UserId == user)!, now))
             .Where(summary => summary.State == MatchState.Agreed || summary.NeedsAnswer || summary.IsUnaware)
-            .OrderByDescending(
-                summary => summary.Time.Start <= now + Deadlines.ToCancel || summary.NeedsAnswer || summary.IsUnaware)
+            .OrderByDescending(summary => IsUrgent(summary, now))
             .ThenBy(summary => summary.Time.Start)
             .FirstOrDefault();
     }, cancel);
@@ -77,7 +80,8 @@ public sealed class Matches
         {
             var both = await work.FindPair(seat);
             var times = MatchViewBuilder.ListAlternativeTimes(seat, both, work.Now);
-            if (times.Where(time => time.Start == start).ToList() is not [var slot])
+            var slots = times.Where(time => time.Start == start).ToList();
+            if (slots is not [var slot])
             {
                 return MatchOutcome.TimeUnavailable;
             }
@@ -109,9 +113,6 @@ public sealed class Matches
     public Task<MatchOutcome> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>
         {
-            var address = Uri.TryCreate(link, UriKind.Absolute, out var uri) && uri is { Scheme: "https", UserInfo: "" }
-                ? uri.AbsoluteUri
-                : null;
             if (!work.Options.AreColleagues)
             {
                 return MatchOutcome.LinksNotAllowed;
@@ -122,9 +123,15 @@ public sealed class Matches
                 return MatchOutcome.NotBooked;
             }
 
-            if (link is not null && address is not { Length: <= MaxLinkLength })
+            var address = NormalizeLink(link);
+            if (link is not null && address is null)
             {
-                return address is null ? MatchOutcome.InvalidLink : MatchOutcome.LinkTooLong;
+                return MatchOutcome.InvalidLink;
+            }
+
+            if (address?.Length > MaxLinkLength)
+            {
+                return MatchOutcome.LinkTooLong;
             }
 
             seat.Match.Link = address;
@@ -166,4 +173,18 @@ public sealed class Matches
             seat.IsNeverAgain = isBlocked;
             return MatchOutcome.Succeeded;
         }, cancel);
+
+    private static bool IsUrgent(MatchSummary match, DateTimeOffset now) =>
+        match.Time.Start <= now + Deadlines.ToCancel || match.NeedsAnswer || match.IsUnaware;
+
+    /// <summary>Returns a link's absolute form, or null unless it's an HTTPS URL without credentials.</summary>
+    private static string? NormalizeLink(string? link)
+    {
+        if (!Uri.TryCreate(link, UriKind.Absolute, out var uri))
+        {
+            return null;
+        }
+
+        return uri is { Scheme: "https", UserInfo: "" } ? uri.AbsoluteUri : null;
+    }
 }

@@ -28,17 +28,23 @@ public sealed class Matchmaker
     public async Task<Guid?> StartSearch(
         Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen = null, CancellationToken cancel = default)
     {
-        var partner = chosen is null ? null : await _store.Read(work => FindPartner(work, user, chosen), cancel);
+        Guid? partner = null;
+        if (chosen is not null)
+        {
+            partner = await _store.Read(work => FindPartner(work, user, chosen), cancel);
+        }
+
         return await _store.Update<Guid?>(async work =>
         {
             var people = await work.People.Read(row => row.UserId == user || row.UserId == partner);
-            if (people.Find(partnerUser => partnerUser.Id == user)
-                is not { Access: PartnerAccess.Open, CanBook: true } own)
+            var own = people.Find(partnerUser => partnerUser.Id == user);
+            if (own is not { Access: PartnerAccess.Open, CanBook: true })
             {
                 return null;
             }
 
-            (own.Row.IsLooking, own.Row.ActiveUntil) = (true, work.Now + ActiveDuration);
+            own.Row.IsLooking = true;
+            own.Row.ActiveUntil = work.Now + ActiveDuration;
             own.Row.WaitsSince ??= work.Now;
             var other = people.Find(partnerUser => partnerUser.Id == partner);
             if (other is not { IsWaiting: true } || !own.IsWaiting)
@@ -46,8 +52,8 @@ public sealed class Matchmaker
                 return null;
             }
 
-            if (PartnerFit.FindOffer(own.Seeker, other.Seeker, work.Now) is not { } offer
-                || offer.Slot.Start != chosen?.Start)
+            var offer = PartnerFit.FindOffer(own.Seeker, other.Seeker, work.Now);
+            if (offer is null || offer.Slot.Start != chosen?.Start)
             {
                 return null;
             }
@@ -62,7 +68,8 @@ public sealed class Matchmaker
 
     internal static async Task StopSearching(MatchContext work, Guid user)
     {
-        if (await work.People.Find(user) is not { } own)
+        var own = await work.People.Find(user);
+        if (own is null)
         {
             return;
         }
@@ -83,21 +90,21 @@ public sealed class Matchmaker
     /// </remarks>
     public async Task Match(CancellationToken cancel = default)
     {
-        var (pairs, questions) = await _store.Read(Search, cancel);
+        var (pairs, invitations) = await _store.Read(Search, cancel);
         foreach (var offer in pairs)
         {
             await WorkItem.Run(
                 _log, offer.Seeker.Id, () => _store.Update(work => PairIfAvailable(work, offer), cancel), cancel);
         }
 
-        foreach (var offers in questions.GroupBy(offer => offer.Seeker.Id))
+        foreach (var offers in invitations.GroupBy(offer => offer.Seeker.Id))
         {
             await WorkItem.Run(
                 _log, offers.Key, () => _store.Update(work => SendInvitations(work, offers), cancel), cancel);
         }
     }
 
-    private static async Task<(IReadOnlyList<Offer> Pairs, IReadOnlyList<Offer> Questions)> Search(MatchContext work)
+    private static async Task<(IReadOnlyList<Offer> Pairs, IReadOnlyList<Offer> Invitations)> Search(MatchContext work)
     {
         var people = await work.People.ListActive();
         var now = work.Now;
@@ -105,27 +112,27 @@ public sealed class Matchmaker
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
         var rest = people.FindAll(user => !paired.Contains(user.Id));
         var waiting = rest.Where(user => user.IsWaiting).Select(user => user.Seeker).ToList();
-        var alone = rest.Where(
-            user => IsDueForInvitations(user, now) && PartnerOutreach.IsAlone(user.Seeker, waiting, now))
+        var alone = rest
+            .Where(user => IsDueForInvitations(user, now) && PartnerOutreach.IsAlone(user.Seeker, waiting, now))
             .Select(user => user.Seeker);
-        var questions =
-            PartnerOutreach.CreateInvitations(
-                alone, rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker), now);
-        return (pairs, questions);
+        var invitable = rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker);
+        return (pairs, PartnerOutreach.CreateInvitations(alone, invitable, now));
     }
 
     private static async Task<Guid?> FindPartner(
         MatchContext work, Guid user, (DateTimeOffset Start, InterviewLevel Level)? chosen)
     {
         var people = await work.People.Read(row => row.UserId == user || row.ActiveUntil > work.Now);
-        if (people.Find(person => person.Id == user) is not { } own)
+        var own = people.Find(person => person.Id == user);
+        if (own is null)
         {
             return null;
         }
 
         var waiting = people.Where(person => person.IsWaiting).Select(person => person.Seeker);
-        return PartnerFit.FindOffers(own.Seeker, waiting, work.Now)
-            .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen)?.Partner.Id;
+        var chosenOffer = PartnerFit.FindOffers(own.Seeker, waiting, work.Now)
+            .FirstOrDefault(offer => (offer.Slot.Start, (InterviewLevel)offer.Partner.Level) == chosen);
+        return chosenOffer?.Partner.Id;
     }
 
     private static bool IsDueForInvitations(PartnerUser person, DateTimeOffset now) =>
@@ -133,9 +140,14 @@ public sealed class Matchmaker
 
     private static async Task PairIfAvailable(MatchContext work, Offer planned)
     {
-        if (await work.FindPair(planned.Seeker.Id, planned.Partner.Id)
-                is not ({ IsWaiting: true } seeker, { IsWaiting: true } partner)
-            || PartnerFit.FindOffer(seeker.Seeker, partner.Seeker, work.Now) is not { } offer)
+        var pair = await work.FindPair(planned.Seeker.Id, planned.Partner.Id);
+        if (pair is not ({ IsWaiting: true } seeker, { IsWaiting: true } partner))
+        {
+            return;
+        }
+
+        var offer = PartnerFit.FindOffer(seeker.Seeker, partner.Seeker, work.Now);
+        if (offer is null)
         {
             return;
         }
@@ -146,7 +158,8 @@ public sealed class Matchmaker
     private static async Task SendInvitations(MatchContext work, IGrouping<Guid, Offer> offers)
     {
         var ids = offers.Select(offer => offer.Partner.Id).Append(offers.Key).ToList();
-        var people = (await work.People.Read(row => ids.Contains(row.UserId))).ToDictionary(person => person.Id);
+        var users = await work.People.Read(row => ids.Contains(row.UserId));
+        var people = users.ToDictionary(person => person.Id);
         if (!people.TryGetValue(offers.Key, out var seeker) || !IsDueForInvitations(seeker, work.Now))
         {
             return;
@@ -162,7 +175,12 @@ public sealed class Matchmaker
 
     private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, Slot slot)
     {
-        if (other?.CanBeInvited(work.Now) == true && PartnerFit.CountRounds(seeker.Seeker, other.Seeker) == slot.Rounds)
+        if (other is null || !other.CanBeInvited(work.Now))
+        {
+            return;
+        }
+
+        if (PartnerFit.CountRounds(seeker.Seeker, other.Seeker) == slot.Rounds)
         {
             other.Row.AskedAt = work.Now;
             MatchBooking.Propose(work, MatchOrigin.Asked, (seeker, other), slot, isWanted: true);

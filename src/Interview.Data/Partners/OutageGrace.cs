@@ -14,10 +14,12 @@ internal static class OutageGrace
             return;
         }
 
-        foreach (var seat in match.Seats.Where(
-            seat => seat.SeenAt < end && MatchRooms.IsPresent(seat, outage.StartedAt)))
+        foreach (var seat in match.Seats)
         {
-            seat.SeenAt = end;
+            if (seat.SeenAt < end && MatchRooms.IsPresent(seat, outage.StartedAt))
+            {
+                seat.SeenAt = end;
+            }
         }
 
         if (match.WaitsSince < end)

@@ -16,17 +16,35 @@ internal static class PartnerPools
 
     /// <summary>Returns an account's pools or, if it has none, the reason.</summary>
     public static (ImmutableArray<string> Circles, PartnerAccess Access) GetForAccount(
-        PartnerScope scope, Account? account, IEnumerable<Guid> teams) => (scope, account) switch
+        PartnerScope scope, Account? account, IEnumerable<Guid> teams)
+    {
+        if (scope == PartnerScope.Off)
         {
-            (PartnerScope.Off, _) => ([], PartnerAccess.Off),
-            (_, null or { BlockedAt: not null }) => ([], PartnerAccess.NoAccount),
-            (PartnerScope.Everyone, _) => ([""], PartnerAccess.Open),
-            (PartnerScope.Team, _) => teams.Select(team => $"{team}").ToImmutableArray() is [_, ..] all
-                ? (all, PartnerAccess.Open)
-                : ([], PartnerAccess.NoTeam),
-            _ => account.EmailConfirmed && account.NormalizedEmail?.Split('@')[^1] is { } domain
-                && !PublicEmailDomains.Contains(domain)
-                    ? ([domain], PartnerAccess.Open)
-                    : ([], PartnerAccess.NoCompany),
-        };
+            return ([], PartnerAccess.Off);
+        }
+
+        if (account is null || account.BlockedAt is not null)
+        {
+            return ([], PartnerAccess.NoAccount);
+        }
+
+        if (scope == PartnerScope.Everyone)
+        {
+            return ([""], PartnerAccess.Open);
+        }
+
+        if (scope == PartnerScope.Team)
+        {
+            var teamIds = teams.Select(team => $"{team}").ToImmutableArray();
+            return (teamIds, teamIds.IsEmpty ? PartnerAccess.NoTeam : PartnerAccess.Open);
+        }
+
+        var domain = account.NormalizedEmail?.Split('@')[^1];
+        if (!account.EmailConfirmed || domain is null || PublicEmailDomains.Contains(domain))
+        {
+            return ([], PartnerAccess.NoCompany);
+        }
+
+        return ([domain], PartnerAccess.Open);
+    }
 }

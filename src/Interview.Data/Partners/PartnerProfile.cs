@@ -25,7 +25,10 @@ public sealed record PartnerProfile(string Name, InterviewLevel Level, Languages
     public bool TakesQuestions { get; init; } = true;
 
     /// <summary>Whether the name is valid. Digits and most symbols are rejected to keep contact details out.</summary>
-    internal bool HasValidName => Name.Length <= MaxNameLength && Name.Any(char.IsLetter) && Name.All(sign =>
-        char.IsLetter(sign) || sign is ' ' or '-' or '\'' or '’' || char.GetUnicodeCategory(sign)
-            is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark);
+    internal bool HasValidName => Name.Length <= MaxNameLength && Name.Any(char.IsLetter) && Name.All(IsAllowedInName);
+
+    private static bool IsAllowedInName(char character) =>
+        char.IsLetter(character)
+        || character is ' ' or '-' or '\'' or '’'
+        || char.GetUnicodeCategory(character) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
 }

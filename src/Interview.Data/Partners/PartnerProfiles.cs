@@ -24,17 +24,26 @@ public sealed class PartnerProfiles
     /// <summary>Loads the data for a user's partner search page.</summary>
     public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => _store.Read(async work =>
     {
-        if (work.Options.Scope == PartnerScope.Off || user is not { } id)
+        if (work.Options.Scope == PartnerScope.Off)
         {
-            return new PartnerHome(
-                work.Options.Scope == PartnerScope.Off ? PartnerAccess.Off : PartnerAccess.NoAccount);
+            return new PartnerHome(PartnerAccess.Off);
+        }
+
+        if (user is not { } id)
+        {
+            return new PartnerHome(PartnerAccess.NoAccount);
         }
 
         var now = work.Now;
         var all = await work.People.Read(row => row.UserId == id || row.ActiveUntil > now || row.InLineUntil > now);
-        return all.Find(person => person.Id == id) is { } own
-            ? BuildHome(own, all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0), now)
-            : new PartnerHome(await work.People.GetAccessWithoutProfile(id));
+        var own = all.Find(person => person.Id == id);
+        if (own is null)
+        {
+            return new PartnerHome(await work.People.GetAccessWithoutProfile(id));
+        }
+
+        var fitting = all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+        return BuildHome(own, fitting, now);
     }, cancel);
 
     /// <summary>Validates and saves a user's partner profile.</summary>
@@ -47,9 +56,13 @@ public sealed class PartnerProfiles
                 return fault;
             }
 
-            var row = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(partnerRow => partnerRow.UserId == user)
-                ?? work.Db.Partners
-                    .Add(new() { UserId = user, Name = "", CalendarKey = MockSessions.CreateKey() }).Entity;
+            var row = await work.Db.Partners.AsTracking().SingleOrDefaultAsync(partnerRow => partnerRow.UserId == user);
+            if (row is null)
+            {
+                row = new PartnerRow { UserId = user, Name = "", CalendarKey = MockSessions.CreateKey() };
+                work.Db.Partners.Add(row);
+            }
+
             row.Name = profile.Name;
             row.Level = profile.Level;
             row.Languages = profile.Languages;
@@ -65,18 +78,21 @@ public sealed class PartnerProfiles
         Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
         _store.Update(async work =>
         {
-            if (TimeZones.Find(zone) is not { } timeZone)
+            var timeZone = TimeZones.Find(zone);
+            if (timeZone is null)
             {
                 return MatchOutcome.UnknownTimeZone;
             }
 
-            if (await work.People.Find(user) is not { Row: var row } own)
+            var own = await work.People.Find(user);
+            if (own is null)
             {
                 return MatchOutcome.NotFound;
             }
 
             var localNow = TimeZoneInfo.ConvertTime(work.Now, timeZone).DateTime;
             var coming = hours.Where(hour => hour > localNow && hour < localNow + AvailabilityHorizon).ToList();
+            var row = own.Row;
             row.Hours =
                 string.Join(' ', coming.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal));
             row.TimeZone = zone;
@@ -86,8 +102,9 @@ public sealed class PartnerProfiles
             }
 
             var free = FreeTime.Of(coming, timeZone);
-            foreach (var seat in own.Seats.Where(
-                seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period)))
+            var outdated =
+                own.Seats.Where(seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period));
+            foreach (var seat in outdated)
             {
                 await MatchBooking.End(work, seat.Match, MatchState.Withdrawn, by: seat);
             }
@@ -108,10 +125,16 @@ public sealed class PartnerProfiles
     /// <summary>Lists the agreed and completed matches for a calendar key, or returns null if it's unknown.</summary>
     public async Task<IReadOnlyList<MatchSummary>?> FindCalendar(
         string key, CancellationToken cancel = default) => await _store.Read(
-        async work => await work.People.Read(row => row.CalendarKey == key)
-            is [{ Access: not PartnerAccess.NoAccount } owner]
-            ? ListSummaries(owner, work.Now).FindAll(match => match.State is MatchState.Agreed or MatchState.Held)
-            : null,
+        async work =>
+        {
+            var owners = await work.People.Read(row => row.CalendarKey == key);
+            if (owners is not [var owner] || owner.Access == PartnerAccess.NoAccount)
+            {
+                return null;
+            }
+
+            return ListSummaries(owner, work.Now).FindAll(match => match.State is MatchState.Agreed or MatchState.Held);
+        },
         cancel);
 
     /// <summary>
@@ -121,17 +144,35 @@ public sealed class PartnerProfiles
     private static bool HasPendingInvitation(MatchSeatRow seat) =>
         seat is { HasAgreed: true, Match: { State: MatchState.Proposed, Kind: MatchOrigin.Asked, Moves: 0 } };
 
-    private static async Task<string?> Validate(MatchContext work, Guid user, PartnerProfile profile) => profile switch
+    private static async Task<string?> Validate(MatchContext work, Guid user, PartnerProfile profile)
     {
-        _ when await work.People.GetAccessWithoutProfile(user) != PartnerAccess.NoProfile =>
-            "Matching isn't available for your account.",
-        { HasValidName: false } =>
-            $"Enter a name of up to {PartnerProfile.MaxNameLength} letters, without digits or links.",
-        { Languages: <= Languages.None } => "Choose at least one language.",
-        _ when !Enum.IsDefined(profile.Level) || !Enum.IsDefined(profile.Turns) => "Choose a level and your role.",
-        { IsAdult: false } when work.Options.Scope == PartnerScope.Everyone => "You have to be 18 or older.",
-        _ => null,
-    };
+        if (await work.People.GetAccessWithoutProfile(user) != PartnerAccess.NoProfile)
+        {
+            return "Matching isn't available for your account.";
+        }
+
+        if (!profile.HasValidName)
+        {
+            return $"Enter a name of up to {PartnerProfile.MaxNameLength} letters, without digits or links.";
+        }
+
+        if (profile.Languages <= Languages.None)
+        {
+            return "Choose at least one language.";
+        }
+
+        if (!Enum.IsDefined(profile.Level) || !Enum.IsDefined(profile.Turns))
+        {
+            return "Choose a level and your role.";
+        }
+
+        if (!profile.IsAdult && work.Options.Scope == PartnerScope.Everyone)
+        {
+            return "You have to be 18 or older.";
+        }
+
+        return null;
+    }
 
     private static List<MatchSummary> ListSummaries(PartnerUser person, DateTimeOffset now) =>
         [.. person.Seats.Select(seat => MatchSummary.Of(seat, now)).OrderBy(match => match.Time.Start)];

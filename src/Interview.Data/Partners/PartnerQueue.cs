@@ -27,29 +27,24 @@ public sealed class PartnerQueue
     /// <remarks>Every waiting page polls this, so it takes the global lock only to change a match.</remarks>
     public async Task<PartnerQueueStatus?> JoinOrRenew(Guid user, CancellationToken cancel = default)
     {
-        var (line, now) = await LoadQueue(user, cancel);
-        if (ListDueMatches(line, now) is { Count: > 0 } due)
+        var (queue, now) = await LoadQueue(user, cancel);
+        var due = ListDueMatches(queue, now);
+        if (due.Count > 0)
         {
             await AdvanceMatches(due, cancel);
-            (line, now) = await LoadQueue(user, cancel);
+            (queue, now) = await LoadQueue(user, cancel);
         }
 
-        if (line.Find(person => person.Id == user) is not { Access: PartnerAccess.Open } own)
+        var own = queue.Find(person => person.Id == user);
+        if (own is not { Access: PartnerAccess.Open })
         {
             return null;
         }
 
-        // A page in a background tab polls slowly, but keeps its place.
-        own.Row.InLineSince = now < own.Row.InLineUntil + Deadlines.Silence ? own.Row.InLineSince : now;
         var match = FindCurrentMatch(own, now);
-        if (!own.Seats.Any(seat => seat.MatchId == match && seat.Match.State == MatchState.Agreed))
-        {
-            await RenewQueueEntry(own.Row, now + HeartbeatTimeout, cancel);
-        }
-
-        var others =
-            line.FindAll(
-                other => FindCurrentMatch(other, now) is null && PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+        await RenewPlace(own, match, now, cancel);
+        var others = queue.FindAll(
+            other => FindCurrentMatch(other, now) is null && PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
         if (match is null && QueueMatching.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
         {
             match = await _store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
@@ -69,9 +64,14 @@ public sealed class PartnerQueue
         cancel);
 
     /// <summary>Returns the open match from the queue, or another match whose room is open.</summary>
-    private static Guid? FindCurrentMatch(PartnerUser person, DateTimeOffset now) => person.Seats
-        .FirstOrDefault(seat => seat.Match is { EndedAt: null, Kind: MatchOrigin.Now }
-            || (seat.Match.State == MatchState.Agreed && now >= seat.Match.StartsAt - Deadlines.ToPrepare))?.MatchId;
+    private static Guid? FindCurrentMatch(PartnerUser person, DateTimeOffset now) =>
+        person.Seats.FirstOrDefault(seat => IsCurrent(seat.Match, now))?.MatchId;
+
+    private static bool IsCurrent(MatchRow match, DateTimeOffset now)
+    {
+        var isRoomOpen = match.State == MatchState.Agreed && now >= match.StartsAt - Deadlines.ToPrepare;
+        return isRoomOpen || match is { EndedAt: null, Kind: MatchOrigin.Now };
+    }
 
     /// <summary>Proposes a match if both are still available, and returns the user's open match, if any.</summary>
     private static async Task<Guid?> Propose(MatchContext work, Guid user, Guid partner)
@@ -95,7 +95,7 @@ public sealed class PartnerQueue
 
     private static Seeker ToQueuedSeeker(PartnerUser person) => person.Seeker with { Since = person.Row.InLineSince };
 
-    private Task<(List<PartnerUser> Line, DateTimeOffset Now)> LoadQueue(
+    private Task<(List<PartnerUser> Queue, DateTimeOffset Now)> LoadQueue(
         Guid user, CancellationToken cancel) => _store.Read(
         async work => (await work.People.Read(row => row.UserId == user || row.InLineUntil > work.Now), work.Now),
         cancel);
@@ -114,6 +114,22 @@ public sealed class PartnerQueue
             await MatchTimeouts.Advance(work, match);
         }
     }, cancel);
+
+    private async Task RenewPlace(PartnerUser person, Guid? match, DateTimeOffset now, CancellationToken cancel)
+    {
+        // A page in a background tab polls slowly, but keeps its place.
+        var hasLostPlace = now >= person.Row.InLineUntil + Deadlines.Silence;
+        if (hasLostPlace)
+        {
+            person.Row.InLineSince = now;
+        }
+
+        var isBooked = person.Seats.Any(seat => seat.MatchId == match && seat.Match.State == MatchState.Agreed);
+        if (!isBooked)
+        {
+            await RenewQueueEntry(person.Row, now + HeartbeatTimeout, cancel);
+        }
+    }
 
     /// <summary>Does nothing if the user has left the queue since their row was read.</summary>
     private Task<int> RenewQueueEntry(

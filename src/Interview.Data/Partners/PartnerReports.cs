@@ -67,15 +67,30 @@ public sealed class PartnerReports
             return MatchOutcome.Succeeded;
         }, cancel);
 
-    private static MatchOutcome? FindRefusal(MatchSeatRow seat, ReportReason reason, string text) => seat switch
+    private static MatchOutcome? FindRefusal(MatchSeatRow seat, ReportReason reason, string text)
     {
-        { Report: not null } => MatchOutcome.AlreadyReported,
-        { Other: null } => MatchOutcome.PartnerDeleted,
-        { Match.WasAgreed: false } => MatchOutcome.NotBooked,
-        _ when !Enum.IsDefined(reason) => MatchOutcome.InvalidChoice,
-        _ when text.Length > MaxTextLength => MatchOutcome.ReportTooLong,
-        _ => null,
-    };
+        if (seat.Report is not null)
+        {
+            return MatchOutcome.AlreadyReported;
+        }
+
+        if (seat.Other is null)
+        {
+            return MatchOutcome.PartnerDeleted;
+        }
+
+        if (!seat.Match.WasAgreed)
+        {
+            return MatchOutcome.NotBooked;
+        }
+
+        if (!Enum.IsDefined(reason))
+        {
+            return MatchOutcome.InvalidChoice;
+        }
+
+        return text.Length > MaxTextLength ? MatchOutcome.ReportTooLong : null;
+    }
 }
 
 /// <summary>A report about a partner.</summary>

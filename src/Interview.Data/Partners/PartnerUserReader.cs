@@ -30,18 +30,23 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     {
         var tracking = IsTracking ? QueryTrackingBehavior.TrackAll : QueryTrackingBehavior.NoTracking;
         var rows = await db.Partners.AsTracking(tracking).Where(which).ToListAsync();
-        if (rows.ConvertAll(row => row.UserId) is not [_, ..] ids)
+        if (rows.Count == 0)
         {
             return [];
         }
 
+        var ids = rows.ConvertAll(row => row.UserId);
         var accounts = await db.Accounts.Where(row => ids.Contains(row.Id)).ToDictionaryAsync(row => row.Id);
-        var teams = (await db.Members.Where(row => ids.Contains(row.UserId)).ToListAsync())
-            .ToLookup(row => row.UserId, row => row.OrganizationId);
-        var applications = await LoadApplications([.. teams.SelectMany(all => all).Distinct()], [.. accounts.Values]);
-        var own = db.MatchSeats.Where(seat => ids.Contains(seat.UserId)).Select(seat => seat.MatchId);
-        var matches = db.Matches.AsTracking(tracking).Include(row => row.Seats).Where(row => own.Contains(row.Id));
-        var seats = (await matches.ToListAsync()).SelectMany(row => row.Seats).ToLookup(seat => seat.UserId);
+        var memberships = await db.Members.Where(row => ids.Contains(row.UserId)).ToListAsync();
+        var teams = memberships.ToLookup(row => row.UserId, row => row.OrganizationId);
+        var allTeams = teams.SelectMany(userTeams => userTeams).Distinct().ToList();
+        var applications = await LoadApplications(allTeams, [.. accounts.Values]);
+        var matchIds = db.MatchSeats.Where(seat => ids.Contains(seat.UserId)).Select(seat => seat.MatchId);
+        var matches = await db.Matches.AsTracking(tracking)
+            .Include(row => row.Seats)
+            .Where(row => matchIds.Contains(row.Id))
+            .ToListAsync();
+        var seats = matches.SelectMany(row => row.Seats).ToLookup(seat => seat.UserId);
         return rows.ConvertAll(row => BuildUser(
             row,
             accounts.GetValueOrDefault(row.UserId),
@@ -65,6 +70,11 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     [SuppressMessage("Usage", "MA0011", Justification = "Only ToUpper() without a culture translates to SQL.")]
     private async Task<ILookup<Guid, Guid>> LoadApplications(List<Guid> teams, List<Account> accounts)
     {
+        if (teams.Count == 0)
+        {
+            return Enumerable.Empty<Guid>().ToLookup(id => id);
+        }
+
         var byEmail = accounts.Where(account => account.Email is not null)
             .ToLookup(account => account.Email!, account => account.Id, StringComparer.OrdinalIgnoreCase);
         var ids = accounts.ConvertAll(account => (Guid?)account.Id);
@@ -72,7 +82,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
 
         // SQLite changes the case of ASCII letters only, so other addresses have to be compared in memory.
         var canFilter = emails.TrueForAll(email => Ascii.IsValid(email));
-        var candidates = teams.Count == 0 ? [] : await (
+        var candidates = await (
             from assessment in db.Assessments
             where teams.Contains(assessment.OrganizationId)
             join candidate in db.Candidates on assessment.Id equals candidate.AssessmentId
@@ -91,12 +101,9 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         PartnerRow row, Account? account, IEnumerable<Guid> teams, IEnumerable<Guid> applied, List<MatchSeatRow> seats)
     {
         var (circles, access) = PartnerPools.GetForAccount(options.Scope, account, teams);
-        var reporters = seats.Select(seat => seat.Other).Where(other => other is { IsReportUnread: true });
         if (access == PartnerAccess.Open)
         {
-            access = options.Scope == PartnerScope.Everyone && !row.IsAdult ? PartnerAccess.NoProfile
-                : reporters.DistinctBy(other => other!.UserId).Count() >= ReportsToPause ? PartnerAccess.Paused
-                : access;
+            access = GetProfileAccess(row, seats);
         }
 
         var zone = TimeZones.Find(row.TimeZone) ?? TimeZoneInfo.Utc;
@@ -115,9 +122,22 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
             GetsEmails = options.SendsEmails && account is { EmailConfirmed: true },
             Zone = zone,
         };
-        var kept =
+        var attendance =
             seats.Where(seat => seat.IsKept is not null).Select(seat => (seat.Match.StartsAt, seat.IsKept!.Value));
-        return new PartnerUser(row, seeker, seats, Reliability.Compute(kept, now), access);
+        return new PartnerUser(row, seeker, seats, Reliability.Compute(attendance, now), access);
+    }
+
+    private PartnerAccess GetProfileAccess(PartnerRow row, List<MatchSeatRow> seats)
+    {
+        if (options.Scope == PartnerScope.Everyone && !row.IsAdult)
+        {
+            return PartnerAccess.NoProfile;
+        }
+
+        var reporters = seats.Select(seat => seat.Other)
+            .Where(other => other is { IsReportUnread: true })
+            .DistinctBy(other => other!.UserId);
+        return reporters.Count() >= ReportsToPause ? PartnerAccess.Paused : PartnerAccess.Open;
     }
 
     /// <summary>
@@ -131,17 +151,31 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
     };
 
     /// <summary>Partners who run over are still busy.</summary>
-    private Period GetBusyPeriod(MatchSeatRow seat) =>
-        seat.Match is { State: MatchState.Agreed, Slot: var slot } && slot.End <= now
-            ? new Period(slot.Start, now.AddMinutes(1))
-            : seat.Match.Slot.Period;
-
-    private bool PreventsRematch(MatchSeatRow seat) => seat.Other is not null && (seat.IsNeverAgain || seat.Match switch
+    private Period GetBusyPeriod(MatchSeatRow seat)
     {
-        { EndedAt: null } => true,
-        { State: MatchState.Withdrawn } => false,
-        { HaveMet: true, EndedAt: { } end } => now < end + Deadlines.AfterMeeting,
-        { Kind: MatchOrigin.Now, EndedAt: { } end } => now < end + QueueRematchDelay,
-        { EndedAt: { } end } => now < end + Deadlines.AfterNo,
-    });
+        var slot = seat.Match.Slot;
+        var isRunningOver = seat.Match.State == MatchState.Agreed && slot.End <= now;
+        return isRunningOver ? new Period(slot.Start, now.AddMinutes(1)) : slot.Period;
+    }
+
+    private bool PreventsRematch(MatchSeatRow seat)
+    {
+        if (seat.Other is null)
+        {
+            return false;
+        }
+
+        if (seat.IsNeverAgain || seat.Match.EndedAt is not { } end)
+        {
+            return true;
+        }
+
+        return seat.Match switch
+        {
+            { State: MatchState.Withdrawn } => false,
+            { HaveMet: true } => now < end + Deadlines.AfterMeeting,
+            { Kind: MatchOrigin.Now } => now < end + QueueRematchDelay,
+            _ => now < end + Deadlines.AfterNo,
+        };
+    }
 }

@@ -31,7 +31,8 @@ public sealed class FollowedPlans
     public async Task<FollowedPlan?> FindLatest(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await _last(db, user, cancel) is { } plan ? ToFollowedPlan(plan) : null;
+        var plan = await _last(db, user, cancel);
+        return plan is null ? null : ToFollowedPlan(plan);
     }
 
     /// <summary>
@@ -50,7 +51,7 @@ public sealed class FollowedPlans
                 await db.LockUser(user);
                 var before = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == user);
                 var now = _time.GetNow();
-                db.Entry(new StudyPlanRow
+                var after = new StudyPlanRow
                 {
                     UserId = user,
                     Id = before?.Id ?? Guid.CreateVersion7(now),
@@ -62,7 +63,8 @@ public sealed class FollowedPlans
                     TimeZone = timeZone,
                     Ticks = before?.Ticks ?? ImmutableSortedDictionary<string, DateTimeOffset>.Empty,
                     CalendarKey = before?.CalendarKey ?? PlanCalendars.GenerateKey(),
-                }).State = before is null ? EntityState.Added : EntityState.Modified;
+                };
+                db.Entry(after).State = before is null ? EntityState.Added : EntityState.Modified;
                 return await db.SaveChangesAsync();
             },
             cancel);
@@ -73,8 +75,15 @@ public sealed class FollowedPlans
 
     /// <summary>Marks a plan task as done or not done. The operation is idempotent.</summary>
     /// <param name="tick">The caller-defined key of the task.</param>
-    public Task SetCompleted(Guid user, string tick, bool isDone, CancellationToken cancel = default) =>
-        UpdateCompleted(user, isDone ? [tick] : [], other => !isDone && other == tick, cancel);
+    public Task SetCompleted(Guid user, string tick, bool isDone, CancellationToken cancel = default)
+    {
+        if (isDone)
+        {
+            return UpdateCompleted(user, added: [tick], isRemoved: _ => false, cancel);
+        }
+
+        return UpdateCompleted(user, added: [], isRemoved: other => other == tick, cancel);
+    }
 
     /// <summary>Adds and removes completed tasks atomically. Tasks that stay completed keep their timestamps.</summary>
     /// <param name="added">The task keys to mark as completed.</param>
@@ -89,15 +98,16 @@ public sealed class FollowedPlans
             {
                 // Another device may complete a different task concurrently.
                 await db.LockUser(user);
-                if (await QueryActive(db, user).Select(row => row.Ticks).SingleOrDefaultAsync() is not { } before)
+                var before = await QueryActive(db, user).Select(row => row.Ticks).SingleOrDefaultAsync();
+                if (before is null)
                 {
                     return 0;
                 }
 
-                var ticks = before
-                    .RemoveRange(before.Keys.Where(isRemoved).Except(added, StringComparer.Ordinal))
-                    .AddRange(added.Except(before.Keys, StringComparer.Ordinal)
-                        .Select(tick => KeyValuePair.Create(tick, _time.GetNow())));
+                var removed = before.Keys.Where(isRemoved).Except(added, StringComparer.Ordinal);
+                var newTicks = added.Except(before.Keys, StringComparer.Ordinal)
+                    .Select(tick => KeyValuePair.Create(tick, _time.GetNow()));
+                var ticks = before.RemoveRange(removed).AddRange(newTicks);
                 if (ticks == before)
                 {
                     return 0;

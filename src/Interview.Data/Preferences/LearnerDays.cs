@@ -47,7 +47,8 @@ public sealed class LearnerDays
             return Unknown;
         }
 
-        return new LearnerDays([.. history.Split('\n').Select(ParseZoneChange).Where(stay => stay.Zone is not null)])
+        var changes = history.Split('\n').Select(ParseZoneChange).Where(change => change.Zone is not null);
+        return new LearnerDays([.. changes])
         {
             Source = history,
             LatestZone = history[(history.LastIndexOf(' ') + 1)..],
@@ -63,14 +64,14 @@ public sealed class LearnerDays
             return null;
         }
 
-        return string.Join('\n', changes.TakeLast(MaxZoneChanges - 1).Append(string.Create(
-            CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}")));
+        var line = string.Create(CultureInfo.InvariantCulture, $"{now.ToUnixTimeMilliseconds()} {zone}");
+        return string.Join('\n', changes.TakeLast(MaxZoneChanges - 1).Append(line));
     }
 
     /// <summary>Converts a moment to a clock on which the learner's days start at midnight.</summary>
     private DateTime ToShiftedTime(DateTimeOffset moment, TimeZoneInfo defaultZone)
     {
-        var zone = _zoneChanges.LastOrDefault(stay => stay.Since <= moment).Zone
+        var zone = _zoneChanges.LastOrDefault(change => change.Since <= moment).Zone
             ?? _zoneChanges.FirstOrDefault().Zone
             ?? defaultZone;
         return TimeZoneInfo.ConvertTime(moment, zone).DateTime - DayRolloverTime;

@@ -17,19 +17,31 @@ public sealed record LearnerSettings
     public Theme Theme
     {
         get;
-        init => field = Enum.IsDefined(value)
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value, "There is no such theme.");
+        init
+        {
+            if (!Enum.IsDefined(value))
+            {
+                throw new ArgumentOutOfRangeException(nameof(value), value, "There is no such theme.");
+            }
+
+            field = value;
+        }
     }
 
     /// <summary>The animation preference.</summary>
     public Motion Motion
     {
         get;
-        init => field = Enum.IsDefined(value)
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value,
-                "Motion must follow the system setting or be reduced.");
+        init
+        {
+            if (!Enum.IsDefined(value))
+            {
+                throw new ArgumentOutOfRangeException(
+                    nameof(value), value, "Motion must follow the system setting or be reduced.");
+            }
+
+            field = value;
+        }
     }
 
     /// <summary>
@@ -45,28 +57,47 @@ public sealed record LearnerSettings
     public double DesiredRetention
     {
         get;
-        init => field = value is >= SpacedRepetition.LeastRetention and <= SpacedRepetition.MostRetention
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value, "Retention must be from 0.70 to 0.97.");
+        init
+        {
+            var isInRange = value is >= SpacedRepetition.LeastRetention and <= SpacedRepetition.MostRetention;
+            if (!isInRange)
+            {
+                throw new ArgumentOutOfRangeException(nameof(value), value, "Retention must be from 0.70 to 0.97.");
+            }
+
+            field = value;
+        }
     } = 0.90;
 
     /// <summary>A retired setting, from 1 to 200. A stored value still caps a session's default length.</summary>
     public int DailyQuestions
     {
         get;
-        init => field = value is >= 1 and <= MaxDailyQuestions
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value,
-                "The daily goal must be from 1 to 200 questions.");
+        init
+        {
+            if (value is < 1 or > MaxDailyQuestions)
+            {
+                throw new ArgumentOutOfRangeException(
+                    nameof(value), value, "The daily goal must be from 1 to 200 questions.");
+            }
+
+            field = value;
+        }
     } = 20;
 
     /// <summary>The IANA time zone, such as <c>Europe/Berlin</c>, or null to use the browser's.</summary>
     public string? TimeZone
     {
         get;
-        init => field = value is null || IsTimeZone(value)
-            ? value
-            : throw new ArgumentException($"There is no time zone \"{value}\".", nameof(value));
+        init
+        {
+            if (value is not null && !IsTimeZone(value))
+            {
+                throw new ArgumentException($"There is no time zone \"{value}\".", nameof(value));
+            }
+
+            field = value;
+        }
     }
 
     /// <summary>The local date of the learner's interview, or null if not set.</summary>
@@ -76,9 +107,15 @@ public sealed record LearnerSettings
     public InterviewLevel? Level
     {
         get;
-        init => field = value is null || Enum.IsDefined(value.Value)
-            ? value
-            : throw new ArgumentOutOfRangeException(nameof(value), value, "There is no such level.");
+        init
+        {
+            if (value is not null && !Enum.IsDefined(value.Value))
+            {
+                throw new ArgumentOutOfRangeException(nameof(value), value, "There is no such level.");
+            }
+
+            field = value;
+        }
     }
 
     /// <summary>Whether the learner wants an email when reviews are due.</summary>

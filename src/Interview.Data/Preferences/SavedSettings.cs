@@ -22,8 +22,16 @@ public sealed class SavedSettings
 
     /// <summary>Returns a learner's settings, or the defaults if they haven't saved any.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
-    public async Task<LearnerSettings> Get(Guid? user, CancellationToken cancel = default) =>
-        user is null ? LearnerSettings.Default : (await Load(user.Value, cancel)).Settings;
+    public async Task<LearnerSettings> Get(Guid? user, CancellationToken cancel = default)
+    {
+        if (user is null)
+        {
+            return LearnerSettings.Default;
+        }
+
+        var (settings, _) = await Load(user.Value, cancel);
+        return settings;
+    }
 
     /// <summary>Saves a learner's settings, replacing all previous values.</summary>
     /// <param name="user">The learner, who must exist.</param>
@@ -47,8 +55,8 @@ public sealed class SavedSettings
     {
         await db.LockUser(user);
         var row = await db.Settings.SingleOrDefaultAsync(known => known.UserId == user);
-        if (LearnerDays.AppendZoneChange(row?.Zones, zone, now) is not { } zones
-            || !await db.Users.AnyAsync(known => known.Id == user))
+        var zones = LearnerDays.AppendZoneChange(row?.Zones, zone, now);
+        if (zones is null || !await db.Users.AnyAsync(known => known.Id == user))
         {
             return 0;
         }

@@ -18,10 +18,19 @@ public static class TimeZones
         [.. KnownNames.Where(IsGeographic).Append("UTC").Order(StringComparer.Ordinal)];
 
     /// <summary>Returns the time zone with an IANA name, or null if the name is unknown.</summary>
-    public static TimeZoneInfo? Find(string? name) =>
-        name is not null && KnownNames.Contains(name) && TZConvert.TryGetTimeZoneInfo(name, out var zone) ? zone : null;
+    public static TimeZoneInfo? Find(string? name)
+    {
+        if (name is null || !KnownNames.Contains(name))
+        {
+            return null;
+        }
+
+        return TZConvert.TryGetTimeZoneInfo(name, out var zone) ? zone : null;
+    }
 
     private static bool IsGeographic(string name) =>
-        name.Contains('/', StringComparison.Ordinal) && !name.StartsWith("Etc/", StringComparison.Ordinal)
-        && !name.StartsWith("SystemV/", StringComparison.Ordinal) && !name.StartsWith("US/", StringComparison.Ordinal);
+        name.Contains('/', StringComparison.Ordinal)
+        && !name.StartsWith("Etc/", StringComparison.Ordinal)
+        && !name.StartsWith("SystemV/", StringComparison.Ordinal)
+        && !name.StartsWith("US/", StringComparison.Ordinal);
 }

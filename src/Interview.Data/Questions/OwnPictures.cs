@@ -11,6 +11,8 @@ public sealed partial class OwnPictures
     /// <summary>The maximum total size of a learner's images, in megabytes.</summary>
     public const int MaxMegabytes = 20;
 
+    private const int MaxBytes = MaxMegabytes * 1024 * 1024;
+
     private const string Folder = $"/pictures/{OwnQuestions.Module}/";
 
     private readonly IDbContextFactory<InterviewDb> _contexts;
@@ -67,24 +69,24 @@ public sealed partial class OwnPictures
         var shown = await ListShownNames(db, learner, added);
         var known =
             await QueryByOwner(db, learner).Select(row => new { row.Id, row.Name, row.Bytes.Length }).ToListAsync();
-        var fresh = pictures.Where(picture => shown.Contains(picture.Key))
+        var newPictures = pictures.Where(picture => shown.Contains(picture.Key))
             .ExceptBy(known.Select(row => row.Name), picture => picture.Key, StringComparer.Ordinal)
             .ToList();
-        var unseen = known.Where(row => !shown.Contains(row.Name)).Select(row => row.Id).ToList();
-        var bytes = known.Where(row => !unseen.Contains(row.Id)).Sum(row => (long)row.Length)
-            + fresh.Sum(picture => (long)picture.Value.Length);
-        if (bytes > MaxMegabytes << 20)
+        var unusedIds = known.Where(row => !shown.Contains(row.Name)).Select(row => row.Id).ToList();
+        var bytes = known.Where(row => !unusedIds.Contains(row.Id)).Sum(row => (long)row.Length)
+            + newPictures.Sum(picture => (long)picture.Value.Length);
+        if (bytes > MaxBytes)
         {
             return false;
         }
 
-        if (unseen.Count > 0)
+        if (unusedIds.Count > 0)
         {
-            await QueryByOwner(db, learner).Where(row => unseen.Contains(row.Id)).ExecuteDeleteAsync();
+            await QueryByOwner(db, learner).Where(row => unusedIds.Contains(row.Id)).ExecuteDeleteAsync();
             await DeletionLog.Add(db, DeletionKind.UnusedPictures, learner, now);
         }
 
-        db.OwnPictures.AddRange(fresh.Select(picture => new OwnPictureRow
+        db.OwnPictures.AddRange(newPictures.Select(picture => new OwnPictureRow
         {
             Id = Guid.CreateVersion7(),
             OwnerKind = OwnerKind.Learner,
@@ -99,7 +101,8 @@ public sealed partial class OwnPictures
     internal static async Task<bool> TryDeleteUnused(InterviewDb db, Guid learner)
     {
         var shown = await ListShownNames(db, learner, added: []);
-        return await QueryByOwner(db, learner).Where(row => !shown.Contains(row.Name)).ExecuteDeleteAsync() > 0;
+        var deleted = await QueryByOwner(db, learner).Where(row => !shown.Contains(row.Name)).ExecuteDeleteAsync();
+        return deleted > 0;
     }
 
     private static async Task<HashSet<string>> ListShownNames(InterviewDb db, Guid learner, IEnumerable<string> added)

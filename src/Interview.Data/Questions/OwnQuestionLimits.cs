@@ -16,21 +16,30 @@ internal static class OwnQuestionLimits
     public static QuestionParseResult? FindViolation(Question question)
     {
         var variants = question.Family?.Combinations ?? 1;
-        return question switch
+        if (question is DrillQuestion && variants > MaxDrillVariants)
         {
-            DrillQuestion when variants > MaxDrillVariants => new QuestionParseResult(
+            return new QuestionParseResult(
                 null,
                 $"The values make {variants} combinations, and the simulator has to solve the drill for each.",
-                $"Vary them so that there are at most {MaxDrillVariants}."),
-            FixQuestion { Drill.Offered.Length: > MaxFixes and var fixes } => new QuestionParseResult(
+                $"Vary them so that there are at most {MaxDrillVariants}.");
+        }
+
+        if (question is FixQuestion fix && fix.Drill.Offered.Length > MaxFixes)
+        {
+            return new QuestionParseResult(
                 null,
-                $"This drill offers {fixes} fixes, and the simulator has to try every combination.",
-                $"Offer at most {MaxFixes}."),
-            _ when variants > MaxVariants => new QuestionParseResult(
+                $"This drill offers {fix.Drill.Offered.Length} fixes, and the simulator has to try every combination.",
+                $"Offer at most {MaxFixes}.");
+        }
+
+        if (variants > MaxVariants)
+        {
+            return new QuestionParseResult(
                 null,
                 $"The values make {variants} combinations.",
-                $"Vary them so that there are at most {MaxVariants}."),
-            _ => null,
-        };
+                $"Vary them so that there are at most {MaxVariants}.");
+        }
+
+        return null;
     }
 }

@@ -67,21 +67,22 @@ public sealed class OwnQuestions : IDisposable
         }
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var kept = await QueryByOwner(db, learner)
+        var stored = await QueryByOwner(db, learner)
             .OrderBy(row => row.Id)
             .Select(row => new { row.Id, row.ContentHash })
             .ToListAsync(cancel);
-        var known = kept.ToDictionary(row => row.Id, row => _parser.FindCached(row.ContentHash));
-        var unknown = known.Where(question => question.Value is null).Select(question => question.Key).ToList();
-        var unparsed = unknown.Count == 0
-            ? []
-            : await QueryByOwner(db, learner).Where(row => unknown.Contains(row.Id)).ToListAsync(cancel);
-        foreach (var row in unparsed)
+        var questions = stored.ToDictionary(row => row.Id, row => _parser.FindCached(row.ContentHash));
+        var uncachedIds = questions.Where(entry => entry.Value is null).Select(entry => entry.Key).ToList();
+        if (uncachedIds.Count > 0)
         {
-            known[row.Id] = _parser.Parse(FormatId(row.Id), row.Source).Question;
+            var rows = await QueryByOwner(db, learner).Where(row => uncachedIds.Contains(row.Id)).ToListAsync(cancel);
+            foreach (var row in rows)
+            {
+                questions[row.Id] = _parser.Parse(FormatId(row.Id), row.Source).Question;
+            }
         }
 
-        return [.. kept.Select(row => known[row.Id]).OfType<Question>()];
+        return [.. stored.Select(row => questions[row.Id]).OfType<Question>()];
     }
 
     /// <summary>Returns a learner's custom question by ID, or null if it doesn't exist.</summary>
@@ -94,7 +95,7 @@ public sealed class OwnQuestions : IDisposable
 
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var row = await QueryByOwner(db, learner).SingleOrDefaultAsync(row => row.Id == key, cancel);
-        return row is null ? null : _parser.FindCached(row.ContentHash) ?? _parser.Parse(id, row.Source).Question;
+        return row is null ? null : ToQuestion(row);
     }
 
     /// <summary>Saves questions and their images. If any is refused, nothing is saved.</summary>
@@ -137,10 +138,10 @@ public sealed class OwnQuestions : IDisposable
         var now = _time.GetNow();
         var updated = await _transactions.Run(db => QueryByOwner(db, user)
             .Where(row => row.Id == key)
-            .ExecuteUpdateAsync(row => row
-                .SetProperty(it => it.Source, question.Source)
-                .SetProperty(it => it.ContentHash, question.ContentHash)
-                .SetProperty(it => it.ChangedAt, now)), cancel);
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.Source, question.Source)
+                .SetProperty(row => row.ContentHash, question.ContentHash)
+                .SetProperty(row => row.ChangedAt, now)), cancel);
         return updated == 1 ? OwnQuestionOutcome.Succeeded : OwnQuestionOutcome.NotFound;
     }
 
@@ -186,12 +187,13 @@ public sealed class OwnQuestions : IDisposable
             .Where(content => content.QuestionId.StartsWith(Prefix) && asked.Contains(content.Hash));
 
         // Keep the organization's snapshots, which members who try a set share with candidates.
-        var keys = (await contents.Select(content => content.QuestionId).ToListAsync())
-            .Select(ParseKey).OfType<Guid>().ToList();
-        var shared = (await db.OwnQuestions
+        var questionIds = await contents.Select(content => content.QuestionId).ToListAsync();
+        var keys = questionIds.Select(ParseKey).OfType<Guid>().ToList();
+        var sharedKeys = await db.OwnQuestions
             .Where(row => row.OwnerKind == OwnerKind.Organization && keys.Contains(row.Id))
             .Select(row => row.Id)
-            .ToListAsync()).ConvertAll(FormatId);
+            .ToListAsync();
+        var shared = sharedKeys.ConvertAll(FormatId);
         await contents.Where(content => !shared.Contains(content.QuestionId))
             .ExecuteUpdateAsync(rows => rows.SetProperty(content => content.Source, ""));
     }
@@ -200,8 +202,15 @@ public sealed class OwnQuestions : IDisposable
 
     internal static string FormatId(Guid key) => $"{Prefix}{key:N}";
 
-    internal static Guid? ParseKey(string id) =>
-        IsOwn(id) && Guid.TryParseExact(id[Prefix.Length..], "N", out var key) && FormatId(key) == id ? key : null;
+    internal static Guid? ParseKey(string id)
+    {
+        if (!IsOwn(id) || !Guid.TryParseExact(id[Prefix.Length..], "N", out var key))
+        {
+            return null;
+        }
+
+        return FormatId(key) == id ? key : null;
+    }
 
     private static async Task<OwnQuestionOutcome> AddRows(
         InterviewDb db,

@@ -131,9 +131,11 @@ internal sealed class AnswerRecorder(
         }
 
         var lastAttempt = await _queries.FindLastAttempt(db, submission.Session, submission.Place);
-        var question = (await questions.Load(db, item.QuestionId, item.ContentHash)).Draw(unchecked((ulong)item.Seed));
+        var stored = await questions.Load(db, item.QuestionId, item.ContentHash);
+        var question = stored.Draw(unchecked((ulong)item.Seed));
         var snapshot = new ItemSnapshot(session, item, question, lastAttempt, time.GetNow());
-        if (question is DrillQuestion && graded?.Snapshot.HasSameState(snapshot) != true)
+        var hasCurrentGrade = graded is not null && graded.Snapshot.HasSameState(snapshot);
+        if (question is DrillQuestion && !hasCurrentGrade)
         {
             return (null, snapshot);
         }

@@ -32,15 +32,18 @@ internal static class AnswerRules
         if (submission.Try != last + 1 || isSettled)
         {
             // A page retries when its response is lost, so report a duplicate as saved.
-            return IsDuplicate(submission, reading, current)
-                ? new AnswerResult(AnswerOutcome.Saved, current)
-                : new AnswerResult(AnswerOutcome.AnsweredElsewhere, current);
+            var isDuplicate = IsDuplicate(submission, reading, current);
+            return new AnswerResult(isDuplicate ? AnswerOutcome.Saved : AnswerOutcome.AnsweredElsewhere, current);
+        }
+
+        if (reading.Problem is not null)
+        {
+            return new AnswerResult(AnswerOutcome.Unreadable, current, reading.Problem);
         }
 
         // Reject repeats only where tries count: an exam accepts the same answer with a new confidence.
         var repeats = session.Mode != QuizMode.Exam && IsSame(reading, current);
-        var problem = reading.Problem
-            ?? (repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Certainty));
+        var problem = repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Certainty);
         return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, current, problem);
     }
 
@@ -55,9 +58,14 @@ internal static class AnswerRules
             return false;
         }
 
-        if (isShown || current is null)
+        if (isShown)
         {
-            return isShown;
+            return true;
+        }
+
+        if (current is null)
+        {
+            return false;
         }
 
         if (mode == QuizMode.SingleTry || !TryRules.AllowsRetry(question, current.Response, current.Try))
@@ -73,8 +81,17 @@ internal static class AnswerRules
         FirstTry.IsCorrect(answer) || question.Mark(answer.Response).Score >= 1;
 
     /// <summary>Computes an attempt's stored points. Earlier tries and a second hint reduce them.</summary>
-    public static double ComputeCredit(QuizMode mode, double score, int attempt, int hints) =>
-        mode == QuizMode.Exam ? score : SeveralTries.Score(score, attempt - 1 + Math.Max(0, hints - 1));
+    public static double ComputeCredit(QuizMode mode, double score, int attempt, int hints)
+    {
+        if (mode == QuizMode.Exam)
+        {
+            return score;
+        }
+
+        var earlierTries = attempt - 1;
+        var extraHints = Math.Max(0, hints - 1);
+        return SeveralTries.Score(score, earlierTries + extraHints);
+    }
 
     /// <summary>Returns the error for an invalid confidence level, or null. An answer counts without one.</summary>
     public static string? ValidateConfidence(Certainty? certainty) =>

@@ -39,8 +39,9 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
         }
 
         var skip = (int)Math.Min((page - 1L) * size, int.MaxValue);
-        return new HistoryPage(
-            await LoadEntries(db, Sort(db, runs, filter).Skip(skip).Take(size), cancel), await runs.CountAsync(cancel));
+        var entries = await LoadEntries(db, Sort(db, runs, filter).Skip(skip).Take(size), cancel);
+        var total = await runs.CountAsync(cancel);
+        return new HistoryPage(entries, total);
     }
 
     /// <summary>Lists the quizzes that the learner has taken, by slug, each with the title of its latest run.</summary>
@@ -140,9 +141,15 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
         /// <summary>
         /// A practice session has rows only for the questions asked so far; its options give the final count.
         /// </summary>
-        private int PlannedCount => Session.Wishes is { } json && Retries == 0
-            ? PracticeOptions.FromJson(json).CountQuestions(Questions, DistinctQuestions)
-            : Questions;
+        private int CountPlannedQuestions()
+        {
+            if (Session.Wishes is null || Retries > 0)
+            {
+                return Questions;
+            }
+
+            return PracticeOptions.FromJson(Session.Wishes).CountQuestions(Questions, DistinctQuestions);
+        }
 
         public HistoryEntry ToEntry(DateTimeOffset now)
         {
@@ -154,7 +161,7 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
                 Session.Mode,
                 Session.StartedAt,
                 endedAt,
-                endedAt is null ? PlannedCount : Questions,
+                endedAt is null ? CountPlannedQuestions() : Questions,
                 Answered,
                 endedAt is null ? null : Score);
         }

@@ -32,7 +32,8 @@ public sealed class OfflineSnapshots
     /// <summary>Stores the questions' texts. It writes nothing if all of them are stored already.</summary>
     public async Task Save(IReadOnlyCollection<Question> questions)
     {
-        if (await new SeenQuestions(_contexts).ListUnseen(questions) is { Count: > 0 } missing)
+        var missing = await new SeenQuestions(_contexts).ListUnseen(questions);
+        if (missing.Count > 0)
         {
             await _transactions.Run(db => QuestionSnapshots.SaveAll(db, missing), CancellationToken.None);
         }
@@ -54,9 +55,12 @@ public sealed class OfflineSnapshots
         await using var db = await _contexts.CreateDbContextAsync();
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
         var source = stored?.Source ?? Released.Value.GetValueOrDefault(current.Id);
-        return source is not null && QuestionReader.ComputeHash(source) == hash
-            ? _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 })
-            : null;
+        if (source is null || QuestionReader.ComputeHash(source) != hash)
+        {
+            return null;
+        }
+
+        return _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 });
     }
 
     private static Dictionary<string, string> ReadReleased()

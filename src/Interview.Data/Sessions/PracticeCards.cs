@@ -37,16 +37,22 @@ public sealed class PracticeCards
         Guid user, Question question, CardAnswer answer, OfflineAttempt offline, CancellationToken cancel = default) =>
         RecordAnswer(user, question, answer, offline, cancel);
 
+    private static ResponseReading ReadResponse(Question question, string? text)
+    {
+        if (question is CodeQuestion)
+        {
+            return new ResponseReading(Response: null, "Run your code on the exercise's page.");
+        }
+
+        return text is null ? new ResponseReading(AttemptRow.GaveUp, Problem: null) : question.Read(text);
+    }
+
     private async Task<AnswerResult> RecordAnswer(
         Guid user, Question question, CardAnswer answer, OfflineAttempt? offline, CancellationToken cancel)
     {
-        var reading = (question, answer.Text) switch
-        {
-            (CodeQuestion, _) => new ResponseReading(Response: null, "Run your code on the exercise's page."),
-            (_, null) => new ResponseReading(AttemptRow.GaveUp, Problem: null),
-            (_, var text) => question.Read(text),
-        };
-        if ((reading.Problem ?? AnswerRules.ValidateConfidence(answer.Certainty)) is { } problem)
+        var reading = ReadResponse(question, answer.Text);
+        var problem = reading.Problem ?? AnswerRules.ValidateConfidence(answer.Certainty);
+        if (problem is not null)
         {
             return new AnswerResult(AnswerOutcome.Unreadable, null, problem);
         }
@@ -71,9 +77,10 @@ public sealed class PracticeCards
             TookMs = null,
             MovesSchedule = true,
         };
-        return DataMeter.RecordAnswer(await _transactions.Run(
+        var result = await _transactions.Run(
             db => offline is null ? Save(db, question, attempt) : SaveOffline(db, question, attempt, offline.Previous),
-            cancel));
+            cancel);
+        return DataMeter.RecordAnswer(result);
     }
 
     private async Task<AnswerResult> SaveOffline(

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Interview.Practice.Choosing;
 
@@ -16,9 +17,7 @@ public sealed record PracticeOptions(
     public const int MaxQuestions = 100;
 
     /// <summary>The number of questions.</summary>
-    public int Length { get; private init; } = Length is >= 1 and <= MaxQuestions
-        ? Length
-        : throw new ArgumentOutOfRangeException(nameof(Length), Length, "A session must have from 1 to 100 questions.");
+    public int Length { get; private init; } = ValidateLength(Length);
 
     /// <summary>The ids of the questions to ask; empty to choose them one by one.</summary>
     public ImmutableArray<string> Questions { get; init; } = [];
@@ -43,4 +42,14 @@ public sealed record PracticeOptions(
     internal static PracticeOptions FromJson(string json) => JsonSerializer.Deserialize<PracticeOptions>(json)!;
 
     internal string ToJson() => JsonSerializer.Serialize(this);
+
+    private static int ValidateLength(int length, [CallerArgumentExpression(nameof(length))] string? paramName = null)
+    {
+        if (length is < 1 or > MaxQuestions)
+        {
+            throw new ArgumentOutOfRangeException(paramName, length, "A session must have from 1 to 100 questions.");
+        }
+
+        return length;
+    }
 }

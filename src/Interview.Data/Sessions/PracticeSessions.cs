@@ -72,15 +72,12 @@ public sealed class PracticeSessions
         {
             await db.LockSession(session.Id);
             var place = session.Items.Length;
-            var hasRoom = next.Reason == ChosenQuestion.RetryReason
-                ? session.PendingRetries.Contains(next.Question.Id, StringComparer.Ordinal)
-                : place < session.Length;
             if (session.Items is [.., { IsSettled: false, CanBeAnswered: true }])
             {
                 return SessionOutcome.NotAnswered;
             }
 
-            if (!hasRoom)
+            if (!HasRoom(session, next))
             {
                 return SessionOutcome.NoQuestionsLeft;
             }
@@ -97,7 +94,7 @@ public sealed class PracticeSessions
 
             await Add(db, session.Id, place, next);
             await db.Sessions.Where(row => row.Id == session.Id)
-                .ExecuteUpdateAsync(row => row.SetProperty(it => it.Position, place));
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Position, place));
             return SessionOutcome.Succeeded;
         }, cancel);
 
@@ -107,7 +104,7 @@ public sealed class PracticeSessions
         {
             var updated = await QueryOpenItem(db, user, session, place)
                 .Where(item => item.Hints < MaxHints)
-                .ExecuteUpdateAsync(item => item.SetProperty(it => it.Hints, it => it.Hints + 1));
+                .ExecuteUpdateAsync(items => items.SetProperty(item => item.Hints, item => item.Hints + 1));
             if (updated == 1)
             {
                 return SessionOutcome.Succeeded;
@@ -123,8 +120,11 @@ public sealed class PracticeSessions
 
     /// <summary>Records that the answer was revealed, which ends the item's tries.</summary>
     /// <remarks>Revealing without trying first counts as a wrong answer in the review schedule.</remarks>
-    public async Task<SessionOutcome> Show(Guid user, Guid session, int place, CancellationToken cancel = default) =>
-        (await _transactions.Run(db => SaveShown(db, user, session, place), cancel)).Outcome;
+    public async Task<SessionOutcome> Show(Guid user, Guid session, int place, CancellationToken cancel = default)
+    {
+        var result = await _transactions.Run(db => SaveShown(db, user, session, place), cancel);
+        return result.Outcome;
+    }
 
     /// <summary>Reveals the answer like <see cref="Show"/>, and returns an updated copy of the item.</summary>
     /// <returns>Null if it was refused or the copy is outdated. Then the session has to be reloaded.</returns>
@@ -132,9 +132,13 @@ public sealed class PracticeSessions
         Guid user, Guid session, SessionItem item, CancellationToken cancel = default)
     {
         var stored = await _transactions.Run(db => SaveShown(db, user, session, item.Index), cancel);
-        var isCurrent = stored.Value is ({ Draft: null } row, var lastTry)
-            && row.Hints == item.Hints
-            && lastTry == item.Answer?.Try;
+        if (stored.Value is null)
+        {
+            return null;
+        }
+
+        var (row, lastTry) = stored.Value.Value;
+        var isCurrent = row.Draft is null && row.Hints == item.Hints && lastTry == item.Answer?.Try;
         return isCurrent ? item with { IsSettled = true } : null;
     }
 
@@ -158,6 +162,16 @@ public sealed class PracticeSessions
             .ToHashSetAsync(StringComparer.Ordinal, cancel);
     }
 
+    private static bool HasRoom(Session session, ChosenQuestion next)
+    {
+        if (next.Reason == ChosenQuestion.RetryReason)
+        {
+            return session.PendingRetries.Contains(next.Question.Id, StringComparer.Ordinal);
+        }
+
+        return session.Items.Length < session.Length;
+    }
+
     private static async Task Add(InterviewDb db, Guid session, int place, ChosenQuestion chosen)
     {
         var question = chosen.Question;
@@ -179,20 +193,26 @@ public sealed class PracticeSessions
     }
 
     /// <summary>Returns the reason why an item offers neither a hint nor its answer, if there is one.</summary>
-    private static SessionOutcome? FindHelpRefusal(SessionRow session, SessionItemRow item, DateTimeOffset now) =>
-        session switch
+    private static SessionOutcome? FindHelpRefusal(SessionRow session, SessionItemRow item, DateTimeOffset now)
+    {
+        if (session.Mode == QuizMode.Exam)
         {
-            { Mode: QuizMode.Exam } => SessionOutcome.WrongMode,
-            _ when item.IsShown => SessionOutcome.AlreadyRevealed,
-            _ when session.EndedAt(now) is not null => SessionOutcome.Closed,
-            _ => null,
-        };
+            return SessionOutcome.WrongMode;
+        }
+
+        if (item.IsShown)
+        {
+            return SessionOutcome.AlreadyRevealed;
+        }
+
+        return session.EndedAt(now) is null ? null : SessionOutcome.Closed;
+    }
 
     private static AttemptRow CreateGiveUpAttempt(SessionRow session, SessionItemRow item, DateTimeOffset now)
     {
-        var nothing = new Submission(
+        var submission = new Submission(
             session.UserId, session.Id, item.Place, Try: 1, AttemptRow.GaveUp, Certainty: null);
-        return AnswerRecorder.CreateAttempt(nothing, session, item, AttemptRow.GaveUp, score: 0, now);
+        return AnswerRecorder.CreateAttempt(submission, session, item, AttemptRow.GaveUp, score: 0, now);
     }
 
     /// <summary>Marks the answer as revealed, and returns the item as it was before.</summary>

@@ -90,7 +90,10 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         if (unknown.Count > 0)
         {
             var contents = await db.Contents.Where(content => unknown.Contains(content.Hash)).ToListAsync(cancel);
-            contents.ForEach(content => found[content.Hash] = Restore(content));
+            foreach (var content in contents)
+            {
+                found[content.Hash] = Restore(content);
+            }
         }
 
         return found;
@@ -106,10 +109,16 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         return _restored.GetOrAdd(content.Hash, _ => Read(content));
     }
 
-    private Question? FindInMemory(string id, string hash) =>
-        bank.Find(id) is { } today && string.Equals(today.ContentHash, hash, StringComparison.Ordinal)
-            ? today
-            : _restored.GetValueOrDefault(hash);
+    private Question? FindInMemory(string id, string hash)
+    {
+        var current = bank.Find(id);
+        if (current is not null && string.Equals(current.ContentHash, hash, StringComparison.Ordinal))
+        {
+            return current;
+        }
+
+        return _restored.GetValueOrDefault(hash);
+    }
 
     private Question Read(ContentRow content)
     {

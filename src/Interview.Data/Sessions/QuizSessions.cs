@@ -163,7 +163,7 @@ public sealed class QuizSessions
             .Where(item => item.SessionId == session
                 && item.Place == index
                 && running.Any(row => row.Id == session))
-            .ExecuteUpdateAsync(item => item.SetProperty(it => it.IsFlagged, flagged));
+            .ExecuteUpdateAsync(items => items.SetProperty(item => item.IsFlagged, flagged));
         if (updated == 1)
         {
             return SessionOutcome.Succeeded;
@@ -176,9 +176,10 @@ public sealed class QuizSessions
     {
         await db.LockSession(session);
         var exams = db.Sessions.WhereRunning(user, _time.GetNow()).Where(row => row.Mode == QuizMode.Exam);
-        return await db.Attempts
+        var deleted = await db.Attempts
             .Where(row => row.SessionId == session && row.Place == index && exams.Any(exam => exam.Id == session))
-            .ExecuteDeleteAsync() > 0;
+            .ExecuteDeleteAsync();
+        return deleted > 0;
     }
 
     private async Task<(SessionOutcome Outcome, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
@@ -188,7 +189,7 @@ public sealed class QuizSessions
             .WhereRunning(user, now - TypedAnswers.Grace)
             .Where(row => row.Id == session)
             .ExecuteUpdateAsync(rows => rows
-                .SetProperty(it => it.FinishedAt, it => it.Deadline < now ? it.Deadline : now));
+                .SetProperty(row => row.FinishedAt, row => row.Deadline < now ? row.Deadline : now));
         if (ended == 1)
         {
             var isPublished = await AttemptCompletion.TryPublish(db, session, now);

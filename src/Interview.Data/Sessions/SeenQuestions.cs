@@ -21,10 +21,10 @@ public sealed class SeenQuestions
     {
         var hashes = questions.Select(question => question.ContentHash).ToList();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var met = await db.Contents
+        var seenHashes = await db.Contents
             .Where(content => hashes.Contains(content.Hash))
             .Select(content => content.Hash)
             .ToHashSetAsync(StringComparer.Ordinal, cancel);
-        return [.. questions.Where(question => !met.Contains(question.ContentHash))];
+        return [.. questions.Where(question => !seenHashes.Contains(question.ContentHash))];
     }
 }

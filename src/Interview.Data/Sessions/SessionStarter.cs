@@ -44,9 +44,14 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     {
         var now = time.GetNow();
         var ended = await db.Sessions.SingleOrDefaultAsync(row => row.Id == session && row.UserId == user);
-        if (ended?.EndedAt(now) is null)
+        if (ended is null)
         {
-            return new(ended is null ? SessionOutcome.NotFound : SessionOutcome.StillRunning);
+            return new(SessionOutcome.NotFound);
+        }
+
+        if (ended.EndedAt(now) is null)
+        {
+            return new(SessionOutcome.StillRunning);
         }
 
         var right = db.QueryCorrectAttempts(ended.Mode)
@@ -63,29 +68,44 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             return new(SessionOutcome.NoQuestionsLeft);
         }
 
-        var again = new SessionRow
+        var retryId = await Write(db, CreateRetrySession(ended, now), wrong.ConvertAll(ToRetryQuestion));
+        return new(SessionOutcome.Succeeded, retryId);
+    }
+
+    private static SessionRow CreateRetrySession(SessionRow ended, DateTimeOffset now)
+    {
+        var title = ended.Title;
+        if (!title.EndsWith(RetryTitleSuffix, StringComparison.Ordinal))
+        {
+            title += RetryTitleSuffix;
+        }
+
+        return new SessionRow
         {
             Id = Guid.CreateVersion7(now),
-            UserId = user,
+            UserId = ended.UserId,
             Quiz = ended.Quiz,
-            Title = ended.Title.EndsWith(RetryTitleSuffix, StringComparison.Ordinal)
-                ? ended.Title
-                : ended.Title + RetryTitleSuffix,
+            Title = title,
             Mode = QuizMode.Practice,
             AsksCertainty = ended.AsksCertainty,
             StartedAt = now,
             Deadline = null,
         };
-        return new(SessionOutcome.Succeeded, await Write(db, again, wrong.ConvertAll(ToRetryQuestion)));
     }
 
     /// <summary>
     /// Uses the current version of the question, which may have been corrected, or its snapshot if it was removed.
     /// </summary>
-    private PlannedQuestion ToRetryQuestion(SessionItemRow item) =>
-        questions.FindCurrent(item.QuestionId) is { } today
-            ? new PlannedQuestion(item.Section, item.SectionTitle, today.Id, today.ContentHash, today)
-            : new PlannedQuestion(item.Section, item.SectionTitle, item.QuestionId, item.ContentHash, null);
+    private PlannedQuestion ToRetryQuestion(SessionItemRow item)
+    {
+        var current = questions.FindCurrent(item.QuestionId);
+        if (current is null)
+        {
+            return new PlannedQuestion(item.Section, item.SectionTitle, item.QuestionId, item.ContentHash, null);
+        }
+
+        return new PlannedQuestion(item.Section, item.SectionTitle, current.Id, current.ContentHash, current);
+    }
 
     /// <summary>Inserts a session and its questions, in order.</summary>
     public static async Task<Guid> Write(InterviewDb db, SessionRow session, List<PlannedQuestion> asked)

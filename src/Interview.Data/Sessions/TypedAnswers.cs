@@ -85,7 +85,8 @@ public sealed class TypedAnswers
                 return new(SessionOutcome.TextTooLong);
             }
 
-            if (await Find(db, browser, session, place) is not { } asked)
+            var asked = await Find(db, browser, session, place);
+            if (asked is null)
             {
                 return new(SessionOutcome.NotFound);
             }
@@ -130,9 +131,10 @@ public sealed class TypedAnswers
                 return SessionOutcome.NotAnswered;
             }
 
+            var latestCertainty = certainty ?? last.Row.Certainty;
             await AttemptLog.Add(db, last.Row with
             {
-                Certainty = row.AsksCertainty ? certainty ?? last.Row.Certainty : null,
+                Certainty = row.AsksCertainty ? latestCertainty : null,
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
             return SessionOutcome.Succeeded;
@@ -149,7 +151,8 @@ public sealed class TypedAnswers
         InterviewDb db, SessionRow session, SessionItemRow item, Question question, string text, DateTimeOffset now)
     {
         var last = await DeleteAttempts(db, item);
-        if ((question.Read(text).Response ?? item.PassingCode) is { } response)
+        var response = question.Read(text).Response ?? item.PassingCode;
+        if (response is not null)
         {
             var given = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Certainty)
             {
@@ -163,14 +166,15 @@ public sealed class TypedAnswers
     private static async Task<PreviousAttempt?> DeleteAttempts(InterviewDb db, SessionItemRow item)
     {
         var rows = db.Attempts.Where(row => row.SessionId == item.SessionId && row.Place == item.Place);
-        if (await rows.OrderBy(row => row.Try).ToListAsync() is not [.., var last] tries)
+        var tries = await rows.OrderBy(row => row.Try).ToListAsync();
+        if (tries.Count == 0)
         {
             return null;
         }
 
         await rows.ExecuteDeleteAsync();
         var took = TimeSpan.FromMilliseconds(tries.Sum(row => (long)(row.TookMs ?? 0)));
-        return new PreviousAttempt(last, took);
+        return new PreviousAttempt(tries[^1], took);
     }
 
     private async Task<Draft> SaveDraft(
@@ -180,9 +184,12 @@ public sealed class TypedAnswers
         var now = _time.GetNow();
 
         // The grace period ends once the page has finished the session, because the score is visible from then on.
-        var isInTime = session.AcceptsAnswer(session.FinishedAt is null ? arrival - Grace : arrival, now);
+        var receivedAt = session.FinishedAt is null ? arrival - Grace : arrival;
+        var isInTime = session.AcceptsAnswer(receivedAt, now);
         var isSameText = item.Draft == draft.Text;
-        var needsSaving = isSameText ? isInTime && item.DraftLateSeconds is not null : item.DraftNumber == draft.Number;
+        var isNoLongerLate = isInTime && item.DraftLateSeconds is not null;
+        var isBasedOnLatest = item.DraftNumber == draft.Number;
+        var needsSaving = isSameText ? isNoLongerLate : isBasedOnLatest;
         if (item.Draft is not null && !needsSaving)
         {
             return new Draft(item.Draft, item.DraftNumber);
@@ -218,7 +225,8 @@ public sealed class TypedAnswers
             return null;
         }
 
-        var question = (await _questions.Load(db, item.QuestionId, item.ContentHash)).Draw(unchecked((ulong)item.Seed));
+        var stored = await _questions.Load(db, item.QuestionId, item.ContentHash);
+        var question = stored.Draw(unchecked((ulong)item.Seed));
         return IsTyped(question) ? new AskedItem(row, item, question) : null;
     }
 
