@@ -19,9 +19,9 @@ public sealed record MeanEstimate(double Mean, double StandardError, long Trials
         for (var i = 1L; i <= trials; i++)
         {
             var outcome = trial();
-            var apart = outcome - mean;
-            mean += apart / i;
-            squares += apart * (outcome - mean);
+            var deviation = outcome - mean;
+            mean += deviation / i;
+            squares += deviation * (outcome - mean);
         }
 
         return new MeanEstimate(mean, Math.Sqrt(squares / (trials - 1) / trials), trials);

@@ -38,16 +38,27 @@ internal sealed record NumberText
             return ReadDecimal(trimmed[..^1].TrimEnd(), percent: true);
         }
 
-        var line = trimmed.IndexOf('/', StringComparison.Ordinal);
-        return line < 0 ? ReadDecimal(trimmed, percent: false) : ReadQuotient(trimmed[..line], trimmed[(line + 1)..]);
+        var slash = trimmed.IndexOf('/', StringComparison.Ordinal);
+        if (slash < 0)
+        {
+            return ReadDecimal(trimmed, percent: false);
+        }
+
+        return ReadQuotient(trimmed[..slash], trimmed[(slash + 1)..]);
     }
 
     /// <summary>
     /// Whether a value equals this number when rounded to its precision. Integers must match exactly.
     /// </summary>
-    public bool Matches(Fraction value) => _digits is not { } digits || _written.IsWhole
-        ? value == _written
-        : value.Rounded(digits) == _written.Rounded(digits);
+    public bool Matches(Fraction value)
+    {
+        if (_digits is { } digits && !_written.IsWhole)
+        {
+            return value.Rounded(digits) == _written.Rounded(digits);
+        }
+
+        return value == _written;
+    }
 
     /// <summary>Compares two numbers by value, as <c>CompareTo</c> does.</summary>
     public int ComparedWith(NumberText other) =>
@@ -68,9 +79,21 @@ internal sealed record NumberText
     private static NumberText? ReadDecimal(string text, bool percent)
     {
         var mark = text.AsSpan().IndexOfAny('.', ',');
-        var decimals = mark < 0 ? 0 : text.Length - mark - 1;
-        if (mark == 0 || (mark > 0 && (decimals == 0 || IsAmbiguous(text, mark, decimals)))
-            || !TryWhole(mark < 0 ? text : text.Remove(mark, 1), NumberStyles.AllowLeadingSign, out var numerator))
+        var decimals = 0;
+        var withoutMark = text;
+        if (mark >= 0)
+        {
+            decimals = text.Length - mark - 1;
+            var isMarkAtEdge = mark == 0 || decimals == 0;
+            if (isMarkAtEdge || IsAmbiguous(text, mark, decimals))
+            {
+                return null;
+            }
+
+            withoutMark = text.Remove(mark, 1);
+        }
+
+        if (!TryWhole(withoutMark, NumberStyles.AllowLeadingSign, out var numerator))
         {
             return null;
         }

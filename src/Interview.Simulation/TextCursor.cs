@@ -100,10 +100,18 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
     /// <summary>Creates an exception that says what was expected at a zero-based position.</summary>
     public FormatException FaultAt(int position, string expected)
     {
-        var found = position >= text.Length
-            ? "the end"
-            : text[position] == '\n' ? "the end of the line" : $"\"{text[position]}\"";
+        var found = DescribeCharacter(position);
         return new FormatException($"{FormatPosition(position)}: expected {expected}, found {found}.");
+    }
+
+    private string DescribeCharacter(int position)
+    {
+        if (position >= text.Length)
+        {
+            return "the end";
+        }
+
+        return text[position] == '\n' ? "the end of the line" : $"\"{text[position]}\"";
     }
 
     private string FormatPosition(int position)
@@ -114,8 +122,8 @@ internal sealed class TextCursor(string text, int start = 0, int? line = null)
             return string.Create(CultureInfo.InvariantCulture, $"Character {before.Length + 1}");
         }
 
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"Line {(line ?? 1) + before.Count('\n')}, column {before.Length - before.LastIndexOf('\n')}");
+        var lineNumber = (line ?? 1) + before.Count('\n');
+        var column = before.Length - before.LastIndexOf('\n');
+        return string.Create(CultureInfo.InvariantCulture, $"Line {lineNumber}, column {column}");
     }
 }

@@ -11,7 +11,7 @@ namespace Interview.Web.Site.Operating;
 /// Serves <c>/operating</c> during an outage to those who were signed in as operators when the database was last read.
 /// </summary>
 internal sealed class OperatingFallback(
-    SiteMonitor watch, IOptionsMonitor<CookieAuthenticationOptions> cookies, SecondFactorRule rule, TimeProvider time)
+    SiteMonitor monitor, IOptionsMonitor<CookieAuthenticationOptions> cookies, SecondFactorRule rule, TimeProvider time)
 {
     public static Task Render(HttpContext context)
     {
@@ -26,13 +26,13 @@ internal sealed class OperatingFallback(
             return false;
         }
 
-        if (!watch.View.IsUnreachable)
+        if (!monitor.View.IsUnreachable)
         {
             // If the database can still be read, this rules out a sign-in that has just ended.
-            await watch.Refresh(context.RequestAborted);
+            await monitor.Refresh(context.RequestAborted);
         }
 
-        return watch.View.Failure is not null && IsOperator(context);
+        return monitor.View.Failure is not null && IsOperator(context);
     }
 
     private bool IsOperator(HttpContext context)
@@ -40,9 +40,13 @@ internal sealed class OperatingFallback(
         var options = cookies.Get(CookieAuthenticationDefaults.AuthenticationScheme);
         var ticket = options.TicketDataFormat.Unprotect(
             options.CookieManager.GetRequestCookie(context, options.Cookie.Name!));
-        return ticket?.Principal.GetSignInId() is { } signIn
-            && ticket.Properties.ExpiresUtc > time.GetUtcNow()
+        if (ticket?.Principal.GetSignInId() is not { } signIn)
+        {
+            return false;
+        }
+
+        return ticket.Properties.ExpiresUtc > time.GetUtcNow()
             && rule.Accepts(ticket.Principal)
-            && watch.View.OperatorSignIns.Contains(signIn);
+            && monitor.View.OperatorSignIns.Contains(signIn);
     }
 }

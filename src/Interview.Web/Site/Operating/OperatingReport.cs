@@ -17,27 +17,31 @@ internal sealed class OperatingReport(
     public async Task<ImmutableArray<SiteStatisticGroup>> Read(CancellationToken cancel)
     {
         var figures = await data.Read(cancel);
-        return [BuildUsageGroup(figures), BuildDatabaseGroup(figures), BuildDeliveryGroup(figures), .. BuildAiGroup()];
+        List<SiteStatisticGroup> groups =
+            [BuildUsageGroup(figures), BuildDatabaseGroup(figures), BuildDeliveryGroup(figures)];
+        if (model.ModelName is { } modelName)
+        {
+            groups.Add(BuildAiGroup(modelName));
+        }
+
+        return [.. groups];
     }
 
-    private SiteStatisticGroup[] BuildAiGroup() => model.ModelName is { } name
-        ? [new("AI interviewer", [new("Model", name), new("On this node", model.Status.Summary)])]
-        : [];
+    private SiteStatisticGroup BuildAiGroup(string modelName) =>
+        new("AI interviewer", [new("Model", modelName), new("On this node", model.Status.Summary)]);
 
     private SiteStatisticGroup BuildDatabaseGroup(DatabaseStatistics figures)
     {
         var options = configuration.GetDatabaseOptions();
+        var freeBytes = GetFreeDiskSpace(options);
+        var backupAge = time.GetUtcNow() - figures.LastBackup;
         return new SiteStatisticGroup(
             "Database",
             [
                 new("Kind", options.Provider == DatabaseProvider.Sqlite ? "SQLite" : "PostgreSQL"),
                 new("Size", ByteSizes.Format(figures.Bytes)),
-                new(
-                    "Disk space left",
-                    GetFreeDiskSpace(options) is { } left ? ByteSizes.Format(left) : "see the server"),
-                new("Last backup", time.GetUtcNow() - figures.LastBackup is { } age
-                    ? $"{TimeText.FormatAgo(age)}, verified"
-                    : "No backup yet"),
+                new("Disk space left", freeBytes is { } bytes ? ByteSizes.Format(bytes) : "see the server"),
+                new("Last backup", backupAge is { } age ? $"{TimeText.FormatAgo(age)}, verified" : "No backup yet"),
                 new("Migrations", $"{figures.Migrations} (latest: {figures.LastMigration.Split('_')[^1]})"),
             ]);
     }
@@ -61,9 +65,16 @@ internal sealed class OperatingReport(
         ]);
 
     /// <summary>The app can't see where PostgreSQL stores its files.</summary>
-    private static long? GetFreeDiskSpace(DatabaseOptions options) => options.Provider == DatabaseProvider.Sqlite
-        ? new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(options.DescribeLocation()))!).AvailableFreeSpace
-        : null;
+    private static long? GetFreeDiskSpace(DatabaseOptions options)
+    {
+        if (options.Provider != DatabaseProvider.Sqlite)
+        {
+            return null;
+        }
+
+        var folder = Path.GetDirectoryName(Path.GetFullPath(options.DescribeLocation()))!;
+        return new DriveInfo(folder).AvailableFreeSpace;
+    }
 }
 
 /// <summary>A group of related statistics.</summary>

@@ -64,7 +64,7 @@ internal sealed class ProcessMeter : IHostedService, IDisposable
             if (name == "http.route" && value is string route)
             {
                 return Array.Exists(
-                    LongLivedRoutes, open => route.StartsWith(open, StringComparison.OrdinalIgnoreCase));
+                    LongLivedRoutes, prefix => route.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
             }
         }
 

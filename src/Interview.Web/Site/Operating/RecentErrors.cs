@@ -122,16 +122,18 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
 
             // By the time that a failure is logged, its request has gone on to the error page.
             var endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
-            return (endpoint as RouteEndpoint)?.RoutePattern.RawText?.TrimStart('/') switch
+            var route = (endpoint as RouteEndpoint)?.RoutePattern.RawText?.TrimStart('/');
+            if (route is null)
             {
-                null => "other requests",
-                var route when route.StartsWith("_blazor", StringComparison.Ordinal) => "live pages",
-                var route => $"/{route}",
-            };
+                return "other requests";
+            }
+
+            return route.StartsWith("_blazor", StringComparison.Ordinal) ? "live pages" : $"/{route}";
         }
         catch (ObjectDisposedException)
         {
-            return Background; // the work has outlived its request
+            // The work has outlived its request.
+            return Background;
         }
     }
 }

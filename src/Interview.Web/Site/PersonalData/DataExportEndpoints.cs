@@ -34,9 +34,7 @@ internal static class DataExportEndpoints
     public static void MapDataExport(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/account/data.json", (HttpContext context) => ExportJson(context, context.User.GetVisitorId()));
-        routes.MapGet("/account/data.zip", (HttpContext context) => Send(
-            context, context.User.GetVisitorId(), "application/zip", "interview.zip", (learner, stream) =>
-                WriteZip(GetTables(context.RequestServices, learner, context.RequestAborted), stream)));
+        routes.MapGet("/account/data.zip", (HttpContext context) => ExportZip(context, context.User.GetVisitorId()));
     }
 
     /// <summary>A learner's data as a file to download.</summary>
@@ -49,11 +47,17 @@ internal static class DataExportEndpoints
         IServiceProvider services, Guid learner, Stream stream, CancellationToken cancel = default) =>
         JsonSerializer.SerializeAsync(stream, GetTables(services, learner, cancel), Json, cancel);
 
+    private static IResult ExportZip(HttpContext context, Guid? learner) => Send(
+        context, learner, "application/zip", "interview.zip", (id, stream) =>
+            WriteZip(GetTables(context.RequestServices, id, context.RequestAborted), stream));
+
     private static IResult Send(
         HttpContext context, Guid? learner, string type, string file, Func<Guid, Stream, Task> write)
     {
         context.Response.Headers.CacheControl = "no-store";
-        context.Features.Get<IHttpBodyControlFeature>()!.AllowSynchronousIO = true; // a ZIP ends each of its files so
+
+        // A ZIP archive writes the end of each of its files synchronously.
+        context.Features.Get<IHttpBodyControlFeature>()!.AllowSynchronousIO = true;
         return learner is { } id
             ? TypedResults.Stream(stream => write(id, stream), type, file)
             : TypedResults.NotFound();
@@ -94,7 +98,10 @@ internal static class DataExportEndpoints
         var cells = new RouteValueDictionary(row);
         foreach (var (name, value) in cells.ToArray())
         {
-            cells[name] = value is string text && IsFormula(text) ? $"'{text}" : value;
+            if (value is string text && IsFormula(text))
+            {
+                cells[name] = $"'{text}";
+            }
         }
 
         return cells;

@@ -16,24 +16,26 @@ internal static class BookmarkEndpoints
     public static void MapBookmarks(this IEndpointRouteBuilder routes) => routes.MapPost("/bookmarks/change", Change);
 
     private static async Task<IResult> Change(
-        [FromForm(Name = "item")] FormValue[] named,
+        [FromForm(Name = "item")] FormValue[] postedItems,
         [FromForm] string? bookmark,
         [FromForm] string? read,
         [FromForm] string? returnUrl,
         BankSearch bank,
         ChapterCatalog chapters,
         OwnQuestionSearch own,
-        SavedItemStore kept,
+        SavedItemStore savedItems,
         DayReader days,
         DayCache cache,
-        PlanLogWriter notes,
+        PlanLogWriter planLog,
         VisitorAccounts visitors,
         HttpContext context)
     {
         // Save only items that exist, because a client can send any name of any length.
-        var mine = await own.GetForLearner(context.User.GetVisitorId(), context.RequestAborted);
-        string[] items = [.. named.Select(formValue => formValue.Text).Distinct(StringComparer.Ordinal).Where(item =>
-            (bank.FindById(item) ?? mine.FindById(item)) is not null)];
+        var ownQuestions = await own.GetForLearner(context.User.GetVisitorId(), context.RequestAborted);
+        var items = postedItems.Select(formValue => formValue.Text)
+            .Distinct(StringComparer.Ordinal)
+            .Where(item => bank.FindById(item) is not null || ownQuestions.FindById(item) is not null)
+            .ToArray();
         if (items.Length == 0)
         {
             return TypedResults.NotFound();
@@ -42,28 +44,39 @@ internal static class BookmarkEndpoints
         var user = await context.EnsureVisitor(visitors);
         if (bookmark is { Length: > 0 })
         {
-            await kept.Bookmark(user, items[0], bookmark == "on");
+            await savedItems.Bookmark(user, items[0], bookmark == "on");
         }
 
         if (read is { Length: > 0 })
         {
             items = [.. items.SelectMany(chapters.ListItemsOfGuide).Distinct(StringComparer.Ordinal)];
-            await kept.MarkRead(user, items, read == "on");
-            await MarkReadInPlan(user, read == "on" ? items : [], days, notes);
-            await cache.RemoveSummary(user); // A guide that's unread again can change today's list.
+            var isRead = read == "on";
+            await savedItems.MarkRead(user, items, isRead);
+            if (isRead)
+            {
+                await MarkReadInPlan(user, items, days, planLog);
+            }
+
+            // A guide that's unread again can change today's list.
+            await cache.RemoveSummary(user);
         }
 
         return TypedResults.LocalRedirect(LocalUrl.GetOrDefault(returnUrl, "/bookmarks"));
     }
 
     /// <summary>A guide marked as read also counts as read on today's list.</summary>
-    private static async Task MarkReadInPlan(Guid user, string[] items, DayReader days, PlanLogWriter notes)
+    private static async Task MarkReadInPlan(Guid user, string[] items, DayReader days, PlanLogWriter planLog)
     {
         var topics = items.Where(item => item.StartsWith(SearchEntry.GuidePrefix, StringComparison.Ordinal))
             .Select(item => item[SearchEntry.GuidePrefix.Length..]).ToList();
-        if (topics.Count > 0 && await days.Load(user) is { Plan: not null } day)
+        if (topics.Count == 0)
         {
-            await notes.RecordActivity(day, StudyActionKind.Read, topics);
+            return;
+        }
+
+        if (await days.Load(user) is { Plan: not null } day)
+        {
+            await planLog.RecordActivity(day, StudyActionKind.Read, topics);
         }
     }
 }

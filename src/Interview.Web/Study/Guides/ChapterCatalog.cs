@@ -29,7 +29,12 @@ internal sealed class ChapterCatalog(QuestionBank bank)
         var slug = $"{module}/{name}";
         var found = TopicsByAnchor[name].FirstOrDefault(
             section => section.Topic.Slug == slug || section.Topic.Module.Slug == module);
-        return found is null ? null : (All.First(chapter => chapter.Module == found.Topic.Module), found);
+        if (found is null)
+        {
+            return null;
+        }
+
+        return (All.First(chapter => chapter.Module == found.Topic.Module), found);
     }
 
     /// <summary>Finds the next written guide, possibly in the next chapter. Returns null after the last one.</summary>
@@ -48,11 +53,10 @@ internal sealed class ChapterCatalog(QuestionBank bank)
         var questions = bank.Questions.ToLookup(question => question.Topic, StringComparer.Ordinal);
         var covered = bank.Topics.ToLookup(FindCoveringTopic, StringComparer.Ordinal);
         var heldBack = new HeldBackQuestions(bank);
-        return
-        [
-            .. bank.Topics.GroupBy(topic => topic.Module).Select(module => new Chapter(
-                module.Key, [.. module.Where(topic => FindCoveringTopic(topic) is null).Select(CreateSection)])),
-        ];
+        return [.. bank.Topics.GroupBy(topic => topic.Module).Select(topics => CreateChapter(topics.Key, topics))];
+
+        Chapter CreateChapter(Module module, IEnumerable<Topic> topics) =>
+            new(module, [.. topics.Where(topic => FindCoveringTopic(topic) is null).Select(CreateSection)]);
 
         string? FindCoveringTopic(Topic topic) => guides.GetValueOrDefault(topic.Slug)?.CoveredBy?.Topic;
 

@@ -24,18 +24,29 @@ internal sealed record GuideList(BookmarkFilter View, ImmutableArray<Chapter> Ch
     public static GuideList Build(
         ImmutableArray<Chapter> all, BookmarkFilter view, IEnumerable<SearchEntry>? matches, GuideProgress reader)
     {
-        var chapters = matches is null ? all : all.Take(1).Select(chapter => chapter with { Sections = [.. Rank()] });
+        var chapters = matches is null ? all : GroupSearchResults(all, matches);
         return new GuideList(view, [.. chapters.Select(FilterSections).Where(chapter => !chapter.Sections.IsEmpty)]);
 
-        IEnumerable<ChapterSection> Rank() => matches!.Join(
+        Chapter FilterSections(Chapter chapter) => chapter with { Sections = [.. chapter.Written.Where(Matches)] };
+
+        bool Matches(ChapterSection section) => BookmarkList.Matches(view, reader.FindSaved(section));
+    }
+
+    /// <summary>Puts the matching guides into a single chapter, best first.</summary>
+    private static ImmutableArray<Chapter> GroupSearchResults(
+        ImmutableArray<Chapter> all, IEnumerable<SearchEntry> matches)
+    {
+        if (all.IsEmpty)
+        {
+            return [];
+        }
+
+        var sections = matches.Join(
             all.SelectMany(chapter => chapter.Written),
             match => match.Id,
             section => section.Item,
             (_, section) => section,
             StringComparer.Ordinal);
-
-        Chapter FilterSections(Chapter chapter) => chapter with { Sections = [.. chapter.Written.Where(Matches)] };
-
-        bool Matches(ChapterSection section) => BookmarkList.Matches(view, reader.FindSaved(section));
+        return [all[0] with { Sections = [.. sections] }];
     }
 }

@@ -17,15 +17,18 @@ internal sealed record GuideNextLink(string Label, string Title, string Address,
     /// </summary>
     public static GuideNextLink? FindInDay(DaySummary day, ChapterSection guide)
     {
-        if (day.FindByPath(guide.Address) is { } line
-            && (line.FindNextPartTitle(guide.Address) ?? day.FindNext(line)?.Title) is { } title)
+        var current = day.FindByPath(guide.Address);
+        if (current is not null)
         {
-            return new GuideNextLink(PlanLabel, title, "/today/next", line.Key);
+            var nextTitle = current.FindNextPartTitle(guide.Address) ?? day.FindNext(current)?.Title;
+            if (nextTitle is not null)
+            {
+                return new GuideNextLink(PlanLabel, nextTitle, "/today/next", current.Key);
+            }
         }
 
-        return day.Items.FirstOrDefault(item => !item.IsDone && item != day.FindByPath(guide.Address)) is { } first
-            ? new GuideNextLink(PlanLabel, first.Title, "/today/open", first.Key)
-            : null;
+        var first = day.Items.FirstOrDefault(item => !item.IsDone && item != current);
+        return first is null ? null : new GuideNextLink(PlanLabel, first.Title, "/today/open", first.Key);
     }
 
     /// <summary>Links to a guide, or back to the list after the last one.</summary>

@@ -48,14 +48,15 @@ internal sealed class PassageFinder(QuestionBank bank)
 
     private GuidePassage? Search(Question question)
     {
-        if (bank.Guides.FirstOrDefault(other => other.Topic == question.Topic) is not { } guide)
+        var guide = bank.Guides.FirstOrDefault(other => other.Topic == question.Topic);
+        if (guide is null)
         {
             return null;
         }
 
-        if (guide.CoveredBy is { Section: var own })
+        if (guide.CoveredBy is { } coveredBy)
         {
-            return own;
+            return coveredBy.Section;
         }
 
         // A short guide takes a minute or two, so it's read whole.

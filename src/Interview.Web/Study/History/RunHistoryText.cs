@@ -23,7 +23,13 @@ internal static class RunHistoryText
             QuizMode.Practice => "practice session",
             _ => "session",
         };
-        return $"{(count == 0 ? "No" : count)} {noun}{(count == 1 ? "" : "s")}{(quiz is null ? "" : $" of “{quiz}”")}";
+        var heading = count switch
+        {
+            0 => $"No {noun}s",
+            1 => $"1 {noun}",
+            _ => $"{count} {noun}s",
+        };
+        return quiz is null ? heading : $"{heading} of “{quiz}”";
     }
 
     /// <summary>Formats a quiz session's score, or its progress if it's unfinished.</summary>

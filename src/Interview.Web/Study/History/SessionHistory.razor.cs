@@ -27,6 +27,10 @@ public sealed partial class SessionHistory(QuizSessions sessions, QuestionBank b
     [SupplyParameterFromQuery] private string? Sort { get; set; }
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
+    private bool IsFiltered => _filter.Quiz is not null || _filter.Mode is not null;
+
+    private bool ShowsFilters => _total >= MinRunsToFilter || IsFiltered;
+
     private string? QuizTitle => _filter.Quiz is { } slug ? GetTitle(slug) : null;
 
     private IEnumerable<FilterOption> Quizzes => _quizzes

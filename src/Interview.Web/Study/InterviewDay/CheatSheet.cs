@@ -28,26 +28,43 @@ internal sealed record CheatSheet(
     /// <summary>Builds a learner's cheat sheet, or a generic one if there's no daily plan.</summary>
     public static CheatSheet Build(DailyPlan? day, QuestionBank bank, DayText words)
     {
-        var read = day?.History.Deeds.Where(action => action.Kind == StudyActionKind.Read)
-            .Select(action => action.Subject) ?? [];
         var guides = bank.Guides.ToDictionary(guide => guide.Topic, StringComparer.Ordinal);
-        var ranked = bank.Ranking.Select(entry => entry.Topic);
-        var say = (day?.Coached.StartedTopics ?? []).Intersect(read, StringComparer.Ordinal)
-            .Union([BankSyllabus.AnswerShapeTopic, .. ranked], StringComparer.Ordinal)
-            .Where(guides.ContainsKey)
-            .Select(topic => guides[topic].CoveredBy?.Topic ?? topic)
-            .Distinct(StringComparer.Ordinal)
-            .SelectMany(topic => guides[topic].Say.Take(1), (topic, quote) => (bank.FindTopic(topic)!.Title, quote));
-        var held = (day?.Coached.Misconceptions ?? [])
+        var talkingPoints = ListTalkingPoints(day, bank, guides);
+        if (day is null)
+        {
+            return new CheatSheet(talkingPoints, [], []);
+        }
+
+        var mistakes = day.Coached.Misconceptions
             .SelectMany(name => bank.Misconceptions.Where(entry => entry.Name == name).Take(1))
             .Take(MaxMistakes - 1)
             .Select(entry => ($"You thought: “{entry.Name}”", entry.Repair.Plain))
             .ToImmutableArray();
-        var gaps = (day?.Coached.Gaps ?? []).Select(gap => (gap.Subject, Title: words.GetTitle(day!, gap)));
-        var weak = (day?.Coached.WeakTopics ?? [])
-            .Select(topic => (Subject: topic, Title: words.GetTopicTitle(day!, topic)));
-        var open = gaps.Union(weak).Take(MaxMistakes - held.Length)
+        var gaps = day.Coached.Gaps.Select(gap => (gap.Subject, Title: words.GetTitle(day, gap)));
+        var weak = day.Coached.WeakTopics.Select(topic => (Subject: topic, Title: words.GetTopicTitle(day, topic)));
+        var open = gaps.Union(weak).Take(MaxMistakes - mistakes.Length)
             .Select(entry => (entry.Title, guides.GetValueOrDefault(entry.Subject)?.Summary ?? ""));
-        return new CheatSheet([.. say.Take(MaxTalkingPoints)], held, [.. open]);
+        return new CheatSheet(talkingPoints, mistakes, [.. open]);
+    }
+
+    private static ImmutableArray<(string Topic, RichText Sentence)> ListTalkingPoints(
+        DailyPlan? day, QuestionBank bank, Dictionary<string, Guide> guides)
+    {
+        var readTopics = day is null ? [] : ListReadTopics(day);
+        var rankedTopics = bank.Ranking.Select(entry => entry.Topic);
+        var quotes = readTopics.Union([BankSyllabus.AnswerShapeTopic, .. rankedTopics], StringComparer.Ordinal)
+            .Where(guides.ContainsKey)
+            .Select(topic => guides[topic].CoveredBy?.Topic ?? topic)
+            .Distinct(StringComparer.Ordinal)
+            .SelectMany(topic => guides[topic].Say.Take(1), (topic, quote) => (bank.FindTopic(topic)!.Title, quote));
+        return [.. quotes.Take(MaxTalkingPoints)];
+    }
+
+    /// <summary>The started topics whose guides the learner has read.</summary>
+    private static IEnumerable<string> ListReadTopics(DailyPlan day)
+    {
+        var read = day.History.Deeds.Where(action => action.Kind == StudyActionKind.Read)
+            .Select(action => action.Subject);
+        return day.Coached.StartedTopics.Intersect(read, StringComparer.Ordinal);
     }
 }

@@ -18,8 +18,7 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
     public static List<string> ParseLines(string? text) =>
     [
         .. (text ?? "").ReplaceLineEndings("\n").Split('\n')
-            .Select(line => string.Concat(line.Where(letter => !char.IsControl(letter))).TrimStart('-', '*', '•', ' '))
-            .Select(line => line.Trim())
+            .Select(CleanLine)
             .Where(line => line.Length > 0)
             .Distinct(StringComparer.Ordinal),
     ];
@@ -40,32 +39,55 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
         var known = (await own.ListForUser(user)).ToLookup(question => question.Prompt.Plain, StringComparer.Ordinal);
         var questions = lines.Zip(own.NewIds(), (line, id) => own.Parse(id, BuildQuestionSource(id, line)).Question)
             .OfType<Question>()
-            .ToLookup(question => known.Contains(question.Prompt.Plain));
-        var all = questions[false].Concat(questions[true].Select(same => known[same.Prompt.Plain].First()));
-        var outcome = await own.Add(user, [.. questions[false]]);
-        return outcome == OwnQuestionOutcome.Succeeded ? [.. all.Select(question => question.Id)] : null;
+            .ToList();
+        var added = questions.FindAll(question => !known.Contains(question.Prompt.Plain));
+        var outcome = await own.Add(user, [.. added]);
+        if (outcome != OwnQuestionOutcome.Succeeded)
+        {
+            return null;
+        }
+
+        var existing = questions.Where(question => known.Contains(question.Prompt.Plain))
+            .Select(question => known[question.Prompt.Plain].First());
+        return [.. added.Concat(existing).Select(question => question.Id)];
+    }
+
+    private static string CleanLine(string line)
+    {
+        var printable = string.Concat(line.Where(letter => !char.IsControl(letter)));
+        return printable.TrimStart('-', '*', '•', ' ').Trim();
     }
 
     /// <summary>In Markdown, a backslash makes any ASCII punctuation literal.</summary>
-    private static string EscapeMarkdown(string text) => string.Concat(text.Select(letter =>
-        char.IsAscii(letter) && !char.IsLetterOrDigit(letter) && letter is not (' ' or ',' or '?' or '\'')
-            ? $"\\{letter}"
-            : $"{letter}"));
+    private static string EscapeMarkdown(string text) =>
+        string.Concat(text.Select(letter => NeedsEscape(letter) ? $"\\{letter}" : $"{letter}"));
 
-    private SearchEntry? FindNearest(string line) => search.Find(
-        line,
-        line.Contains("design", StringComparison.OrdinalIgnoreCase) ? SearchCategory.Designs : SearchCategory.Guides)
-        .FirstOrDefault();
+    private static bool NeedsEscape(char letter) =>
+        char.IsAscii(letter) && !char.IsLetterOrDigit(letter) && letter is not (' ' or ',' or '?' or '\'');
+
+    private static string DescribeReading(SearchEntry? nearest, Topic? topic)
+    {
+        if (nearest is null)
+        {
+            return "Write your best answer here: edit this question.";
+        }
+
+        var url = nearest.Category == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!);
+        return $"We have no answer to this exact question. The closest is [{EscapeMarkdown(nearest.Title)}]({url}).";
+    }
+
+    private SearchEntry? FindNearest(string line)
+    {
+        var isDesign = line.Contains("design", StringComparison.OrdinalIgnoreCase);
+        return search.Find(line, isDesign ? SearchCategory.Designs : SearchCategory.Guides).FirstOrDefault();
+    }
 
     private string BuildQuestionSource(string id, string line)
     {
         var nearest = FindNearest(line);
         var topic = nearest is null ? null : bank.FindTopic(nearest.Topics[0]);
         var guide = bank.Guides.FirstOrDefault(item => item.Topic == topic?.Slug);
-        var reading = nearest is null
-            ? "Write your best answer here: edit this question."
-            : $"We have no answer to this exact question. The closest is [{EscapeMarkdown(nearest.Title)}]("
-                + (nearest.Category == SearchCategory.Designs ? nearest.Address : ChapterSection.GetUrl(topic!)) + ").";
+        var guideSummary = nearest?.Category == SearchCategory.Guides ? guide?.Summary : null;
         var letters = line.EnumerateRunes().ToList();
         var title = letters.Count > MaxTitleLength ? string.Concat(letters.Take(MaxTitleLength - 1)) + "…" : line;
         return $"""
@@ -81,7 +103,7 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
 
             ## Model answer
 
-            {reading} {EscapeMarkdown(nearest?.Category == SearchCategory.Guides ? guide?.Summary ?? "" : "")}
+            {DescribeReading(nearest, topic)} {EscapeMarkdown(guideSummary ?? "")}
 
             ## Rubric
 

@@ -34,23 +34,26 @@ internal static class InterviewDayEndpoints
     /// <summary>
     /// Asks the questions answered correctly most often and never missed. It doesn't reschedule reviews.
     /// </summary>
-    private static Task<IResult> StartWarmUp([FromForm] string? _, DayNavigator guide, HttpContext context) =>
-        context.RunWithDay(day => guide.StartSession(
-            day,
-            "Warm-up",
-            day.Learner.Answers.Questions
-                .Where(question => question.Value is { Reviews: > 0, MissedDays: 0 }
-                    && day.Syllabus.TopicOf(question.Key) is not null)
-                .OrderByDescending(question => question.Value.Reviews)
-                .Take(WarmUpLength)
-                .Select(question => question.Key),
-            Wish.Cram));
+    private static Task<IResult> StartWarmUp([FromForm] string? _, DayNavigator navigator, HttpContext context) =>
+        context.RunWithDay(day => navigator.StartSession(day, "Warm-up", PickWarmUpQuestions(day), Wish.Cram));
 
-    private static Task<IResult> Pause([FromForm] string? paused, PlanLogWriter notes, HttpContext context) =>
+    private static IEnumerable<string> PickWarmUpQuestions(DailyPlan day) => day.Learner.Answers.Questions
+        .Where(question => question.Value is { Reviews: > 0, MissedDays: 0 })
+        .Where(question => day.Syllabus.TopicOf(question.Key) is not null)
+        .OrderByDescending(question => question.Value.Reviews)
+        .Take(WarmUpLength)
+        .Select(question => question.Key);
+
+    private static Task<IResult> Pause([FromForm] string? paused, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            string[] added = paused == "no" ? [] : [PlanLog.FormatEntry(PlanLog.Paused, day.Date)];
-            await notes.Write(day, added, tick => PlanLog.HasPrefix(tick, PlanLog.Paused));
+            List<string> added = [];
+            if (paused != "no")
+            {
+                added.Add(PlanLog.FormatEntry(PlanLog.Paused, day.Date));
+            }
+
+            await planLog.Write(day, added, entry => PlanLog.HasPrefix(entry, PlanLog.Paused));
             return null;
         });
 
@@ -58,11 +61,10 @@ internal static class InterviewDayEndpoints
     {
         var text = FormText.NormalizeLines(asked);
         var lines = text.Length > DebriefQuestions.MaxTextLength ? [] : DebriefQuestions.ParseLines(text);
-        return new(typeof(DebriefQuestionPreview), new
-        {
-            Lines = lines.Take(DebriefQuestions.MaxLines)
-                .Select(line => (line, questions.DescribeNearest(line))).ToList(),
-        });
+        var previews = lines.Take(DebriefQuestions.MaxLines)
+            .Select(line => (line, questions.DescribeNearest(line)))
+            .ToList();
+        return new(typeof(DebriefQuestionPreview), new { Lines = previews });
     }
 
     /// <summary>Saves the debrief.</summary>
@@ -74,7 +76,7 @@ internal static class InterviewDayEndpoints
         DebriefQuestions questions,
         InterviewPlanEndpoints plan,
         DayReader days,
-        PlanLogWriter notes,
+        PlanLogWriter planLog,
         VisitorAccounts visitors,
         HttpContext context)
     {
@@ -113,7 +115,7 @@ internal static class InterviewDayEndpoints
 
         if (await days.Load(user) is { } day)
         {
-            await notes.Write(day, ListLogEntries(day.Date, interviewDate, went, then, ids));
+            await planLog.Write(day, ListLogEntries(day.Date, interviewDate, went, then, ids));
         }
 
         return TypedResults.LocalRedirect("/");

@@ -40,20 +40,27 @@ internal sealed class OfflineAnswerKey(SessionItem item)
 
     private IEnumerable<string> ListSelections()
     {
-        if (item.Question is MultipleChoiceQuestion)
+        if (item.Question is not MultipleChoiceQuestion)
         {
-            return Enumerable.Range(1, (1 << Options.Length) - 1)
-                .Select(mask => string.Join(',', Options.Where((_, bit) => (mask & (1 << bit)) != 0)));
+            return Options;
         }
 
-        return Options;
+        // Each mask stands for one nonempty set of options, with a bit per option.
+        var maskCount = (1 << Options.Length) - 1;
+        return Enumerable.Range(1, maskCount)
+            .Select(mask => string.Join(',', Options.Where((_, bit) => (mask & (1 << bit)) != 0)));
     }
 
     private Outcome GetOutcome(string selection, int tryIndex)
     {
         var question = item.Question;
         var response = question.Read(OptionPositions.ToSubmission(question, item.OptionOrder, selection)).Response!;
-        var tried = Enumerable.Range(0, tryIndex + 1).Aggregate(item, (sofar, _) => sofar.WithTry(response, default));
+        var tried = item;
+        for (var index = 0; index <= tryIndex; index++)
+        {
+            tried = tried.WithTry(response, default);
+        }
+
         var verdict = AnswerVerdict.Of(question, question.Mark(response).Score, tryIndex);
         return new Outcome(verdict.State, verdict.Text, CanRetry: !tried.IsSettled);
     }

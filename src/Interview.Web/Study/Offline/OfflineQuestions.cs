@@ -20,6 +20,7 @@ internal static class OfflineQuestions
 {
     public const string Url = "/practice/offline";
 
+    private const int DefaultLevel = 3;
     private const int MinQuestions = 20;
     private const int MaxQuestions = 60;
 
@@ -32,9 +33,12 @@ internal static class OfflineQuestions
     public static IEnumerable<Question> Choose(DailyPlan? day, BankSyllabus syllabus, QuestionBank bank)
     {
         var listed = day?.List.Left.SelectMany(item => item.ToAnswer).ToList() ?? [];
-        var next = (day?.Coached.Progress.Topics ?? syllabus.WithOwnQuestions([]).Topics)
-            .SelectMany(topic => topic.QuestionsFor(day?.Goal.Level ?? 3).Select(question => question.Id)
-                .Where(id => day?.Learner.Answers.Skills.ContainsKey(id) != true).Index())
+        var topics = day?.Coached.Progress.Topics ?? syllabus.WithOwnQuestions([]).Topics;
+        var level = day?.Goal.Level ?? DefaultLevel;
+
+        // The topics take turns: each one's first unanswered question, then each one's second, and so on.
+        var next = topics
+            .SelectMany(topic => topic.QuestionsFor(level).Select(question => question.Id).Where(IsUnanswered).Index())
             .OrderBy(question => question.Index)
             .Select(question => question.Item);
         return listed.Union(next, StringComparer.Ordinal)
@@ -43,6 +47,8 @@ internal static class OfflineQuestions
             .Where(question => question is not (DrillQuestion or OpenQuestion or CodeQuestion))
             .Take(Math.Clamp(listed.Count, MinQuestions, MaxQuestions))
             .Select(question => question.Draw((ulong)(day?.Date.DayNumber ?? 0)));
+
+        bool IsUnanswered(string id) => day is null || !day.Learner.Answers.Skills.ContainsKey(id);
     }
 
     /// <summary>A device keeps an answer until it's accepted or permanently rejected (422).</summary>
@@ -53,7 +59,7 @@ internal static class OfflineQuestions
         OwnQuestions own,
         PracticeCards cards,
         OfflineSnapshots snapshots,
-        SavedItemStore kept,
+        SavedItemStore savedItems,
         VisitorAccounts visitors,
         HttpContext context)
     {
@@ -63,7 +69,8 @@ internal static class OfflineQuestions
         }
 
         var found = bank.Find(answer.Question ?? "") ?? await own.Find(answer.Owner, answer.Question ?? "");
-        if (found is null || await snapshots.Find(found, answer.Content ?? "") is not { } answered)
+        var answered = found is null ? null : await snapshots.Find(found, answer.Content ?? "");
+        if (answered is null)
         {
             return TypedResults.UnprocessableEntity("The question has changed since it was answered.");
         }
@@ -75,7 +82,7 @@ internal static class OfflineQuestions
         var user = await context.EnsureVisitor(visitors);
         if (answer.HasReadGuide)
         {
-            await kept.MarkRead(user, [SearchEntry.GuidePrefix + question.Topic], isRead: true);
+            await savedItems.MarkRead(user, [SearchEntry.GuidePrefix + question.Topic], isRead: true);
         }
 
         var result = await cards.AnswerOffline(

@@ -19,7 +19,7 @@ namespace Interview.Web.Study.Plans;
 internal sealed class InterviewPlanEndpoints(
     QuestionBank bank,
     DayReader days,
-    PlanLogWriter notes,
+    PlanLogWriter planLog,
     FollowedPlans plans,
     SavedSettings settings,
     VisitorAccounts visitors,
@@ -58,8 +58,8 @@ internal sealed class InterviewPlanEndpoints(
             [FromForm] string? _,
             InterviewPlanEndpoints actions,
             HttpContext context) => context.RunWithDay(actions.Stop));
-        routes.MapPost($"{Url}/answer", ([FromForm] string? _, DayNavigator guide, HttpContext context) =>
-            context.RunWithDay(async day => await guide.Open(day, day.List[Activity.NewTopics])));
+        routes.MapPost($"{Url}/answer", ([FromForm] string? _, DayNavigator navigator, HttpContext context) =>
+            context.RunWithDay(async day => await navigator.Open(day, day.List[Activity.NewTopics])));
         routes.MapPost($"{Url}/tick", (
             [FromForm] FormValue[] tick,
             [FromForm] string? done,
@@ -90,7 +90,8 @@ internal sealed class InterviewPlanEndpoints(
     public DateOnly? ParseInterviewDate(string? text)
     {
         var today = TimeText.ToStudyDay(time.GetUtcNow());
-        return PlanLog.ParseDate(text) is { } date && date > today && date <= today.AddDays(MaxDaysAhead) ? date : null;
+        var date = PlanLog.ParseDate(text);
+        return date > today && date <= today.AddDays(MaxDaysAhead) ? date : null;
     }
 
     /// <summary>Starts a plan for another round, with the previous plan's minutes and weekdays.</summary>
@@ -98,38 +99,56 @@ internal sealed class InterviewPlanEndpoints(
     {
         var day = await days.Load(user);
         var dates = new StudyDates(TimeText.ToStudyDay(time.GetUtcNow()), day?.Plan?.Dates.Week ?? Weekdays.All);
-        await notes.Follow(user, dates, day?.Plan?.Minutes, bank.FindPreset(day?.Plan?.Plan));
+        await planLog.Follow(user, dates, day?.Plan?.Minutes, bank.FindPreset(day?.Plan?.Plan));
         await SetDates(user, [date, .. day?.Upcoming ?? []]);
+    }
+
+    /// <summary>Combines the selected weekdays. If none is selected, every day is a study day.</summary>
+    private static Weekdays ParseWeek(FormValue[] weekdays)
+    {
+        var week = Weekdays.None;
+        foreach (var formValue in weekdays)
+        {
+            if (Enum.TryParse<Weekdays>(formValue.Text, out var weekday))
+            {
+                week |= weekday & Weekdays.All;
+            }
+        }
+
+        return week == Weekdays.None ? Weekdays.All : week;
     }
 
     /// <summary>Starts or updates a plan from the next interview date, level, daily minutes, and weekdays.</summary>
     private async Task<IResult> Start(
-        string? date, string? level, string? minutes, FormValue[] named, string? slug, string? round,
+        string? date, string? level, string? minutes, FormValue[] weekdays, string? slug, string? round,
         HttpContext context)
     {
-        var aDay = minutes is null ? Goal.UsualDay : FormText.ParseInt(minutes) ?? 0;
+        var dailyMinutes = minutes is null ? Goal.UsualDay : FormText.ParseInt(minutes) ?? 0;
         var preset = bank.FindPreset(slug);
         var interview = ParseInterviewDate(date);
         var isDateValid = interview is not null || (preset is not null && string.IsNullOrEmpty(date));
-        if (!isDateValid || !Goal.MinutesOffered.Contains(aDay))
+        if (!isDateValid || !Goal.MinutesOffered.Contains(dailyMinutes))
         {
-            return TypedResults.LocalRedirect(
-                $"/plans/{preset?.Slug ?? DayReader.Slug}?problem={(isDateValid ? "minutes" : "date")}");
+            var problem = isDateValid ? "minutes" : "date";
+            return TypedResults.LocalRedirect($"/plans/{preset?.Slug ?? DayReader.Slug}?problem={problem}");
         }
 
-        var week = Weekdays.All & named.Aggregate(
-            Weekdays.None,
-            (all, formValue) => Enum.TryParse<Weekdays>(formValue.Text, out var weekday) ? all | weekday : all);
         var user = await context.EnsureVisitor(visitors);
         var day = await days.Load(user);
         var first = day is { HasSchedule: true } ? day.Goal.First : TimeText.ToStudyDay(time.GetUtcNow());
-        await notes.Follow(user, new StudyDates(first, week == Weekdays.None ? Weekdays.All : week), aDay, preset);
+        await planLog.Follow(user, new StudyDates(first, ParseWeek(weekdays)), dailyMinutes, preset);
         var kind = FormText.ParseEnum<RoundKind>(round) ?? day?.Log.Round ?? RoundKind.Design;
         await plans.UpdateCompleted(
             user,
             [PlanLog.FormatEntry(PlanLog.RoundChosen, first, $"{kind}")],
-            tick => PlanLog.HasPrefix(tick, PlanLog.RoundChosen));
-        ImmutableArray<DateOnly> dates = interview is { } nearest ? [nearest, .. day?.Upcoming.Skip(1) ?? []] : [];
+            entry => PlanLog.HasPrefix(entry, PlanLog.RoundChosen));
+        ImmutableArray<DateOnly> dates = [];
+        if (interview is { } nearest)
+        {
+            var furtherDates = day?.Upcoming.Skip(1) ?? [];
+            dates = [nearest, .. furtherDates];
+        }
+
         await SetDates(user, dates, FormText.ParseEnum<InterviewLevel>(level));
         return TypedResults.LocalRedirect("/");
     }
@@ -138,14 +157,25 @@ internal sealed class InterviewPlanEndpoints(
     private async Task<string?> ChangeDates(DailyPlan day, string? added, string? removed)
     {
         var dates = day.Upcoming.Where(date => date != PlanLog.ParseDate(removed)).ToImmutableArray();
-        if (removed is null && (ParseInterviewDate(added) is null || dates.Length >= MaxInterviews))
+        var canChange = day.Plan is not null && !dates.IsEmpty;
+        if (removed is null)
         {
-            return $"{Url}?problem={(ParseInterviewDate(added) is null ? "date" : "dates")}";
+            if (ParseInterviewDate(added) is not { } newDate)
+            {
+                return $"{Url}?problem=date";
+            }
+
+            if (dates.Length >= MaxInterviews)
+            {
+                return $"{Url}?problem=dates";
+            }
+
+            dates = dates.Add(newDate);
         }
 
-        if (day.Plan is not null && !dates.IsEmpty)
+        if (canChange)
         {
-            await SetDates(day.User, removed is null ? dates.Add(ParseInterviewDate(added)!.Value) : dates);
+            await SetDates(day.User, dates);
         }
 
         return Url;
@@ -160,14 +190,14 @@ internal sealed class InterviewPlanEndpoints(
         await plans.UpdateCompleted(
             user,
             [.. dates.Select(date => PlanLog.FormatEntry(PlanLog.Interview, date))],
-            tick => PlanLog.HasPrefix(tick, PlanLog.Interview) || PlanLog.HasPrefix(tick, PlanLog.Paused));
+            entry => PlanLog.HasPrefix(entry, PlanLog.Interview) || PlanLog.HasPrefix(entry, PlanLog.Paused));
     }
 
     /// <summary>Ends the plan by removing its dates. Answers are kept.</summary>
     private async Task<string?> Stop(DailyPlan day)
     {
         await settings.Save(day.User, day.Learner.Settings with { InterviewOn = null });
-        await plans.UpdateCompleted(day.User, [], tick => PlanLog.HasPrefix(tick, PlanLog.Interview));
+        await plans.UpdateCompleted(day.User, [], entry => PlanLog.HasPrefix(entry, PlanLog.Interview));
         await plans.Stop(day.User);
         return Url;
     }
@@ -186,9 +216,9 @@ internal sealed class InterviewPlanEndpoints(
     /// <summary>Marks topics as done or not done, using the names from the form of data format 2.</summary>
     private async Task<string?> SetTopicsDone(DailyPlan day, FormValue[] sent, bool isDone)
     {
-        var ticks = day.Syllabus.Topics.Select(topic => PlanLog.TopicDone + topic.Slug)
+        var entries = day.Syllabus.Topics.Select(topic => PlanLog.TopicDone + topic.Slug)
             .Intersect(sent.Select(formValue => formValue.Text), StringComparer.Ordinal).ToList();
-        await plans.UpdateCompleted(day.User, isDone ? ticks : [], ticks.Contains);
+        await plans.UpdateCompleted(day.User, isDone ? entries : [], entries.Contains);
         return Url;
     }
 }

@@ -13,7 +13,11 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
 {
     private const int DefaultDays = 14;
 
-    private static readonly Weekdays[] Days = [.. Enumerable.Range(0, 7).Select(day => (Weekdays)(1 << day))];
+    private static readonly Weekdays[] Days =
+    [
+        Weekdays.Monday, Weekdays.Tuesday, Weekdays.Wednesday, Weekdays.Thursday, Weekdays.Friday,
+        Weekdays.Saturday, Weekdays.Sunday,
+    ];
 
     private DateOnly _today;
     private DateOnly? _date;
@@ -62,10 +66,18 @@ public sealed partial class InterviewPlanForm(QuestionBank bank, TimeProvider ti
             return;
         }
 
-        _date = Day?.Learner.Settings.InterviewOn is { } saved && saved > _today
-            ? saved
-            : _preset?.GetEnd(_today) ?? _today.AddDays(DefaultDays);
+        _date = SuggestDate();
         _minutes = _preset?.GetMinutes() ?? Goal.UsualDay;
         _week = _preset?.GetWeekdays() ?? Weekdays.All;
+    }
+
+    private DateOnly SuggestDate()
+    {
+        if (Day?.Learner.Settings.InterviewOn is { } saved && saved > _today)
+        {
+            return saved;
+        }
+
+        return _preset?.GetEnd(_today) ?? _today.AddDays(DefaultDays);
     }
 }

@@ -32,7 +32,8 @@ internal static class PlanCalendar
         string key, PlanCalendars calendars, DayReader days, DayText words, HttpContext context)
     {
         var user = await calendars.FindOwner(key, context.RequestAborted);
-        if (await days.Load(user, context.RequestAborted) is not { } day)
+        var day = await days.Load(user, context.RequestAborted);
+        if (day is null)
         {
             return TypedResults.NotFound();
         }

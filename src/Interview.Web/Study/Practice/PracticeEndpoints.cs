@@ -26,23 +26,29 @@ internal static class PracticeEndpoints
         VisitorAccounts visitors,
         HttpContext context)
     {
-        var wishes = picker.ParseOptions(
+        var options = picker.ParseOptions(
             await picker.ListQuestions(context.User.GetVisitorId()),
             wish,
             FormText.ParseInt(length) ?? DefaultLength,
             module.Select(formValue => formValue.Text),
             kind.Select(formValue => formValue.Text));
-        if ((wishes.Modules.IsEmpty && module.Length > 0) || (wishes.Kinds.IsEmpty && kind.Length > 0))
+        var areModulesUnknown = module.Length > 0 && options.Modules.IsEmpty;
+        var areKindsUnknown = kind.Length > 0 && options.Kinds.IsEmpty;
+        if (areModulesUnknown || areKindsUnknown)
         {
-            return RedirectToNoQuestions(wishes);
+            return RedirectToNoQuestions(options);
         }
 
         var user = await context.EnsureVisitor(visitors);
-        return await picker.Start(user, wishes, certainty == "on") is { } session
-            ? TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}")
-            : RedirectToNoQuestions(wishes);
+        var session = await picker.Start(user, options, asksCertainty: certainty == "on");
+        if (session is null)
+        {
+            return RedirectToNoQuestions(options);
+        }
+
+        return TypedResults.LocalRedirect($"/quiz/{PracticeSessions.Slug}/{session}");
     }
 
-    private static RedirectHttpResult RedirectToNoQuestions(PracticeOptions wishes) =>
-        TypedResults.LocalRedirect($"/practice?nothing={wishes.Wish}");
+    private static RedirectHttpResult RedirectToNoQuestions(PracticeOptions options) =>
+        TypedResults.LocalRedirect($"/practice?nothing={options.Wish}");
 }

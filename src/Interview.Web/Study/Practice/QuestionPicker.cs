@@ -53,8 +53,15 @@ internal sealed class QuestionPicker(
     public string GetModuleSlug(Question question) => GetModule(question).Slug;
 
     /// <summary>The module that a question is practiced with.</summary>
-    public Module GetModule(Question question) =>
-        (OwnQuestions.IsOwn(question.Id) ? null : bank.FindTopic(question.Topic)?.Module) ?? OwnQuestionsModule;
+    public Module GetModule(Question question)
+    {
+        if (OwnQuestions.IsOwn(question.Id))
+        {
+            return OwnQuestionsModule;
+        }
+
+        return bank.FindTopic(question.Topic)?.Module ?? OwnQuestionsModule;
+    }
 
     /// <summary>
     /// Parses the options from a form or URL. The input is untrusted, so only names that questions have are kept.
@@ -64,19 +71,26 @@ internal sealed class QuestionPicker(
         string? wish,
         int length,
         IEnumerable<string> modules,
-        IEnumerable<string> kinds) => new(
-        FormText.ParseEnum<Wish>(wish) ?? Wish.Best,
-        Math.Clamp(length, 1, PracticeOptions.MaxQuestions),
-        [.. modules.Distinct(StringComparer.Ordinal)
-            .Where(slug => questions.Any(question => GetModuleSlug(question) == slug))],
-        [.. kinds.Distinct(StringComparer.Ordinal).Where(kind => questions.Any(question => question.Kind == kind))]);
+        IEnumerable<string> kinds)
+    {
+        var knownModules = modules.Distinct(StringComparer.Ordinal)
+            .Where(slug => questions.Any(question => GetModuleSlug(question) == slug));
+        var knownKinds = kinds.Distinct(StringComparer.Ordinal)
+            .Where(kind => questions.Any(question => question.Kind == kind));
+        return new PracticeOptions(
+            FormText.ParseEnum<Wish>(wish) ?? Wish.Best,
+            Math.Clamp(length, 1, PracticeOptions.MaxQuestions),
+            [.. knownModules],
+            [.. knownKinds]);
+    }
 
     /// <summary>Starts a session and returns its ID, or null if no question matches the options.</summary>
     public async Task<Guid?> Start(Guid user, PracticeOptions options, bool asksCertainty)
     {
         if (!options.Questions.IsEmpty)
         {
-            if (await FindFirstExisting(user, options.Questions) is not { } listed)
+            var listed = await FindFirstExisting(user, options.Questions);
+            if (listed is null)
             {
                 return null;
             }
@@ -84,13 +98,20 @@ internal sealed class QuestionPicker(
             return await practice.Start(user, options, asksCertainty, listed);
         }
 
-        if (await days.Load(user) is not { } day || await Choose(user, day, options, [], Guid.Empty) is not { } first)
+        var day = await days.Load(user);
+        if (day is null)
         {
             return null;
         }
 
-        var fitting = await ListMatching(user, options, day, Guid.Empty);
-        var available = fitting.Count(question =>
+        var first = await Choose(user, day, options, [], Guid.Empty);
+        if (first is null)
+        {
+            return null;
+        }
+
+        var matching = await ListMatching(user, options, day, Guid.Empty);
+        var available = matching.Count(question =>
             options.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
         return await practice.Start(user, options.LimitTo(available), asksCertainty, first);
     }
@@ -98,15 +119,7 @@ internal sealed class QuestionPicker(
     /// <summary>Asks a session's next question, or else its next retry. Returns false if neither is left.</summary>
     public async Task<bool> AskNext(Guid user, Session session)
     {
-        string[] asked = [.. session.Items.Select(item => item.Question.Id)];
-        var next = session.Wishes switch
-        {
-            null => null,
-            _ when asked.Length >= session.Length => null,
-            { Questions.IsEmpty: true } options when await days.Load(user) is { } day =>
-                await Choose(user, day, options, asked, session.Id),
-            var options => await FindFirstExisting(user, options.Questions.Except(asked, StringComparer.Ordinal)),
-        };
+        var next = await ChooseNext(user, session);
         next ??= await FindFirstExisting(user, session.PendingRetries, ChosenQuestion.RetryReason);
         if (next is null)
         {
@@ -117,12 +130,37 @@ internal sealed class QuestionPicker(
         return outcome == SessionOutcome.Succeeded;
     }
 
+    /// <summary>Chooses a question that the session hasn't asked yet, or returns null if it needs no more.</summary>
+    private async Task<ChosenQuestion?> ChooseNext(Guid user, Session session)
+    {
+        var options = session.Wishes;
+        string[] asked = [.. session.Items.Select(item => item.Question.Id)];
+        if (options is null || asked.Length >= session.Length)
+        {
+            return null;
+        }
+
+        if (!options.Questions.IsEmpty)
+        {
+            return await FindFirstExisting(user, options.Questions.Except(asked, StringComparer.Ordinal));
+        }
+
+        var day = await days.Load(user);
+        if (day is null)
+        {
+            return null;
+        }
+
+        return await Choose(user, day, options, asked, session.Id);
+    }
+
     /// <summary>Finds the first of the given questions that still exists.</summary>
     private async Task<ChosenQuestion?> FindFirstExisting(Guid user, IEnumerable<string> ids, string? reason = null)
     {
         foreach (var id in ids)
         {
-            if ((bank.Find(id) ?? await ownQuestions.Find(user, id)) is { } question and not CodeQuestion)
+            var question = bank.Find(id) ?? await ownQuestions.Find(user, id);
+            if (question is not (null or CodeQuestion))
             {
                 var why = reason ?? bank.FindTopic(question.Topic)?.Title ?? "One of your own questions.";
                 return await CreateChosenQuestion(user, question, why);
@@ -135,49 +173,55 @@ internal sealed class QuestionPicker(
     private async Task<ChosenQuestion?> Choose(
         Guid user, DailyPlan day, PracticeOptions options, IReadOnlyList<string> asked, Guid session)
     {
-        var fitting = await ListMatching(user, options, day, session);
-        var due = day.Reviews.Except(asked, StringComparer.Ordinal).Where(_ => options.Wish != Wish.Cram)
-            .Join(fitting, id => id, question => question.Id, (_, question) => question, StringComparer.Ordinal);
-        if (due.FirstOrDefault() is { } review)
+        var matching = await ListMatching(user, options, day, session);
+        if (options.Wish != Wish.Cram && FindDueReview(day, asked, matching) is { } review)
         {
             var topic = bank.FindTopic(review.Topic)?.Title ?? "one of your own questions";
             return await CreateChosenQuestion(user, review, $"Due for review: {topic}.");
         }
 
-        return await ChooseOther(user, day, options, asked, fitting);
+        return await ChooseOther(user, day, options, asked, matching);
     }
 
+    private static Question? FindDueReview(DailyPlan day, IReadOnlyList<string> asked, List<Question> matching) =>
+        day.Reviews.Except(asked, StringComparer.Ordinal)
+            .Join(matching, id => id, question => question.Id, (_, question) => question, StringComparer.Ordinal)
+            .FirstOrDefault();
+
     private async Task<ChosenQuestion?> ChooseOther(
-        Guid user, DailyPlan day, PracticeOptions options, IReadOnlyList<string> asked, List<Question> fitting)
+        Guid user, DailyPlan day, PracticeOptions options, IReadOnlyList<string> asked, List<Question> matching)
     {
         var skills = day.Learner.Answers.Skills;
         var now = time.GetUtcNow();
         var chooser = new PracticeChooser(day.Coached.Progress, skills, asked, now);
         var isBeginner = skills.Count < InitialSimpleQuestions && options.Wish != Wish.OnlyDue;
-        var choice = ListPools(FollowsPlan(options) ? day : null, fitting)
-            .Select(
-                pool => (isBeginner ? ChooseFrom(pool.Where(item => item is SingleChoiceQuestion)) : null)
-                    ?? ChooseFrom(pool))
-            .FirstOrDefault(chosen => chosen is not null);
+        var pools = ListPools(FollowsPlan(options) ? day : null, matching);
+        if (isBeginner)
+        {
+            pools = PutSingleChoiceFirst(pools);
+        }
+
+        var choice = pools.Select(ChooseFrom).FirstOrDefault(chosen => chosen is not null);
         if (choice is null)
         {
             return null;
         }
 
         // Alternate with the learner's own questions, which would otherwise wait months behind the bank's new ones.
-        if (IsNew(choice) && !(asked is [.., var last] && OwnQuestions.IsOwn(last)))
+        var wasLastOwn = asked.Count > 0 && OwnQuestions.IsOwn(asked[^1]);
+        if (IsNew(choice) && !wasLastOwn)
         {
-            choice = ChooseFrom(fitting.Where(own => OwnQuestions.IsOwn(own.Id) && !skills.ContainsKey(own.Id)))
-                ?? choice;
+            var unseenOwn = matching.Where(own => OwnQuestions.IsOwn(own.Id) && !skills.ContainsKey(own.Id));
+            choice = ChooseFrom(unseenOwn) ?? choice;
         }
 
         var why = OwnQuestions.IsOwn(choice.Question) && IsNew(choice)
             ? "One of your own questions, new to you."
             : PracticeReasonText.Describe(choice.Why, bank, now);
-        return await CreateChosenQuestion(user, fitting.First(question => question.Id == choice.Question), why);
+        return await CreateChosenQuestion(user, matching.First(question => question.Id == choice.Question), why);
 
-        Choice? ChooseFrom(IEnumerable<Question> some) => chooser.Choose(
-            some.Select(question => new PracticeCandidate(question.Id, question.Topic, question.Level)), options.Wish);
+        Choice? ChooseFrom(IEnumerable<Question> pool) => chooser.Choose(
+            pool.Select(question => new PracticeCandidate(question.Id, question.Topic, question.Level)), options.Wish);
     }
 
     /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
@@ -187,19 +231,29 @@ internal sealed class QuestionPicker(
     /// Lists the pools to search, in order. With a plan: new questions on weak topics and on today's, then on those
     /// already started, and only then everything.
     /// </summary>
-    private static IEnumerable<IEnumerable<Question>> ListPools(DailyPlan? day, List<Question> fitting)
+    private static IEnumerable<IEnumerable<Question>> ListPools(DailyPlan? day, List<Question> matching)
     {
         if (day is { Plan: not null })
         {
             var skills = day.Learner.Answers.Skills;
-            var unseen = fitting.FindAll(question => !question.IsBackground && !skills.ContainsKey(question.Id));
+            var unseen = matching.FindAll(question => !question.IsBackground && !skills.ContainsKey(question.Id));
             var first = day.Coached.WeakTopics.Concat(day.List[Activity.NewTopics]?.Subjects ?? []).ToList();
             var started = day.Coached.StartedTopics;
             yield return unseen.Where(question => first.Contains(question.Topic, StringComparer.Ordinal));
             yield return unseen.Where(question => started.Contains(question.Topic, StringComparer.Ordinal));
         }
 
-        yield return fitting;
+        yield return matching;
+    }
+
+    /// <summary>Precedes each pool with a pool of only its single-answer questions.</summary>
+    private static IEnumerable<IEnumerable<Question>> PutSingleChoiceFirst(IEnumerable<IEnumerable<Question>> pools)
+    {
+        foreach (var pool in pools)
+        {
+            yield return pool.Where(question => question is SingleChoiceQuestion);
+            yield return pool;
+        }
     }
 
     private async Task<List<Question>> ListMatching(Guid user, PracticeOptions options, DailyPlan day, Guid session)
@@ -208,15 +262,18 @@ internal sealed class QuestionPicker(
         var due = day.Reviews;
         var hardest = DifficultyLevels.GetMax(learner.Settings.Level);
         var elsewhere = await practice.ListOpenElsewhere(user, session);
+        var questions = await ListQuestions(user);
         return
         [
-            .. (await ListQuestions(user)).Where(question => Matches(options, question)
-                && !elsewhere.Contains(question.Id)
-                && (question.Level <= hardest
-                    || due.Contains(question.Id, StringComparer.Ordinal)
-                    || learner.Answers.Skills.ContainsKey(question.Id)
-                    || OwnQuestions.IsOwn(question.Id))),
+            .. questions.Where(question => Matches(options, question))
+                .Where(question => !elsewhere.Contains(question.Id))
+                .Where(question => question.Level <= hardest || IsAskedAtAnyLevel(question)),
         ];
+
+        bool IsAskedAtAnyLevel(Question question) =>
+            due.Contains(question.Id, StringComparer.Ordinal)
+            || learner.Answers.Skills.ContainsKey(question.Id)
+            || OwnQuestions.IsOwn(question.Id);
     }
 
     private async Task<ChosenQuestion> CreateChosenQuestion(Guid user, Question question, string why) =>
@@ -230,17 +287,18 @@ internal sealed class QuestionPicker(
             return 0;
         }
 
-        var seen = (await log.ListSeeds(user, question.Id)).CountBy(family.IndexOf).ToDictionary();
+        var pastSeeds = await log.ListSeeds(user, question.Id);
+        var timesSeen = pastSeeds.CountBy(family.IndexOf).ToDictionary();
         var first = (ulong)Random.Shared.NextInt64();
         var seeds = Enumerable.Range(0, VariantsToTry).Select(step => first + (ulong)step);
-        return Pool.Draw(seeds, 1, seed => seen.GetValueOrDefault(family.IndexOf(seed)), first)[0];
+        return Pool.Draw(seeds, 1, seed => timesSeen.GetValueOrDefault(family.IndexOf(seed)), first)[0];
     }
 
     private bool Matches(PracticeOptions options, Question question) =>
         MatchesFilter(options.Modules, GetModuleSlug(question)) && MatchesFilter(options.Kinds, question.Kind);
 
-    private static bool MatchesFilter(ImmutableArray<string> wished, string name) =>
-        wished.IsEmpty || wished.Contains(name, StringComparer.Ordinal);
+    private static bool MatchesFilter(ImmutableArray<string> selected, string name) =>
+        selected.IsEmpty || selected.Contains(name, StringComparer.Ordinal);
 
     private static bool IsNew(Choice choice) => choice.Why is Reason.NewTopic or Reason.NewQuestion;
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using Interview.Data.Preferences;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Memory;
+using Interview.Web.Shared;
 using Motions = Interview.Data.Preferences.Motion;
 
 namespace Interview.Web.Study.Preferences;
@@ -29,28 +30,38 @@ internal sealed class SettingsForm
     /// <summary>Parses the submitted settings. An invalid field keeps its value and gets an error message.</summary>
     public (LearnerSettings Settings, ImmutableArray<string> Problems) ToSettings(LearnerSettings before)
     {
-        var retention = ParseInRange(Retention, MinRetentionPercent, MaxRetentionPercent);
-        var zone = Zone ?? "";
-        var isZone = zone.Length == 0 || LearnerSettings.IsTimeZone(zone);
-        var problems = new[]
-        {
-            retention is null
-                ? $"Target retention: enter a whole number from {MinRetentionPercent} to {MaxRetentionPercent}."
-                : null,
-            isZone ? null : "Time zone: choose one from the list.",
-        };
         var settings = before with
         {
-            Theme = Enum.TryParse<Theme>(Theme, out var theme) && Enum.IsDefined(theme) ? theme : before.Theme,
+            Theme = FormText.ParseEnum<Theme>(Theme) ?? before.Theme,
             Motion = Motion == nameof(Motions.Reduced) ? Motions.Reduced : Motions.System,
             IgnoresSingleKeys = Keys == "off",
             AsksCertainty = Certainty == "on",
             EmailsReviews = Emails == "on",
-            Level = Enum.TryParse<InterviewLevel>(Level, out var level) && Enum.IsDefined(level) ? level : null,
-            DesiredRetention = retention / 100.0 ?? before.DesiredRetention,
-            TimeZone = !isZone ? before.TimeZone : zone.Length > 0 ? zone : null,
+            Level = FormText.ParseEnum<InterviewLevel>(Level),
         };
-        return (settings, [.. problems.OfType<string>()]);
+
+        List<string> problems = [];
+        if (ParseInRange(Retention, MinRetentionPercent, MaxRetentionPercent) is { } percent)
+        {
+            settings = settings with { DesiredRetention = percent / 100.0 };
+        }
+        else
+        {
+            problems.Add(
+                $"Target retention: enter a whole number from {MinRetentionPercent} to {MaxRetentionPercent}.");
+        }
+
+        var zone = string.IsNullOrEmpty(Zone) ? null : Zone;
+        if (zone is null || LearnerSettings.IsTimeZone(zone))
+        {
+            settings = settings with { TimeZone = zone };
+        }
+        else
+        {
+            problems.Add("Time zone: choose one from the list.");
+        }
+
+        return (settings, [.. problems]);
     }
 
     /// <summary>Converts settings to form fields.</summary>

@@ -43,6 +43,10 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 
     private Task SetRetention(int percent) => Set(_settings with { DesiredRetention = percent / 100.0 });
 
+    private Task SetReducedMotion(bool isOn) => Set(_settings with { Motion = isOn ? Motion.Reduced : Motion.System });
+
+    private Task SetTimeZone(string zone) => Set(_settings with { TimeZone = zone.Length > 0 ? zone : null });
+
     private async Task Set(LearnerSettings changed)
     {
         var before = _settings;
@@ -53,7 +57,8 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
 
         if (await Save(changed))
         {
-            snackbar.RemoveByKey(FormId); // only the last change can be undone
+            // Only the last change can be undone.
+            snackbar.RemoveByKey(FormId);
             snackbar.Add("Saved.", Severity.Normal, notice =>
             {
                 notice.Action = "Undo";
@@ -71,7 +76,9 @@ public sealed partial class SettingsPanel(IJSRuntime scripts, ISnackbar snackbar
     {
         _settings = changed;
         StateHasChanged();
-        await Task.Yield(); // the form's fields reach the browser first, then the call that sends them
+
+        // The form's fields have to reach the browser before the call that sends them.
+        await Task.Yield();
         return await scripts.InvokeAsync<bool>("sendSettings", FormId);
     }
 }

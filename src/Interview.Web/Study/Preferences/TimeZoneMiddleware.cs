@@ -15,25 +15,35 @@ internal sealed class TimeZoneMiddleware(RequestDelegate next, SavedSettings sav
     {
         var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
         var isTodayAction = context.Request.Path.StartsWithSegments("/today", StringComparison.OrdinalIgnoreCase);
-        var learner = isPage || isTodayAction ? context.RequestServices.GetRequiredService<CurrentLearner>() : null;
-
-        // Only the database knows what the learner's other devices have done.
-        if (learner is not null && await learner.GetState() is var (user, settings, days, _, _))
+        if (isPage || isTodayAction)
         {
-            if (settings.TimeZone != Appearance.Read(context).TimeZone)
-            {
-                Appearance.WriteCookie(context, settings);
-            }
-
-            var zone = settings.TimeZone ?? context.Request.Cookies[VisitorLocalization.TimeZoneCookieName];
-            VisitorLocale.TimeZone = TimeZones.Find(zone) ?? TimeZones.Find(days.LatestZone);
-            if (zone != days.LatestZone && LearnerSettings.IsTimeZone(zone))
-            {
-                await savedSettings.RecordTimeZone(user, zone, time.GetUtcNow(), context.RequestAborted);
-                learner.Invalidate();
-            }
+            await SyncTimeZone(context);
         }
 
         await next(context);
+    }
+
+    private async Task SyncTimeZone(HttpContext context)
+    {
+        // Only the database knows what the learner's other devices have done.
+        var learner = context.RequestServices.GetRequiredService<CurrentLearner>();
+        var state = await learner.GetState();
+        if (state is null)
+        {
+            return;
+        }
+
+        if (state.Settings.TimeZone != Appearance.Read(context).TimeZone)
+        {
+            Appearance.WriteCookie(context, state.Settings);
+        }
+
+        var zone = state.Settings.TimeZone ?? context.Request.Cookies[VisitorLocalization.TimeZoneCookieName];
+        VisitorLocale.TimeZone = TimeZones.Find(zone) ?? TimeZones.Find(state.Days.LatestZone);
+        if (zone != state.Days.LatestZone && LearnerSettings.IsTimeZone(zone))
+        {
+            await savedSettings.RecordTimeZone(state.User, zone, time.GetUtcNow(), context.RequestAborted);
+            learner.Invalidate();
+        }
     }
 }

@@ -25,10 +25,16 @@ internal static class ProgressText
     }
 
     /// <summary>Describes how regularly the learner practices. A day off isn't a failure.</summary>
-    public static string DescribeStreak(Streak streak) =>
-        $"You practiced on {streak.Days} of the last {Streak.Window} days"
-        + (streak.InARow > 1 ? $", {streak.InARow} in a row." : ".")
-        + " It's fine to skip a day: your reviews will wait.";
+    public static string DescribeStreak(Streak streak)
+    {
+        var practiced = $"You practiced on {streak.Days} of the last {Streak.Window} days";
+        if (streak.InARow > 1)
+        {
+            practiced += $", {streak.InARow} in a row";
+        }
+
+        return $"{practiced}. It's fine to skip a day: your reviews will wait.";
+    }
 
     /// <summary>Describes whether the learner's high confidence is reliable.</summary>
     /// <param name="verySure">The answers that they were very sure of.</param>
@@ -41,8 +47,8 @@ internal static class ProgressText
 
         var sure = $"Of {Numbers.FormatCount(verySure.Count)} answers you were very sure of,";
         var wrong = Numbers.FormatCount(verySure.Count - verySure.Sum);
-        if (CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value).Verdict
-            == CalibrationVerdict.Calibrated)
+        var calibration = CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value);
+        if (calibration.Verdict == CalibrationVerdict.Calibrated)
         {
             return $"{sure} {Numbers.FormatCount(verySure.Sum)} were correct. You can rely on it.";
         }

@@ -26,6 +26,9 @@ public sealed partial class ScoreCard(QuestionBank bank, QuizSessions sessions)
     private DayItem? MissedTopics =>
         Day.Coached.IsEnded ? null : Day.List.Left.FirstOrDefault(item => item.Activity == Activity.CatchUp);
 
+    /// <summary>The latest result, if it's from today.</summary>
+    private SessionResult? TodaysResult => _latestDay == Day.Date ? _latest?.Result : null;
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -33,10 +36,22 @@ public sealed partial class ScoreCard(QuestionBank bank, QuizSessions sessions)
         var exams = await CompleteRuns.List(sessions, bank, Day.User, ExamGenerator.Slug);
         var sittings = quizzes.Concat(exams).OrderBy(sitting => sitting.FinishedAt).ToList();
         _chart = ScoreChart.Create(sittings, Day);
-        if (sittings is [.., var last] && await sessions.Find(Day.User, last.Id) is { } session)
+        if (sittings.Count == 0)
+        {
+            return;
+        }
+
+        var last = sittings[^1];
+        if (await sessions.Find(Day.User, last.Id) is { } session)
         {
             _latest = await Comparer.Compare(Day.User, new SessionResult(session));
             _latestDay = Day.Learner.Answers.GetDay(last.FinishedAt!.Value);
         }
     }
+
+    private static IEnumerable<bool> ListMarks(IEnumerable<SessionItem> questions) =>
+        questions.Select(question => question.IsCorrect);
+
+    private static int CountCorrect(IEnumerable<SessionItem> questions) =>
+        questions.Count(question => question.IsCorrect);
 }

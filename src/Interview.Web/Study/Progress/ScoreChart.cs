@@ -16,8 +16,14 @@ internal sealed record ScoreChart(IReadOnlyList<ScoreColumn> Columns, int? Goal)
     /// <summary>The room above and below the scores, for their labels.</summary>
     private const int Margin = 3;
 
-    public string Description => string.Join(' ', Columns.Select(column => column.Description))
-        + (Goal is { } goal ? $" Exam goal: {goal}." : "");
+    public string Description
+    {
+        get
+        {
+            var columns = string.Join(' ', Columns.Select(column => column.Description));
+            return Goal is null ? columns : $"{columns} Exam goal: {Goal}.";
+        }
+    }
 
     private IEnumerable<int> Scores =>
         Columns.SelectMany(column => new[] { column.From, column.To }).Append(Goal ?? Columns[0].From);
@@ -27,9 +33,9 @@ internal sealed record ScoreChart(IReadOnlyList<ScoreColumn> Columns, int? Goal)
     public static ScoreChart? Create(IReadOnlyList<HistoryEntry> sittings, DailyPlan day)
     {
         var columns = sittings.Select((sitting, index) => CreateColumn(sitting, sittings.Take(index), day)).ToList();
-        if (day.Coached.ExamRange is var (from, to))
+        if (day.Coached.ExamRange is { } range)
         {
-            columns.Add(new ScoreColumn("Forecast", "Today", from, to, Sitting: null));
+            columns.Add(new ScoreColumn("Forecast", "Today", range.From, range.To, Sitting: null));
         }
 
         if (columns.Count < 2)
@@ -88,5 +94,6 @@ internal sealed record ScoreColumn(string Label, string Date, int From, int To, 
 
     public string Score => From == To ? $"{From}" : $"{From} to {To}";
 
-    public string Description => $"{Label}, {Date}: {Score}{(IsRetake ? ", on questions seen before" : "")}.";
+    public string Description =>
+        IsRetake ? $"{Label}, {Date}: {Score}, on questions seen before." : $"{Label}, {Date}: {Score}.";
 }

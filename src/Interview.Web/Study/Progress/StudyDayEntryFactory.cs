@@ -41,7 +41,8 @@ internal sealed class StudyDayEntryFactory(QuestionBank bank, DailyPlan day)
             return entry;
         }
 
-        return entry with { Highlight = $"{(run.Quiz == ExamGenerator.Slug ? ExamGenerator.Title : "Quiz")}: {score}" };
+        var kind = run.Quiz == ExamGenerator.Slug ? ExamGenerator.Title : "Quiz";
+        return entry with { Highlight = $"{kind}: {score}" };
     }
 
     public IEnumerable<StudyDayEntry> ListMocks()

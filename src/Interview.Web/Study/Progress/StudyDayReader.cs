@@ -54,10 +54,17 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
             highlights.Add(Numbers.Pluralize(guides, "guide"));
         }
 
-        var score = day.Learner.Answers.ByDay.GetValueOrDefault(date) is { } answers
-            ? $"{Numbers.FormatCount(answers.Sum)} correct, {Numbers.FormatCount(answers.Count - answers.Sum)} missed"
-            : "";
-        return new StudyDay(date, score, string.Join(" · ", highlights), entries);
+        return new StudyDay(date, FormatScore(day, date), string.Join(" · ", highlights), entries);
+    }
+
+    private static string FormatScore(DailyPlan day, DateOnly date)
+    {
+        if (day.Learner.Answers.ByDay.GetValueOrDefault(date) is not { } answers)
+        {
+            return "";
+        }
+
+        return $"{Numbers.FormatCount(answers.Sum)} correct, {Numbers.FormatCount(answers.Count - answers.Sum)} missed";
     }
 
     /// <summary>Returns null for a date so far out that it's no limit.</summary>
@@ -80,11 +87,14 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
             StartedBefore = ToLimit(end, TimeZoneMargin),
         };
         var runs = new List<HistoryEntry>();
-        for (var page = 1; runs.Count == (page - 1) * SessionsPerQuery; page++)
+        for (var page = 1; ; page++)
         {
-            runs.AddRange((await sessions.GetHistory(user, filter, page, SessionsPerQuery)).Entries);
+            var history = await sessions.GetHistory(user, filter, page, SessionsPerQuery);
+            runs.AddRange(history.Entries);
+            if (history.Entries.Count < SessionsPerQuery)
+            {
+                return runs;
+            }
         }
-
-        return runs;
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Interview.Data;
 
 namespace Interview.Web.Study.Quizzes;
@@ -20,8 +21,7 @@ internal sealed class DatabaseRetryPolicy(TimeProvider time)
     public async Task<T> Run<T>(Func<Task<T>> call)
     {
         var work = RunWithRetries(call);
-        await ((Task)work).WaitAsync(RetryInterval, time).ConfigureAwait(
-            ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        await WaitBriefly(work);
         if (!work.IsCompleted)
         {
             IsSlow = true;
@@ -38,15 +38,19 @@ internal sealed class DatabaseRetryPolicy(TimeProvider time)
         }
     }
 
+    /// <summary>Waits until the work ends or one retry interval has passed. It never throws.</summary>
+    private ConfiguredTaskAwaitable WaitBriefly(Task work) => work.WaitAsync(RetryInterval, time)
+        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
     private async Task<T> RunWithRetries<T>(Func<Task<T>> call)
     {
-        for (var tries = 1; ; tries++)
+        for (var attempt = 1; ; attempt++)
         {
             try
             {
                 return await call();
             }
-            catch (Exception reason) when (tries < MaxAttempts && DatabaseUnavailableException.IsCauseOf(reason))
+            catch (Exception reason) when (attempt < MaxAttempts && DatabaseUnavailableException.IsCauseOf(reason))
             {
                 await Task.Delay(RetryInterval, time);
             }

@@ -26,9 +26,11 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
     public static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(45);
 
     /// <summary>Gets the levels of an exam's questions, assuming the bank has enough of each.</summary>
-    public static int[] GetLevels(InterviewLevel level) =>
-        [.. Enumerable.Repeat(DifficultyLevels.GetExamPattern(level), Length).SelectMany(levels => levels)
-            .Take(Length)];
+    public static int[] GetLevels(InterviewLevel level)
+    {
+        var pattern = DifficultyLevels.GetExamPattern(level);
+        return [.. Enumerable.Range(0, Length).Select(index => pattern[index % pattern.Length])];
+    }
 
     /// <summary>Gets the score to aim for.</summary>
     public static int GetTargetScore(InterviewLevel level) => QuizGoal.Compute(GetLevels(level), level);
@@ -41,15 +43,13 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
     public async Task<Interview.Questions.Quiz> Draw(Guid user)
     {
         var day = (await days.Load(user))!;
-        var questions = Draw(
-            bank,
-            day.Coached.Progress.ExamTopics,
-            day.Level,
-            question => day.Learner.Answers.Skills.GetValueOrDefault(question)?.Answers ?? 0,
-            (ulong)Random.Shared.NextInt64());
+        var seed = (ulong)Random.Shared.NextInt64();
+        var questions = Draw(bank, day.Coached.Progress.ExamTopics, day.Level, CountAnswers, seed);
         var title = GetTitle(day.Log.Round, day.Level);
         return new Interview.Questions.Quiz(
             Slug, title, new RichText("", ""), TimeLimit, BuildSections(bank, questions));
+
+        int CountAnswers(string questionId) => day.Learner.Answers.Skills.GetValueOrDefault(questionId)?.Answers ?? 0;
     }
 
     /// <summary>Draws unseen questions while any are left, spread evenly over the topics, and near the level.</summary>
@@ -58,16 +58,19 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
     internal static List<Question> Draw(
         QuestionBank bank, IEnumerable<string> topics, InterviewLevel level, Func<string, int> timesSeen, ulong seed)
     {
-        var round = topics.ToHashSet(StringComparer.Ordinal);
+        var roundTopics = topics.ToHashSet(StringComparer.Ordinal);
         var eligible = bank.Questions.Where(question => IsQuick(question) && !question.IsBackground).ToList();
+
+        // Drawing all of them as equally unseen shuffles them, so the seed breaks the ties below.
         var remaining = Pool.Draw(eligible, eligible.Count, _ => 0, seed).ToList();
         var drawn = new List<Question>();
         var drawnByTopic = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var wantedLevel in GetLevels(level).Take(remaining.Count))
         {
+            // False sorts before true, so the round's questions come first, and among them the unseen ones.
             var next = remaining
-                .OrderByDescending(question => round.Contains(question.Topic))
-                .ThenBy(question => timesSeen(question.Id) > 0)
+                .OrderBy(IsOutsideRound)
+                .ThenBy(WasSeen)
                 .ThenBy(question => drawnByTopic.GetValueOrDefault(question.Topic))
                 .ThenBy(question => timesSeen(question.Id))
                 .ThenBy(question => Math.Abs(question.Level - wantedLevel))
@@ -78,6 +81,10 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
         }
 
         return drawn;
+
+        bool IsOutsideRound(Question question) => !roundTopics.Contains(question.Topic);
+
+        bool WasSeen(Question question) => timesSeen(question.Id) > 0;
     }
 
     /// <summary>Determines whether a question suits a timed exam: it isn't a drill, open question, or code.</summary>

@@ -30,21 +30,20 @@ internal static class QuizEndpoints
         VisitorAccounts visitors,
         HttpContext context)
     {
-        var isFresh = string.Equals(slug, ExamGenerator.Slug, StringComparison.Ordinal);
-        if (!isFresh && bank.FindQuiz(slug) is null)
+        var isGeneratedExam = slug == ExamGenerator.Slug;
+        if (!isGeneratedExam && bank.FindQuiz(slug) is null)
         {
             return TypedResults.NotFound();
         }
 
-        var exam = isFresh || string.Equals(mode, "exam", StringComparison.Ordinal);
+        var quizMode = isGeneratedExam || mode == "exam" ? QuizMode.Exam : QuizMode.Practice;
         var user = await context.EnsureVisitor(visitors);
-        var quiz = isFresh ? await exams.Draw(user) : bank.FindQuiz(slug)!;
+        var quiz = isGeneratedExam ? await exams.Draw(user) : bank.FindQuiz(slug)!;
 
         // Only forms from earlier releases have a confidence option.
-        var asks = asked is null
-            ? (await settings.Get(user)).AsksCertainty
-            : string.Equals(certainty, "on", StringComparison.Ordinal);
-        var session = await sessions.Start(user, quiz, exam ? QuizMode.Exam : QuizMode.Practice, asks);
+        var hasConfidenceOption = asked is not null;
+        var asksCertainty = hasConfidenceOption ? certainty == "on" : (await settings.Get(user)).AsksCertainty;
+        var session = await sessions.Start(user, quiz, quizMode, asksCertainty);
         return TypedResults.LocalRedirect($"/quiz/{slug}/{session}");
     }
 
@@ -52,14 +51,18 @@ internal static class QuizEndpoints
         string slug, Guid session, [FromForm] string? _, QuizSessions sessions, HttpContext context)
     {
         var user = context.User.GetVisitorId() ?? Guid.Empty;
-        if ((await sessions.Find(user, session))?.Quiz != slug)
+        var original = await sessions.Find(user, session);
+        if (original?.Quiz != slug)
         {
             return TypedResults.NotFound();
         }
 
-        var again = await sessions.StartRetry(user, session);
-        return again.Outcome != SessionOutcome.Succeeded
-            ? TypedResults.NotFound()
-            : TypedResults.LocalRedirect($"/quiz/{slug}/{again.Value}");
+        var retry = await sessions.StartRetry(user, session);
+        if (retry.Outcome != SessionOutcome.Succeeded)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.LocalRedirect($"/quiz/{slug}/{retry.Value}");
     }
 }

@@ -16,9 +16,15 @@ public sealed partial class QuizOverview
 
     private int UnansweredCount => Run.Length - Run.Answered;
 
+    private bool HasUnanswered => UnansweredCount > 0;
+
+    private bool IsAdaptive => Session.Wishes is not null;
+
+    private bool WarnsOfUnanswered => HasUnanswered && !IsAdaptive;
+
     /// <summary>Adaptive practice mixes its modules, so it has only one group.</summary>
     private IEnumerable<IGrouping<string, SessionItem>> Sections =>
-        Session.Items.GroupBy(item => Session.Wishes is null ? item.SectionTitle : "", StringComparer.Ordinal);
+        Session.Items.GroupBy(item => IsAdaptive ? "" : item.SectionTitle, StringComparer.Ordinal);
 
     private string Counts
     {
@@ -30,16 +36,26 @@ public sealed partial class QuizOverview
         }
     }
 
-    private static bool IsOpen(SessionItem item) => item is { IsSettled: false, CanBeAnswered: true };
+    private static bool IsPending(SessionItem item) => item is { IsSettled: false, CanBeAnswered: true };
 
-    /// <summary>Practice goes in order, so of its open questions, only the first can be opened.</summary>
-    private bool CanOpen(SessionItem item) =>
-        Run.IsExam || !IsOpen(item) || item.Index == Run.Index || item == Session.Items.First(IsOpen);
+    private static string GetCellText(SessionItem item) => item.IsRetry ? "R" : $"{item.Index + 1}";
 
-    /// <summary>Once an exam's last question is answered, the way on is the first one that was skipped.</summary>
+    private bool CanOpen(SessionItem item)
+    {
+        if (Run.IsExam || item.Index == Run.Index)
+        {
+            return true;
+        }
+
+        // Practice goes in order, so of its pending questions, only the first can be opened.
+        return !IsPending(item) || item == Session.Items.First(IsPending);
+    }
+
+    /// <summary>Once an exam's last question is answered, the next step is the first one that was skipped.</summary>
     private SessionItem? FindSkipped()
     {
-        if (!Run.IsExam || Run.Index < Run.Length - 1 || Run.Item.Answer is null)
+        var isLastAnswered = Run.Index >= Run.Length - 1 && Run.Item.Answer is not null;
+        if (!Run.IsExam || !isLastAnswered)
         {
             return null;
         }
@@ -57,6 +73,9 @@ public sealed partial class QuizOverview
         return AnswerVerdict.GetLabel(item);
     }
 
-    private string GetLabel(SessionItem item) =>
-        $"{SessionText.FormatNumber(Session, item.Index)}, {GetState(item)}{(item.IsFlagged ? ", flagged" : "")}";
+    private string GetLabel(SessionItem item)
+    {
+        var label = $"{SessionText.FormatNumber(Session, item.Index)}, {GetState(item)}";
+        return item.IsFlagged ? $"{label}, flagged" : label;
+    }
 }

@@ -41,7 +41,8 @@ public sealed partial class QuizRun
     /// <summary>Reveals the answer, after which the question accepts no more tries.</summary>
     public Task ShowAnswer(int index) => Enqueue(index, async () =>
     {
-        if (await _retries.Run(() => practice.Reveal(user, Session.Id, Item)) is { } revealed)
+        var revealed = await _retries.Run(() => practice.Reveal(user, Session.Id, Item));
+        if (revealed is not null)
         {
             Replace(revealed);
             Show(index);
@@ -53,9 +54,9 @@ public sealed partial class QuizRun
     });
 
     /// <summary>Checks or unchecks a point that the learner finds in their own text.</summary>
-    public Task ToggleRubricPoint(int index, int place) => Enqueue(index, () =>
+    public Task ToggleRubricPoint(int index, int position) => Enqueue(index, () =>
     {
-        CheckedPoints = OptionPositions.Toggle(CheckedPoints, place);
+        CheckedPoints = OptionPositions.Toggle(CheckedPoints, position);
         return Task.CompletedTask;
     });
 
@@ -70,7 +71,8 @@ public sealed partial class QuizRun
             return null;
         }
 
-        if (open.Read(OpenQuestion.Submission(CheckedPoints, Draft)).Problem is { } problem)
+        var submission = OpenQuestion.Submission(CheckedPoints, Draft);
+        if (open.Read(submission).Problem is { } problem)
         {
             return QuizNotice.CreateWarning(problem);
         }
@@ -89,13 +91,13 @@ public sealed partial class QuizRun
             return false;
         }
 
-        var index = Index + 1;
-        if (index == Session.Items.Length)
+        var nextIndex = Index + 1;
+        if (nextIndex == Session.Items.Length)
         {
             await _retries.Run(() => AskNext(Session));
             await LoadSession();
         }
 
-        return index < Session.Items.Length;
+        return nextIndex < Session.Items.Length;
     }
 }

@@ -6,14 +6,15 @@ public sealed partial class QuizRun
     /// <summary>A save that takes this long gets its time back, which moves the deadline.</summary>
     private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
 
-    private Task _last = Task.CompletedTask;
+    private Task _lastEnqueued = Task.CompletedTask;
 
     /// <summary>When the running event reached this node.</summary>
     private DateTimeOffset _receivedAt;
 
     private Task EnqueueAnswer(int index, Func<Task> work)
     {
-        if (!IsExam || !_retries.IsSlow || index != Index)
+        var isExamStalledOnItem = IsExam && _retries.IsSlow && index == Index;
+        if (!isExamStalledOnItem)
         {
             return Enqueue(index, work);
         }
@@ -31,18 +32,26 @@ public sealed partial class QuizRun
     }
 
     /// <summary>Drops work meant for an item that's no longer shown.</summary>
-    private Task Enqueue(int index, Func<Task> work) =>
-        Enqueue(() => index == Index && !IsFinished ? work() : Task.CompletedTask);
+    private Task Enqueue(int index, Func<Task> work) => Enqueue(() =>
+    {
+        if (index != Index || IsFinished)
+        {
+            return Task.CompletedTask;
+        }
+
+        return work();
+    });
 
     private Task Enqueue(Func<Task> work)
     {
-        _last = RunAfter(_last, work, time.GetUtcNow());
-        return _last;
+        _lastEnqueued = RunAfter(_lastEnqueued, work, time.GetUtcNow());
+        return _lastEnqueued;
     }
 
-    private async Task RunAfter(Task before, Func<Task> work, DateTimeOffset receivedAt)
+    private async Task RunAfter(Task previous, Func<Task> work, DateTimeOffset receivedAt)
     {
-        await before.ConfigureAwait(
+        // The earlier event reports its own failure, which must not stop this one.
+        await previous.ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         _receivedAt = receivedAt;
         await work();

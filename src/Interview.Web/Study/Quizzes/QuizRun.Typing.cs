@@ -5,7 +5,7 @@ using Interview.Web.Shared.Drafts;
 
 namespace Interview.Web.Study.Quizzes;
 
-/// <content>Typed answers: the page saves them without the circuit, which then hears of it.</content>
+/// <content>Typed answers, which the page saves without the circuit. It then notifies the circuit.</content>
 public sealed partial class QuizRun
 {
     /// <summary>The version number of the draft that the field was initialized with.</summary>
@@ -38,8 +38,13 @@ public sealed partial class QuizRun
     /// <summary>Counts text that arrived late, if the session is running again: its field shows it as saved.</summary>
     public Task CountLateText() => Enqueue(async () =>
     {
-        foreach (var item in Session.Items.Where(item => item.Uncounted?.Late is not null && !IsFinished))
+        foreach (var item in Session.Items.Where(item => item.Uncounted?.Late is not null))
         {
+            if (IsFinished)
+            {
+                return;
+            }
+
             var reader = DraftEndpoints.CreateReader(item.Draft!.Text);
             await _retries.Run(() => typed.Write(user, Session.Id, item.Index, item.Draft, reader));
             await ReloadAndShow();
@@ -69,13 +74,13 @@ public sealed partial class QuizRun
     /// <summary>Explains why an exam item's text isn't a valid answer, or returns null.</summary>
     private static QuizNotice? GetInvalidAnswerNotice(SessionItem item)
     {
-        if (item is { Answer: null, Uncounted.Text: var text, Question: not OpenQuestion }
-            && item.Question.Read(OptionPositions.ToSubmission(item.Question, item.OptionOrder, text)).Problem
-                is { } problem)
+        if (item.Answer is not null || item.Uncounted is null || item.Question is OpenQuestion)
         {
-            return QuizNotice.CreateWarning(problem);
+            return null;
         }
 
-        return null;
+        var submission = OptionPositions.ToSubmission(item.Question, item.OptionOrder, item.Uncounted.Text);
+        var problem = item.Question.Read(submission).Problem;
+        return problem is null ? null : QuizNotice.CreateWarning(problem);
     }
 }

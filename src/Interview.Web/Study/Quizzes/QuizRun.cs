@@ -76,6 +76,7 @@ public sealed partial class QuizRun(
     /// <summary>Sets an item's selected or typed answer. An exam saves it immediately.</summary>
     public Task SetDraft(int index, string draft) => EnqueueAnswer(index, async () =>
     {
+        // In an exam, typed text arrives through autosave instead.
         if (!IsTypingExam)
         {
             Draft = draft;
@@ -88,9 +89,9 @@ public sealed partial class QuizRun(
     public Task ClearAnswer(int index) => EnqueueAnswer(index, DeleteAnswer);
 
     /// <summary>Checks or unchecks one of several checkboxes.</summary>
-    public Task ToggleOption(int index, int place) => EnqueueAnswer(index, async () =>
+    public Task ToggleOption(int index, int position) => EnqueueAnswer(index, async () =>
     {
-        Draft = OptionPositions.Toggle(Draft, place);
+        Draft = OptionPositions.Toggle(Draft, position);
         await SaveExamAnswer();
     });
 
@@ -125,6 +126,7 @@ public sealed partial class QuizRun(
     /// </summary>
     public Task Proceed(int index, bool revealed) => Enqueue(index, async () =>
     {
+        // The button has changed its meaning since this click, as after the first half of a double click.
         if (revealed != IsRevealed)
         {
             return;
@@ -233,7 +235,10 @@ public sealed partial class QuizRun(
     {
         var found = await _retries.Run(() => sessions.Find(user, Session.Id));
         IsGone = found is null;
-        Session = found ?? Session;
+        if (found is not null)
+        {
+            Session = found;
+        }
     }
 
     private async Task SaveExamAnswer()
@@ -243,13 +248,20 @@ public sealed partial class QuizRun(
             return;
         }
 
-        Notice = IsExam ? MissingAnswerNotice : null;
+        if (!IsExam)
+        {
+            Notice = null;
+            AcknowledgedChanges++;
+            return;
+        }
+
+        Notice = MissingAnswerNotice;
         AnswerOutcome? outcome = null;
-        if (IsExam && Notice is null)
+        if (Notice is null)
         {
             outcome = await Save();
         }
-        else if (IsExam && Item.Answer is not null)
+        else if (Item.Answer is not null)
         {
             outcome = await DeleteAnswer();
         }
@@ -265,8 +277,14 @@ public sealed partial class QuizRun(
     {
         await _retries.Run(() => sessions.ClearAnswer(user, Session.Id, Index));
         await ReloadAndShow();
-        Notice = Item.Answer is null ? QuizNotice.Cleared : null;
-        return Item.Answer is null ? AnswerOutcome.Saved : AnswerOutcome.Closed;
+        if (Item.Answer is not null)
+        {
+            Notice = null;
+            return AnswerOutcome.Closed;
+        }
+
+        Notice = QuizNotice.Cleared;
+        return AnswerOutcome.Saved;
     }
 
     private async Task<AnswerOutcome> Save()
@@ -275,13 +293,9 @@ public sealed partial class QuizRun(
             ? OpenQuestion.Submission(CheckedPoints, Draft)
             : OptionPositions.ToSubmission(Item.Question, Item.OptionOrder, Draft);
         Item.Question.Prepare();
-        var submission = new Submission(
-            user,
-            Session.Id,
-            Index,
-            (Item.Answer?.Try ?? 0) + 1,
-            submitted,
-            Session.AsksCertainty ? Certainty : null)
+        var tryNumber = (Item.Answer?.Try ?? 0) + 1;
+        var certainty = Session.AsksCertainty ? Certainty : null;
+        var submission = new Submission(user, Session.Id, Index, tryNumber, submitted, certainty)
         {
             Took = time.GetElapsedTime(_shownAt),
             ReceivedAt = _receivedAt,
@@ -291,7 +305,6 @@ public sealed partial class QuizRun(
         {
             case AnswerOutcome.Saved:
                 ApplyResult(result);
-                Notice = IsExam ? QuizNotice.Saved : null;
                 break;
             case AnswerOutcome.AnsweredElsewhere:
                 await ReloadAndShow();
@@ -308,8 +321,19 @@ public sealed partial class QuizRun(
         return result.Outcome;
     }
 
-    private void ApplyResult(AnswerResult saved) =>
-        Replace(IsExam ? Item with { Answer = saved.Answer } : Item.WithAnswer(saved.Answer!, saved.IsSettled));
+    private void ApplyResult(AnswerResult saved)
+    {
+        if (IsExam)
+        {
+            Replace(Item with { Answer = saved.Answer });
+            Notice = QuizNotice.Saved;
+        }
+        else
+        {
+            Replace(Item.WithAnswer(saved.Answer!, saved.IsSettled));
+            Notice = null;
+        }
+    }
 
     private void Show(int index)
     {
@@ -330,9 +354,13 @@ public sealed partial class QuizRun(
     private static QuizNotice? GetNotice(QuizMode mode, SessionItem item) =>
         mode == QuizMode.Exam ? GetInvalidAnswerNotice(item) : null;
 
-    private static string GetDraft(QuizMode mode, SessionItem item) => item switch
+    private static string GetDraft(QuizMode mode, SessionItem item)
     {
-        { Draft.Text: var text, IsSettled: false } => text,
-        _ => new QuestionCardState(item, mode == QuizMode.Exam).InputValue,
-    };
+        if (!item.IsSettled && item.Draft is { } draft)
+        {
+            return draft.Text;
+        }
+
+        return new QuestionCardState(item, mode == QuizMode.Exam).InputValue;
+    }
 }

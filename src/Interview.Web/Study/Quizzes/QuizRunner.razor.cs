@@ -41,8 +41,13 @@ public sealed partial class QuizRunner : IDisposable
     private int _renderedChanges;
     private bool _isProceeding;
 
-    private bool IsLocked =>
-        !RendererInfo.IsInteractive || _run is null or { IsRevealed: true } or { IsFinished: true };
+    private bool AcceptsAnswer => _run is { IsRevealed: false, IsFinished: false };
+
+    private bool IsLocked => !RendererInfo.IsInteractive || !AcceptsAnswer;
+
+    private bool CanChangePracticeAnswer => _run is { IsExam: false } && !IsLocked;
+
+    private bool SavesEachSelection => _run is { IsExam: true, IsTyping: false };
 
     private TimeSpan? TimeLeft => _run?.Session.Deadline - Time.GetUtcNow();
 
@@ -58,25 +63,29 @@ public sealed partial class QuizRunner : IDisposable
     /// <summary>An assessment has no way out, because its candidate has nowhere else to go.</summary>
     private string? CloseUrl => Owner is null ? SessionLinks.GetOrigin(_run!.Session).Url : null;
 
-    private List<int> SectionSizes => _run!.Session.Wishes is null
-        ? [.. _run.Session.Items.CountBy(item => item.Section, StringComparer.Ordinal).Select(section => section.Value)]
-        : [_run.Length + _run.Session.RetryCount];
-
     /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
     public void ExtendDeadline(DateTimeOffset? deadline) => _run?.ExtendDeadline(deadline);
 
     protected override async Task OnInitializedAsync()
     {
         var learner = Owner ?? await Authentication.GetVisitorId();
-        if (learner is { } user && await Sessions.Find(user, SessionId) is { } session)
+        if (learner is not { } user)
         {
-            _run = new QuizRun(Sessions, Typed, Practice, Time, user, session)
-            {
-                Slowed = StateHasChanged,
-                AskNext = sofar => Picker.AskNext(user, sofar),
-            };
-            await _run.CountLateText();
+            return;
         }
+
+        var session = await Sessions.Find(user, SessionId);
+        if (session is null)
+        {
+            return;
+        }
+
+        _run = new QuizRun(Sessions, Typed, Practice, Time, user, session)
+        {
+            Slowed = StateHasChanged,
+            AskNext = current => Picker.AskNext(user, current),
+        };
+        await _run.CountLateText();
     }
 
     protected override void OnAfterRender(bool firstRender)
@@ -89,14 +98,15 @@ public sealed partial class QuizRunner : IDisposable
         ScheduleDeadline();
         if (_run.Notice == QuizNotice.NotYetSaved)
         {
-            return; // The time may be up, but the end isn't stored yet.
+            // The time may be up, but the end isn't stored yet.
+            return;
         }
 
-        if (Next is not null && _run is { IsFinished: true } or { IsGone: true })
+        if (Next is not null && (_run.IsFinished || _run.IsGone))
         {
             Navigation.NavigateTo(Next, forceLoad: true);
         }
-        else if (_run is { IsFinished: true })
+        else if (_run.IsFinished)
         {
             Navigation.NavigateTo(SessionLinks.GetResultUrl(_run.Session.Quiz, SessionId));
         }
@@ -107,9 +117,21 @@ public sealed partial class QuizRunner : IDisposable
     /// </summary>
     protected override bool ShouldRender()
     {
-        var hasNewAcknowledgment = _renderedChanges < _run?.AcknowledgedChanges;
-        _renderedChanges = _run?.AcknowledgedChanges ?? 0;
+        var acknowledgedChanges = _run?.AcknowledgedChanges ?? 0;
+        var hasNewAcknowledgment = acknowledgedChanges > _renderedChanges;
+        _renderedChanges = acknowledgedChanges;
         return !_isProceeding || hasNewAcknowledgment || _run?.Notice == QuizNotice.NotYetSaved;
+    }
+
+    /// <summary>Counts each section's questions. Adaptive practice has only one section.</summary>
+    private static List<int> ListSectionSizes(Session session)
+    {
+        if (session.Wishes is not null)
+        {
+            return [session.Length + session.RetryCount];
+        }
+
+        return [.. session.Items.CountBy(item => item.Section, StringComparer.Ordinal).Select(size => size.Value)];
     }
 
     private async Task Proceed(int index, bool revealed)
@@ -125,21 +147,25 @@ public sealed partial class QuizRunner : IDisposable
         }
     }
 
+    /// <summary>Only an exam's answer can be cleared, so practice gets no handler.</summary>
     private EventCallback CreateClearHandler(int index) =>
         _run!.IsExam ? EventCallback.Factory.Create(this, () => _run.ClearAnswer(index)) : default;
 
     private void ScheduleDeadline()
     {
-        if (_run!.Session.Deadline != _scheduledDeadline && TimeLeft is { } left)
+        var deadline = _run!.Session.Deadline;
+        if (deadline == _scheduledDeadline || TimeLeft is not { } left)
         {
-            _scheduledDeadline = _run.Session.Deadline;
-            _deadlineTimer?.Dispose();
-
-            // A second later than the deadline, so that the session is surely read as finished.
-            var wait = (left > TimeSpan.Zero ? left : TimeSpan.Zero) + TimeSpan.FromSeconds(1);
-            _deadlineTimer =
-                Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);
+            return;
         }
+
+        _scheduledDeadline = deadline;
+        _deadlineTimer?.Dispose();
+
+        // A second later than the deadline, so that the session is surely read as finished.
+        var untilDeadline = left > TimeSpan.Zero ? left : TimeSpan.Zero;
+        var wait = untilDeadline + TimeSpan.FromSeconds(1);
+        _deadlineTimer = Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);
     }
 
     private async Task HandleDeadline()

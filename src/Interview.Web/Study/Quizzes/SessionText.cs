@@ -8,8 +8,11 @@ internal static class SessionText
     public static string FormatNumber(Session session, int index) =>
         session.Items[index].IsRetry ? $"Retry {index - session.Length + 1}" : $"Question {index + 1}";
 
-    public static string FormatPosition(Session session, int index) =>
-        $"{FormatNumber(session, index)} of {(session.Items[index].IsRetry ? session.RetryCount : session.Length)}";
+    public static string FormatPosition(Session session, int index)
+    {
+        var total = session.Items[index].IsRetry ? session.RetryCount : session.Length;
+        return $"{FormatNumber(session, index)} of {total}";
+    }
 
     /// <summary>Formats the position for the top bar, such as <c>2 of 30</c>.</summary>
     public static string FormatCounter(Session session, int index) =>

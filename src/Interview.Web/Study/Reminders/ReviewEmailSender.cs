@@ -15,7 +15,7 @@ internal sealed partial class ReviewEmailSender(
     LiveContent content,
     EmailOutbox outbox,
     SiteUrl site,
-    UnsubscribeEndpoints off,
+    UnsubscribeEndpoints unsubscribe,
     TimeProvider time,
     ILogger<ReviewEmailSender> log)
     : PeriodicService(TimeSpan.FromHours(1), time)
@@ -73,7 +73,7 @@ internal sealed partial class ReviewEmailSender(
     {
         var subject = due == 1 ? "1 review is due" : $"{due} reviews are due";
         var start = new Uri(site.Address!, "/practice");
-        var stop = new Uri(site.Address!, off.GetUrl(reminder.User));
+        var stop = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
         return new Email(
             reminder.Email,
             $"{subject} ({EmailLayout.SiteName})",

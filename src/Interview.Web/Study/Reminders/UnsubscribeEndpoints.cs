@@ -19,7 +19,8 @@ internal sealed class UnsubscribeEndpoints(IDataProtectionProvider protection, R
     /// </summary>
     public static void Map(IEndpointRouteBuilder routes) => routes
         .MapPost(
-            PageUrlPrefix + "{key}" + OneClickSuffix, (string key, UnsubscribeEndpoints off) => off.Unsubscribe(key))
+            PageUrlPrefix + "{key}" + OneClickSuffix,
+            (string key, UnsubscribeEndpoints endpoints) => endpoints.Unsubscribe(key))
         .DisableAntiforgery();
 
     /// <summary>Gets the URL of a learner's unsubscribe page.</summary>

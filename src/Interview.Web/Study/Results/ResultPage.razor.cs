@@ -9,6 +9,7 @@ using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Shared.Visitors;
 using Interview.Web.Study.History;
+using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
 
@@ -21,6 +22,7 @@ public sealed partial class ResultPage(
     private Guid _user;
     private Session? _session;
     private SessionResult? _result;
+    private int _mistakeCount;
     private ScoreComparison? _comparison;
     private DailyPlan? _day;
     private DaySummary _summary = DaySummary.Empty;
@@ -45,12 +47,24 @@ public sealed partial class ResultPage(
 
     private bool OffersStudy => IsQuiz && _result!.Session.Questions.Any(item => item.WasMissed);
 
+    /// <summary>An item of today's list and the topics to study each have a button of their own.</summary>
+    private bool ShowsNextStepButton => _listItem is null && !OffersStudy;
+
+    /// <summary>Each exam is drawn anew, so its sections can't be compared with the previous one's.</summary>
+    private SessionResult? PreviousWithSameSections => Slug == ExamGenerator.Slug ? null : _comparison?.Previous;
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
         _user = Context.User.GetVisitorId() ?? Guid.Empty;
-        _session = await sessions.Find(_user, SessionId) is { } found && found.Quiz == Slug ? found : null;
-        if (_session is not { FinishedAt: not null })
+        var session = await sessions.Find(_user, SessionId);
+        if (session is null || session.Quiz != Slug)
+        {
+            return;
+        }
+
+        _session = session;
+        if (_session.FinishedAt is null)
         {
             return;
         }
@@ -63,6 +77,7 @@ public sealed partial class ResultPage(
         }
 
         _result = new SessionResult(_session);
+        _mistakeCount = _result.Mistakes.Length;
         _summary = await VisitorDay.Summary;
         if (!IsQuiz)
         {
@@ -104,10 +119,13 @@ public sealed partial class ResultPage(
 
     private async Task SaveLevel()
     {
-        if (_comparison is not null && FormText.ParseEnum<InterviewLevel>(ChosenLevel) is { } level)
+        if (_comparison is null || FormText.ParseEnum<InterviewLevel>(ChosenLevel) is not { } level)
         {
-            await settings.Save(_user, await settings.Get(_user) with { Level = level });
-            _comparison = _comparison with { Level = level };
+            return;
         }
+
+        var current = await settings.Get(_user);
+        await settings.Save(_user, current with { Level = level });
+        _comparison = _comparison with { Level = level };
     }
 }

@@ -17,7 +17,7 @@ public sealed partial class ReviewPage(QuizSessions sessions, NavigationManager 
     private bool _showsAll;
 
     /// <summary>Where the review leads, once it's at its last question.</summary>
-    private NextStep? _last;
+    private NextStep? _nextStep;
 
     [Parameter] public required string Slug { get; set; }
     [Parameter] public Guid SessionId { get; set; }
@@ -37,7 +37,8 @@ public sealed partial class ReviewPage(QuizSessions sessions, NavigationManager 
     protected override async Task OnInitializedAsync()
     {
         var user = Context.User.GetVisitorId() ?? Guid.Empty;
-        if (await sessions.Find(user, SessionId) is not { } session || session.Quiz != Slug)
+        var session = await sessions.Find(user, SessionId);
+        if (session is null || session.Quiz != Slug)
         {
             return;
         }
@@ -50,10 +51,10 @@ public sealed partial class ReviewPage(QuizSessions sessions, NavigationManager 
         }
 
         var mistakes = new SessionResult(session).Mistakes;
-        var isMistake = mistakes.Any(item => Number is null || item.Index + 1 == Number);
+        var isMistake = FindRequestedIndex(mistakes) >= 0;
         _showsAll = Show == "all" || !isMistake;
         var items = _showsAll ? session.Questions : mistakes;
-        _index = Number is null ? 0 : items.Select(item => item.Index + 1).ToList().IndexOf(Number.Value);
+        _index = FindRequestedIndex(items);
         if (_index < 0)
         {
             return;
@@ -63,8 +64,19 @@ public sealed partial class ReviewPage(QuizSessions sessions, NavigationManager 
         _items = items;
         if (_index == items.Length - 1)
         {
-            _last = NextStep.Find(session, await VisitorDay.Day);
+            _nextStep = NextStep.Find(session, await VisitorDay.Day);
         }
+    }
+
+    /// <summary>Finds the question that the URL names, or else the first. Returns -1 if the list lacks it.</summary>
+    private int FindRequestedIndex(ImmutableArray<SessionItem> items)
+    {
+        if (Number is not { } number)
+        {
+            return items.IsEmpty ? -1 : 0;
+        }
+
+        return items.ToList().FindIndex(item => item.Index + 1 == number);
     }
 
     private string GetUrl(int index) => SessionLinks.GetReviewUrl(Slug, SessionId, _items[index].Index + 1, _showsAll);

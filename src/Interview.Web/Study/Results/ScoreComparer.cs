@@ -9,16 +9,19 @@ namespace Interview.Web.Study.Results;
 /// <summary>Loads what a complete sitting's score is compared with.</summary>
 internal sealed class ScoreComparer(QuestionBank bank, QuizSessions sessions, SavedSettings settings)
 {
-    public async Task<ScoreComparison> Compare(Guid user, SessionResult result) => new(
-        result,
-        await FindPrevious(user, result.Session),
-        await sessions.ListSeenBefore(user, result.Session),
-        (await settings.Get(user)).Level ?? InterviewLevel.Senior);
+    public async Task<ScoreComparison> Compare(Guid user, SessionResult result)
+    {
+        var previous = await FindPrevious(user, result.Session);
+        var seenIds = await sessions.ListSeenBefore(user, result.Session);
+        var learnerSettings = await settings.Get(user);
+        return new ScoreComparison(result, previous, seenIds, learnerSettings.Level ?? InterviewLevel.Senior);
+    }
 
     private async Task<SessionResult?> FindPrevious(Guid user, Session session)
     {
         var sittings = await CompleteRuns.List(sessions, bank, user, session.Quiz);
-        if (sittings.FirstOrDefault(run => run.Id == session.Id) is not { } current)
+        var current = sittings.FirstOrDefault(run => run.Id == session.Id);
+        if (current is null)
         {
             return null;
         }
@@ -26,11 +29,12 @@ internal sealed class ScoreComparer(QuestionBank bank, QuizSessions sessions, Sa
         var earlier = sittings
             .Where(run => run.FinishedAt < current.FinishedAt && CompleteRuns.AreComparable(run, current))
             .MaxBy(run => run.FinishedAt);
-        if (earlier is null || await sessions.Find(user, earlier.Id) is not { } previous)
+        if (earlier is null)
         {
             return null;
         }
 
-        return new SessionResult(previous);
+        var previous = await sessions.Find(user, earlier.Id);
+        return previous is null ? null : new SessionResult(previous);
     }
 }

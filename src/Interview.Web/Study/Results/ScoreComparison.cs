@@ -26,17 +26,18 @@ internal sealed record ScoreComparison(
 
     private string? DescribeChange()
     {
-        if (Previous is not { Score: var last })
+        if (Previous is null)
         {
             return null;
         }
 
-        if (Result.Score == last)
+        var lastScore = Previous.Score;
+        if (Result.Score == lastScore)
         {
             return "Same as last time.";
         }
 
-        return Result.Score > last ? $"Up from {last}." : $"Down from {last}.";
+        return Result.Score > lastScore ? $"Up from {lastScore}." : $"Down from {lastScore}.";
     }
 
     private string? DescribeSeen()

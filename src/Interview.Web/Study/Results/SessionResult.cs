@@ -22,9 +22,8 @@ public sealed class SessionResult(Session session)
     /// <summary>The number of code answers that the judge couldn't decide.</summary>
     public int Undecided => _items.Count(item => item.Answer is { IsUndecided: true });
 
-    /// <summary>The questions to review. Practice that ended early never showed its unanswered ones.</summary>
-    public ImmutableArray<SessionItem> Mistakes =>
-        [.. _items.Where(item => item.WasMissed || (session.Mode == QuizMode.Exam && !item.IsAnswered))];
+    /// <summary>The questions to review.</summary>
+    public ImmutableArray<SessionItem> Mistakes => [.. _items.Where(IsMistake)];
 
     /// <summary>The questions by section title. In adaptive practice, the sections are modules.</summary>
     public ILookup<string, SessionItem> Sections => _items.ToLookup(item => item.SectionTitle, StringComparer.Ordinal);
@@ -35,4 +34,11 @@ public sealed class SessionResult(Session session)
         let certainty = item.CountedAnswer?.Certainty
         where certainty is not null
         select (item.IsCorrect ? 1.0 : 0, certainty.Value));
+
+    private bool IsMistake(SessionItem item)
+    {
+        // Practice that ended early never showed its unanswered questions, so only an exam's count.
+        var wasLeftBlank = session.Mode == QuizMode.Exam && !item.IsAnswered;
+        return item.WasMissed || wasLeftBlank;
+    }
 }

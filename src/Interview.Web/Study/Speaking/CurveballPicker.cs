@@ -68,6 +68,8 @@ internal sealed record ShortInterviewCurveball(MockInterview Mock, int Index, Cu
 
     public Prediction Prediction => Script.Predictions[Variant];
 
+    public FixOption WorkingFix => Script.Options.First(fix => fix.Holds);
+
     public SeenCurveball Key => new(Mock.Slug, Prompt.Question, Prompt.Run, Variant);
 
     public FixChoice GetFix(string text) =>

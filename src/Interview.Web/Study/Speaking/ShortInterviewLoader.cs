@@ -18,7 +18,8 @@ internal sealed class ShortInterviewLoader(
     /// <param name="number">A finished interview to show instead of the current one, if any.</param>
     public async Task<ShortInterviewState?> Load(string slug, DailyPlan? day, int? number = null)
     {
-        if (bank.Guides.FirstOrDefault(item => item.Topic == slug) is not { } guide)
+        var guide = bank.Guides.FirstOrDefault(item => item.Topic == slug);
+        if (guide is null)
         {
             return null;
         }
@@ -29,9 +30,7 @@ internal sealed class ShortInterviewLoader(
         var state = new ShortInterviewState(bank.FindTopic(slug)!, guide, day, saved)
         {
             Opening = opening,
-            Check = saved.Find(ShortInterviewStep.Check) is { } check
-                ? bank.Questions.FirstOrDefault(question => question.ContentHash == check.Subject)
-                : PickCheck(guide, opening, day),
+            Check = PickCheck(guide, opening, saved, day),
             FollowUp = PickFollowUp(guide, opening, saved),
             Curveball = saved.Curveball is null ? null : picker.Find(saved.Curveball),
             Others = [.. history.Where(item => item.Topic == slug && item.FinishedOn is not null && item != saved)],
@@ -90,7 +89,8 @@ internal sealed class ShortInterviewLoader(
     /// <summary>Returns null if the learner is just asked to explain the topic.</summary>
     private OpenQuestion? FindOpening(Guide guide, ShortInterview interview, DailyPlan? day)
     {
-        if ((interview.Find(ShortInterviewStep.Opening)?.Subject ?? guide.Interview?.Opening) is { } id)
+        var id = interview.Find(ShortInterviewStep.Opening)?.Subject ?? guide.Interview?.Opening;
+        if (id is not null)
         {
             return bank.Find(id) as OpenQuestion;
         }
@@ -100,9 +100,18 @@ internal sealed class ShortInterviewLoader(
             .MinBy(question => (CountAnswers(day, question), question.IsBackground, question.Level));
     }
 
-    private Question? PickCheck(Guide guide, OpenQuestion? opening, DailyPlan? day) => ListChecks(guide, opening)
-        .Where(item => item is ChoiceQuestion or NumericQuestion or TrueFalseQuestion)
-        .MinBy(item => (CountAnswers(day, item), item.IsBackground, item.Run is null, item.Prompt.Plain.Length));
+    private Question? PickCheck(Guide guide, OpenQuestion? opening, ShortInterview interview, DailyPlan? day)
+    {
+        if (interview.Find(ShortInterviewStep.Check) is { } asked)
+        {
+            return bank.Questions.FirstOrDefault(question => question.ContentHash == asked.Subject);
+        }
+
+        // Prefer the least answered question, then one that isn't background, then one with a run, then the shortest.
+        return ListChecks(guide, opening)
+            .Where(item => item is ChoiceQuestion or NumericQuestion or TrueFalseQuestion)
+            .MinBy(item => (CountAnswers(day, item), item.IsBackground, item.Run is null, item.Prompt.Plain.Length));
+    }
 
     private IEnumerable<Question> ListChecks(Guide guide, OpenQuestion? opening)
     {

@@ -23,9 +23,7 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
     /// <summary>The learner's other finished interviews on the topic, oldest first.</summary>
     public ImmutableArray<ShortInterview> Others { get; init; } = [];
 
-    public ShortInterviewStep Step => Saved.FinishedOn is null
-        ? Enum.GetValues<ShortInterviewStep>().First(step => Saved.Find(step) is null && FindSubject(step) is not null)
-        : ShortInterviewStep.Summary;
+    public ShortInterviewStep Step => Saved.FinishedOn is null ? FindOpenStep() : ShortInterviewStep.Summary;
 
     /// <summary>Identifies the current question, so that a stale tab can't answer a different one.</summary>
     public string Key => FormattableString.Invariant($"{Saved.Number} {Step} {FindSubject(Step)}");
@@ -53,6 +51,10 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
         Answers = Saved.Answers.Add(new ShortInterviewAnswer(Step, FindSubject(Step)!, text, isMissed)),
         Curveball = Step == ShortInterviewStep.Prediction ? Curveball!.Key : Saved.Curveball,
     };
+
+    /// <summary>Finds the first step that has something to ask and no answer yet.</summary>
+    private ShortInterviewStep FindOpenStep() =>
+        Enum.GetValues<ShortInterviewStep>().First(step => Saved.Find(step) is null && FindSubject(step) is not null);
 
     private string? FindSubject(ShortInterviewStep step) => step switch
     {

@@ -66,17 +66,28 @@ public sealed partial class SpeakGuidePage(
 
     private Task Submit()
     {
-        var option = Option ?? "";
-        return _state!.Step switch
+        if (StepKey != _state!.Key)
         {
-            _ when StepKey != _state.Key => Reload(),
+            return Reload();
+        }
+
+        return _state.Step switch
+        {
             ShortInterviewStep.Opening or ShortInterviewStep.FollowUp => SaveText(),
             ShortInterviewStep.OpeningRating when _state.Opening is { } question => SavePoints(question),
             ShortInterviewStep.Summary => Save(new ShortInterview(_state.Topic.Slug, _state.Saved.Number + 1)),
-            _ when _state.Options.Contains(option, StringComparer.Ordinal) =>
-                SaveAnswer(option, _state.IsMiss(option)),
-            _ => Reload(),
+            _ => SaveOption(Option ?? ""),
         };
+    }
+
+    private Task SaveOption(string option)
+    {
+        if (!_state!.Options.Contains(option, StringComparer.Ordinal))
+        {
+            return Reload();
+        }
+
+        return SaveAnswer(option, _state.IsMiss(option));
     }
 
     private async Task SaveText()
@@ -115,12 +126,14 @@ public sealed partial class SpeakGuidePage(
             openedAt = DateTimeOffset.FromUnixTimeSeconds(seconds);
         }
 
-        return Save(ShortInterviewTiming.TimeLastAnswer(_state!.WithAnswer(text, isMissed), openedAt, Time.GetUtcNow()));
+        var answered = _state!.WithAnswer(text, isMissed);
+        return Save(ShortInterviewTiming.TimeLastAnswer(answered, openedAt, Time.GetUtcNow()));
     }
 
     private async Task Save(ShortInterview interview)
     {
-        if (!await interviews.TrySave(await Context.EnsureVisitor(visitors), interview))
+        var user = await Context.EnsureVisitor(visitors);
+        if (!await interviews.TrySave(user, interview))
         {
             await Reload();
             return;

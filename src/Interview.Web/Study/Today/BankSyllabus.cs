@@ -32,9 +32,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
     private readonly Lazy<ImmutableArray<SyllabusExercise>> _exercises = new(() =>
     [
         .. bank.Exercises.Where(exercise => !exercise.IsBackground)
-            .OrderBy(exercise => bank.Plans
-                .Where(plan => plan.Days.Any(day => day.Read.Contains(exercise.Topic, StringComparer.Ordinal)))
-                .Min(plan => (int?)plan.Days.Length) ?? int.MaxValue)
+            .OrderBy(exercise => FindShortestPlanLength(bank, exercise.Topic) ?? int.MaxValue)
             .Select(exercise => new SyllabusExercise(exercise.Name, exercise.Topic, exercise.Level, exercise.Minutes)),
     ]);
 
@@ -46,15 +44,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
         IEnumerable<Question> own, StudyPlan? preset = null, RoundKind round = RoundKind.Design)
     {
         var ids = own.Where(IsReviewed).Select(question => question.Id).ToHashSet(StringComparer.Ordinal);
-        var shared = _byPlan.GetOrAdd((round, preset?.Slug), _ =>
-        {
-            var topics = preset?.Arrange(BuildTopics(round), bank) ?? BuildTopics(round);
-            return new([.. topics.OrderBy(topic => topic.Priority)], _designs.Value, TopicsByQuestion.GetValueOrDefault)
-            {
-                Exercises = _exercises.Value,
-                Lookups = [.. ListLookups(round)],
-            };
-        });
+        var shared = _byPlan.GetOrAdd((round, preset?.Slug), _ => BuildSyllabus(round, preset));
         return shared with { TopicOf = id => ids.Contains(id) ? id : shared.TopicOf(id) };
     }
 
@@ -64,6 +54,21 @@ internal sealed class BankSyllabus(QuestionBank bank)
     /// </summary>
     /// <remarks>A coding exercise is done once it passes.</remarks>
     private static bool IsReviewed(Question question) => question is not (OpenQuestion or CodeQuestion);
+
+    /// <summary>Finds the number of days in the shortest preset that reads a topic, or null if none does.</summary>
+    private static int? FindShortestPlanLength(QuestionBank bank, string topic) => bank.Plans
+        .Where(plan => plan.Days.Any(day => day.Read.Contains(topic, StringComparer.Ordinal)))
+        .Min(plan => (int?)plan.Days.Length);
+
+    private Syllabus BuildSyllabus(RoundKind round, StudyPlan? preset)
+    {
+        var topics = preset?.Arrange(BuildTopics(round), bank) ?? BuildTopics(round);
+        return new([.. topics.OrderBy(topic => topic.Priority)], _designs.Value, TopicsByQuestion.GetValueOrDefault)
+        {
+            Exercises = _exercises.Value,
+            Lookups = [.. ListLookups(round)],
+        };
+    }
 
     private IEnumerable<string> ListLookups(RoundKind round) => bank.Lookups
         .Where(lookup => lookup.Rounds.Contains(round))

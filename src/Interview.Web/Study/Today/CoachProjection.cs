@@ -46,8 +46,8 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         {
             var progress = state.Progress.Copy(start.Syllabus, start.Goal);
             ListReviews(answers).ForEach(progress.Apply);
-            var kept = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
-            return new State(state.Summary.Add(answers), progress, kept);
+            var compacted = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
+            return new State(state.Summary.Add(answers), progress, compacted);
         }
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers) => [.. answers.Select(Convert)];
@@ -78,36 +78,57 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
 
     /// <summary>Without a plan, the first day is always today, which changes nothing about earlier answers.</summary>
     private static (DateOnly? First, string Own) GetInputs(
-        StudyProgress start, IEnumerable<Question> own, DateOnly today) => (
-        start.Goal.First < today ? start.Goal.First : null,
-        string.Join(' ', own.Select(question => question.Id).Where(id => start.Syllabus.TopicOf(id) is not null)));
+        StudyProgress start, IEnumerable<Question> own, DateOnly today)
+    {
+        DateOnly? first = start.Goal.First < today ? start.Goal.First : null;
+        var reviewedIds = own.Select(question => question.Id).Where(id => start.Syllabus.TopicOf(id) is not null);
+        return (first, string.Join(' ', reviewedIds));
+    }
 
     /// <summary>The coach needs only each question's first and latest day, and the plan's days with any work.</summary>
-    private static List<DayAnswer> Compact(List<DayAnswer> answers, DateOnly firstDay) =>
-    [
-        .. answers.DistinctBy(answer => answer.Question, StringComparer.Ordinal)
-            .Union(answers.OrderByDescending(answer => answer.Day)
-                .DistinctBy(answer => answer.Question, StringComparer.Ordinal))
-            .Union(answers.Where(answer => answer.Day >= firstDay).DistinctBy(answer => answer.Day)),
-    ];
+    private static List<DayAnswer> Compact(List<DayAnswer> answers, DateOnly firstDay)
+    {
+        var firstPerQuestion = answers.DistinctBy(answer => answer.Question, StringComparer.Ordinal);
+        var latestPerQuestion = answers.OrderByDescending(answer => answer.Day)
+            .DistinctBy(answer => answer.Question, StringComparer.Ordinal);
+        var onePerPlanDay = answers.Where(answer => answer.Day >= firstDay).DistinctBy(answer => answer.Day);
+        return [.. firstPerQuestion.Union(latestPerQuestion).Union(onePerPlanDay)];
+    }
 
     /// <summary>A response has its meaning only for the text and the numbers that it answered.</summary>
     private string? FindMisconception(PastAnswer answer)
     {
-        if (answer is { WasKnown: false, Miss: var (response, hash) }
-            && bank.Find(answer.Question) is (ChoiceQuestion or TrueFalseQuestion or NumericQuestion) and var question
-            && question.Family is null && question.ContentHash == hash && question.Read(response).Response == response)
+        if (answer.WasKnown || answer.Miss is not { } miss)
         {
-            return question.Mark(response).Remarks.Select(remark => remark.Misconception).OfType<string>().FirstOrDefault();
+            return null;
         }
 
-        return null;
+        var question = bank.Find(answer.Question);
+        if (question is not (ChoiceQuestion or TrueFalseQuestion or NumericQuestion))
+        {
+            return null;
+        }
+
+        var (response, hash) = miss;
+        var isSameQuestion = question.Family is null && question.ContentHash == hash;
+        if (!isSameQuestion || question.Read(response).Response != response)
+        {
+            return null;
+        }
+
+        return question.Mark(response).Remarks.Select(remark => remark.Misconception).OfType<string>().FirstOrDefault();
     }
 
     /// <summary>Whether an answer was said aloud, or solved a coding exercise.</summary>
-    private bool IsActivity(PastAnswer answer) => answer.MovesSchedule
-        ? spoken.IsSpoken(answer.Question)
-        : answer.Score >= 1 && bank.Find(answer.Question) is CodeQuestion;
+    private bool IsActivity(PastAnswer answer)
+    {
+        if (answer.MovesSchedule)
+        {
+            return spoken.IsSpoken(answer.Question);
+        }
+
+        return answer.Score >= 1 && bank.Find(answer.Question) is CodeQuestion;
+    }
 
     private sealed record State(AnswerSummary Summary, StudyProgress Progress, List<DayAnswer> Activities);
 }

@@ -63,11 +63,10 @@ internal sealed class DailyPlan
         RecentInterview is { } recent && !Log.ListDates(PlanLog.InterviewOutcome).Contains(recent);
 
     /// <summary>Today's list, unless the day is off, and those of the days ahead.</summary>
-    public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List)
-        .Where(list => Interview is null ? !Goal.IsOff(list.Day) : Coached.Countdown.Days.Contains(list.Day));
+    public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List).Where(list => IsStudyDay(list.Day));
 
     /// <summary>Whether there are days to show: up to an interview, or those of a preset without one.</summary>
-    public bool HasSchedule => Upcoming.Any() || (Plan is { Plan: not DayReader.Slug } && Goal.Interviews.IsEmpty);
+    public bool HasSchedule => Upcoming.Any() || FollowsPresetWithoutDate;
 
     public IEnumerable<StudyAction> SetAside =>
         History.Deeds.Where(action => action.Kind is StudyActionKind.Skipped or StudyActionKind.Excluded);
@@ -89,12 +88,18 @@ internal sealed class DailyPlan
         }
     }
 
+    private bool FollowsPresetWithoutDate => Plan is { Plan: not DayReader.Slug } && Goal.Interviews.IsEmpty;
+
     private List<DateOnly> Dates => field ??= [.. Days.Select(list => list.Day)];
 
     /// <summary>Gets a date's 1-based day number in the plan.</summary>
     public int GetDayNumber(DateOnly date)
     {
+        // For a date that isn't listed, the search returns the complement of the next date's index.
         var index = Dates.BinarySearch(date);
         return Coached.Number + (index < 0 ? ~index : index);
     }
+
+    private bool IsStudyDay(DateOnly date) =>
+        Interview is null ? !Goal.IsOff(date) : Coached.Countdown.Days.Contains(date);
 }

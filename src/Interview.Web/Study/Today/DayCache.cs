@@ -14,7 +14,7 @@ namespace Interview.Web.Study.Today;
 internal sealed class DayCache(
     DayReader days,
     DayText words,
-    DayItemUrls places,
+    DayItemUrls urls,
     LearnerStates states,
     ActivityVersions activities,
     TimeProvider time)
@@ -38,7 +38,14 @@ internal sealed class DayCache(
             return DaySummary.Empty;
         }
 
-        return (await _summaries.GetOrCreateAsync(key, async _ => Summarize((await loadDay())!), EntryOptions))!;
+        var summary = await _summaries.GetOrCreateAsync(key, _ => LoadSummary(), EntryOptions);
+        return summary!;
+
+        async Task<DaySummary> LoadSummary()
+        {
+            var day = await loadDay();
+            return Summarize(day!);
+        }
     }
 
     /// <summary>Drops this node's summary, after a change that its key doesn't reflect.</summary>
@@ -82,9 +89,11 @@ internal sealed class DayCache(
             return null;
         }
 
-        var ticks = plan?.Ticks.Sum(tick => (long)HashCode.Combine(tick.Key, tick.Value));
+        // A sum doesn't depend on the order of the log's entries.
+        var logHash = plan?.Ticks.Sum(entry => (long)HashCode.Combine(entry.Key, entry.Value));
+        var planKey = (plan?.Plan, plan?.Dates, plan?.Minutes, plan?.IsStopped, logHash);
         var today = TimeText.ToStudyDay(time.GetUtcNow());
-        return (state.User, state.AnswerVersion, plan?.Plan, plan?.Dates, plan?.Minutes, plan?.IsStopped, ticks, today);
+        return (state.User, state.AnswerVersion, planKey, today);
     }
 
     private DaySummaryItem CreateItem(DailyPlan day, DayItem item) => new(
@@ -92,6 +101,6 @@ internal sealed class DayCache(
         words.GetTitle(day, item),
         DayText.RoundMinutes(item.Minutes),
         item.IsDone,
-        day.Plan is null ? [] : [.. places.ListUrlPrefixes(day, item)],
-        [.. places.ListSteps(day, item)]);
+        day.Plan is null ? [] : [.. urls.ListUrlPrefixes(day, item)],
+        [.. urls.ListSteps(day, item)]);
 }

@@ -20,11 +20,8 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     /// <summary>Gets the page to continue on, or null if it's a session that has to be started.</summary>
     public string? FindNextUrl(DailyPlan day, DayItem item) => item.Activity switch
     {
-        Activity.StillOpen when item.Gap!.Kind == GapKind.Asked => $"/questions/{item.Gap.Subject}",
-        Activity.StillOpen when spoken.FindStage(item.Gap.Subject) is var (mock, stage) =>
-            SpokenQuestions.GetUrl(mock, stage, isShort: true),
-        Activity.StillOpen or Activity.CatchUp or Activity.NewTopics =>
-            ListSteps(day, item).FirstOrDefault(step => !step.IsDone)?.Url,
+        Activity.StillOpen => FindGapUrl(item.Gap!) ?? FindNextStepUrl(day, item),
+        Activity.CatchUp or Activity.NewTopics => FindNextStepUrl(day, item),
         Activity.Lookup => $"/lookup/{item.Subjects[0]}",
         Activity.Drill => $"/questions/{item.Subjects[0]}",
         Activity.Run => $"/scenarios/{item.Subjects[0]}",
@@ -54,13 +51,26 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     /// <summary>Lists the URL prefixes of all of an item's pages.</summary>
     public IEnumerable<string> ListUrlPrefixes(DailyPlan day, DayItem item)
     {
-        var pages = item.Activity switch
+        var prefixes = new List<string>();
+        if (item.Activity == Activity.GuidedDesign)
         {
-            Activity.GuidedDesign => [SpokenQuestions.GetUrl(words.GetDesign(item))],
-            _ when !item.Lessons.IsEmpty => ListSteps(day, item).Select(step => (string?)step.Url),
-            _ => [FindNextUrl(day, item)?.Split('?')[0]],
-        };
-        return pages.Append(day.Log.FindSessionUrl(day.Date, item)).OfType<string>();
+            prefixes.Add(SpokenQuestions.GetUrl(words.GetDesign(item)));
+        }
+        else if (!item.Lessons.IsEmpty)
+        {
+            prefixes.AddRange(ListSteps(day, item).Select(step => step.Url).OfType<string>());
+        }
+        else if (FindNextUrl(day, item) is { } url)
+        {
+            prefixes.Add(url.Split('?')[0]);
+        }
+
+        if (day.Log.FindSessionUrl(day.Date, item) is { } sessionUrl)
+        {
+            prefixes.Add(sessionUrl);
+        }
+
+        return prefixes;
     }
 
     /// <summary>Gets the URL of a topic's guide, or null if it has none.</summary>
@@ -71,7 +81,27 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     private static string GetNextStageUrl(MockInterview mock, DailyPlan day, bool isShort)
     {
         var skills = day.Learner.Answers.Skills;
-        var next = mock.Stages.MinBy(stage => skills.ContainsKey(StageIds.GetQuestionId(mock, stage)))!;
-        return SpokenQuestions.GetUrl(mock, next, isShort);
+        var unanswered = mock.Stages.FirstOrDefault(stage => !skills.ContainsKey(StageIds.GetQuestionId(mock, stage)));
+        return SpokenQuestions.GetUrl(mock, unanswered ?? mock.Stages[0], isShort);
     }
+
+    /// <summary>Gets the page of an interview's question or a design's stage. Returns null for other gaps.</summary>
+    private string? FindGapUrl(Gap gap)
+    {
+        if (gap.Kind == GapKind.Asked)
+        {
+            return $"/questions/{gap.Subject}";
+        }
+
+        if (spoken.FindStage(gap.Subject) is not { } found)
+        {
+            return null;
+        }
+
+        var (mock, stage) = found;
+        return SpokenQuestions.GetUrl(mock, stage, isShort: true);
+    }
+
+    private string? FindNextStepUrl(DailyPlan day, DayItem item) =>
+        ListSteps(day, item).FirstOrDefault(step => !step.IsDone)?.Url;
 }

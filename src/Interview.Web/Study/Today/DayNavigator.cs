@@ -11,8 +11,8 @@ namespace Interview.Web.Study.Today;
 /// <summary>Navigates a day's list: opens its items, and records what "Next" completes.</summary>
 internal sealed class DayNavigator(
     DayText words,
-    DayItemUrls places,
-    PlanLogWriter notes,
+    DayItemUrls urls,
+    PlanLogWriter planLog,
     QuestionPicker picker,
     QuizSessions sessions,
     MockSessions mocks)
@@ -22,6 +22,9 @@ internal sealed class DayNavigator(
     /// <summary>A timed design with fewer minutes, including its comparison, uses the short format.</summary>
     private const int FullTimedDesignMinutes = 60;
 
+    private const int ShortMockMinutes = 25;
+    private const int FullMockMinutes = 45;
+
     /// <summary>Returns the URL for continuing an item, and starts a session if it needs one.</summary>
     public async Task<string> Open(DailyPlan day, DayItem? item)
     {
@@ -30,42 +33,53 @@ internal sealed class DayNavigator(
             return HomeUrl;
         }
 
-        if (places.FindNextUrl(day, item) is { } page)
+        if (urls.FindNextUrl(day, item) is { } page)
         {
-            await notes.Write(day, []);
+            await planLog.Write(day, []);
             return page;
         }
 
-        var before = day.Log.FindSessionUrl(day.Date, item)?.Split('/')[^1] is { } id ? Guid.Parse(id) : Guid.Empty;
-        var address = await (item.Activity == Activity.TimedDesign
-            ? ResumeOrStartMock(day, item, before)
-            : ResumeOrStartSession(day, item, before));
-        if (address is not null)
+        var isMock = item.Activity == Activity.TimedDesign;
+        var previousId = FindStartedSessionId(day, item);
+        var address = isMock
+            ? await ResumeOrStartMock(day, item, previousId)
+            : await ResumeOrStartSession(day, item, previousId);
+        if (address is null)
         {
-            var began = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
-            await notes.Write(day, [$"{began} {address}"], tick => PlanLog.HasPrefix(tick, began));
+            return HomeUrl;
         }
 
-        var isOver = item.Activity == Activity.TimedDesign && await mocks.Find(day.User, before) is { IsEnded: true };
-        return isOver ? $"{address}/report" : address ?? HomeUrl;
+        var started = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
+        await planLog.Write(day, [$"{started} {address}"], entry => PlanLog.HasPrefix(entry, started));
+        if (isMock && await mocks.Find(day.User, previousId) is { IsEnded: true })
+        {
+            return $"{address}/report";
+        }
+
+        return address;
     }
 
     /// <summary>Returns where "Next" leads from an item's page: its next part, or else the next item.</summary>
     public async Task<string> Advance(DailyPlan day, DayItem item, string? page)
     {
-        if (item.ToRead.FirstOrDefault(topic => places.FindGuideUrl(topic) == page) is { } read)
+        if (item.ToRead.FirstOrDefault(topic => urls.FindGuideUrl(topic) == page) is { } read)
         {
-            await notes.RecordActivity(day, StudyActionKind.Read, read);
+            await planLog.RecordActivity(day, StudyActionKind.Read, read);
         }
         else if (item.Activity is Activity.Run or Activity.Lookup or Activity.ReadDesign or Activity.DayPage)
         {
-            await notes.RecordActivity(
+            await planLog.RecordActivity(
                 day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
         }
 
+        var nextStepUrl = DayStep.FindNext(urls.ListSteps(day, item), page)?.Url;
+        if (nextStepUrl is not null)
+        {
+            return nextStepUrl;
+        }
+
         var later = day.List.Items.SkipWhile(other => other.Key != item.Key).Skip(1);
-        return DayStep.FindNext(places.ListSteps(day, item), page)?.Url
-            ?? await Open(day, later.FirstOrDefault(CanBeOpened));
+        return await Open(day, later.FirstOrDefault(CanBeOpened));
     }
 
     /// <summary>Starts a session with the given questions. Returns null if there are none.</summary>
@@ -91,31 +105,42 @@ internal sealed class DayNavigator(
 
     private static string GetSessionUrl(Guid session) => $"/quiz/{PracticeSessions.Slug}/{session}";
 
+    /// <summary>Reads the ID of the session in which an item was last started. It's empty if there's none.</summary>
+    private static Guid FindStartedSessionId(DailyPlan day, DayItem item)
+    {
+        var url = day.Log.FindSessionUrl(day.Date, item);
+        return url is null ? Guid.Empty : Guid.Parse(url.Split('/')[^1]);
+    }
+
+    private static bool CanResume(Session running, DayItem item)
+    {
+        var planned = running.Wishes!.Questions;
+        var notYetAsked = planned.Except(running.Items.Select(asked => asked.Question.Id), StringComparer.Ordinal);
+        return planned.Any(item.ToAnswer.Contains) && notYetAsked.All(item.ToAnswer.Contains);
+    }
+
     /// <summary>
     /// Resumes a running session, unless it would ask questions that have since moved to another day.
     /// </summary>
-    private async Task<string?> ResumeOrStartSession(DailyPlan day, DayItem item, Guid before)
+    private async Task<string?> ResumeOrStartSession(DailyPlan day, DayItem item, Guid previousId)
     {
-        var canResume = await sessions.Find(day.User, before) is { FinishedAt: null } running
-            && running.Wishes!.Questions.Any(item.ToAnswer.Contains)
-            && running.Wishes.Questions.Except(running.Items.Select(asked => asked.Question.Id), StringComparer.Ordinal)
-                .All(item.ToAnswer.Contains);
-        if (canResume)
+        var previous = await sessions.Find(day.User, previousId);
+        if (previous is { FinishedAt: null } && CanResume(previous, item))
         {
-            return GetSessionUrl(before);
+            return GetSessionUrl(previousId);
         }
 
         return await StartSession(day, words.GetTitle(day, item), item.ToAnswer, skipsRetries: true);
     }
 
-    private async Task<string?> ResumeOrStartMock(DailyPlan day, DayItem item, Guid before)
+    private async Task<string?> ResumeOrStartMock(DailyPlan day, DayItem item, Guid previousId)
     {
-        if (await mocks.Find(day.User, before) is not null)
+        if (await mocks.Find(day.User, previousId) is not null)
         {
-            return RoomEndpoints.GetUrl(before);
+            return RoomEndpoints.GetUrl(previousId);
         }
 
-        var minutes = item.Minutes < FullTimedDesignMinutes ? 25 : 45;
+        var minutes = item.Minutes < FullTimedDesignMinutes ? ShortMockMinutes : FullMockMinutes;
         var id = await mocks.Create(day.User, item.Subjects[0], day.Level, minutes, partner: null);
         await mocks.Add(day.User, id, _ => RoundAgenda.StartEvents);
         return RoomEndpoints.GetUrl(id);

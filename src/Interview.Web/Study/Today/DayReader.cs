@@ -26,7 +26,7 @@ internal sealed class DayReader(
     CoachProjection projection,
     SavedSettings savedSettings,
     FollowedPlans plans,
-    SavedItemStore kept,
+    SavedItemStore savedItems,
     OwnQuestions ownQuestions,
     MockSummaries mocks,
     MatchFeedback feedback,
@@ -46,40 +46,46 @@ internal sealed class DayReader(
             return null;
         }
 
-        var plan = await plans.FindLatest(user, cancel) is { IsStopped: false } active ? active : null;
+        return await LoadForUser(user, cancel);
+    }
+
+    private async Task<DailyPlan> LoadForUser(Guid user, CancellationToken cancel)
+    {
+        var latestPlan = await plans.FindLatest(user, cancel);
+        var plan = latestPlan is { IsStopped: false } ? latestPlan : null;
         var (settings, days) = await savedSettings.Load(user, cancel);
         var own = await ownQuestions.ListForUser(user, cancel);
         var timeZone = VisitorLocale.TimeZone ?? TimeZones.Find(settings.TimeZone ?? plan?.TimeZone);
-        var empty = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
-        var ticks = new PlanLog(plan);
-        var today = empty.GetDay(time.GetUtcNow());
+        var emptySummary = new AnswerSummary(settings, days, timeZone ?? TimeZoneInfo.Utc);
+        var planLog = new PlanLog(plan);
+        var today = emptySummary.GetDay(time.GetUtcNow());
         var rounds = await ListEndedMocks(user, cancel);
-        var (timed, advice) = await LoadFinishedRounds(user, rounds, empty.GetDay, cancel);
-        var all = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), ticks.Round);
-        var goal = BuildGoal(plan, ticks, settings, today) with { Schedule = empty.Schedule };
-        var (answers, history) =
-            await projection.Read(user, empty, new StudyProgress(all, goal), ticks.MadeAt, own, cancel);
-        var marks = await ListMarks(user, empty.GetDay, cancel);
+        var (timed, advice) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
+        var goal = BuildGoal(plan, planLog, settings, today) with { Schedule = emptySummary.Schedule };
+        var start = new StudyProgress(ownSyllabus, goal);
+        var (answers, history) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
+        var marks = await ListMarks(user, emptySummary.GetDay, cancel);
         history = history with
         {
-            Deeds = [.. history.Deeds, .. ListActivities(ticks, timed, rounds, empty.GetDay), .. marks],
-            Gaps = [.. ListGaps(ticks, timed, own), .. advice.Select(mockAdvice => mockAdvice.Gap)],
-            LessTime = ticks.FindReducedTime(today),
+            Deeds = [.. history.Deeds, .. ListActivities(planLog, timed, rounds, emptySummary.GetDay), .. marks],
+            Gaps = [.. ListGaps(planLog, timed, own), .. advice.Select(mockAdvice => mockAdvice.Gap)],
+            LessTime = planLog.FindReducedTime(today),
         };
         return new DailyPlan
         {
             User = user,
             Learner = new Learner(settings, answers),
             Plan = plan,
-            Log = ticks,
+            Log = planLog,
             Own = own,
             Mocks = rounds,
             Timed = timed,
             Advice = advice,
-            Syllabus = all,
+            Syllabus = ownSyllabus,
             Goal = goal,
             History = history,
-            Coached = Coach.Plan(all, goal, history, today),
+            Coached = Coach.Plan(ownSyllabus, goal, history, today),
         };
     }
 
@@ -91,86 +97,121 @@ internal sealed class DayReader(
     }
 
     /// <summary>A hiring team's interviews aren't practice, so they're left out.</summary>
-    private async Task<ImmutableArray<MockSummary>> ListEndedMocks(Guid user, CancellationToken cancel) =>
-        (await mocks.ListForUser(user, cancel)).RemoveAll(summary => !summary.IsEnded || summary.IsAssessed);
+    private async Task<ImmutableArray<MockSummary>> ListEndedMocks(Guid user, CancellationToken cancel)
+    {
+        var summaries = await mocks.ListForUser(user, cancel);
+        return summaries.RemoveAll(summary => !summary.IsEnded || summary.IsAssessed);
+    }
 
-    private async Task<IEnumerable<StudyAction>> ListMarks(
-        Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel) =>
-        from mark in await kept.GetReadTimes(user, cancel)
-        let isGuide = mark.Key.StartsWith(SearchEntry.GuidePrefix, StringComparison.Ordinal)
-        where isGuide || mark.Key.StartsWith(SearchEntry.ScenarioPrefix, StringComparison.Ordinal)
-        select new StudyAction(
-            dayOf(mark.Value), isGuide ? StudyActionKind.Read : StudyActionKind.Ran, mark.Key.Split('/', 2)[1]);
+    /// <summary>Lists the guides and scenarios that the learner has marked as read.</summary>
+    private async Task<List<StudyAction>> ListMarks(
+        Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
+    {
+        var marks = new List<StudyAction>();
+        foreach (var (item, readAt) in await savedItems.GetReadTimes(user, cancel))
+        {
+            if (item.StartsWith(SearchEntry.GuidePrefix, StringComparison.Ordinal))
+            {
+                marks.Add(new(dayOf(readAt), StudyActionKind.Read, item[SearchEntry.GuidePrefix.Length..]));
+            }
+            else if (item.StartsWith(SearchEntry.ScenarioPrefix, StringComparison.Ordinal))
+            {
+                marks.Add(new(dayOf(readAt), StudyActionKind.Ran, item[SearchEntry.ScenarioPrefix.Length..]));
+            }
+        }
 
-    private Goal BuildGoal(FollowedPlan? plan, PlanLog ticks, LearnerSettings settings, DateOnly today)
+        return marks;
+    }
+
+    private Goal BuildGoal(FollowedPlan? plan, PlanLog planLog, LearnerSettings settings, DateOnly today)
     {
         var first = plan?.Dates.First ?? today;
-        ImmutableArray<DateOnly> interviews =
-            plan is not null && settings.InterviewOn is { } named && named >= first
-                ? [named, .. ticks.ListDates(PlanLog.Interview)]
-                : [];
+        ImmutableArray<DateOnly> interviews = [];
+        if (plan is not null && settings.InterviewOn is { } interview && interview >= first)
+        {
+            interviews = [interview, .. planLog.ListDates(PlanLog.Interview)];
+        }
+
         var preset = bank.FindPreset(plan?.Plan);
         var hasFullDays = interviews.IsEmpty ? preset is not null : interviews.Any(date => date >= today);
-        var minutes = hasFullDays ? plan?.Minutes ?? preset?.GetMinutes() ?? Goal.UsualDay : Goal.ShortDay;
-        var off = ticks.ListDates(PlanLog.DayOff).ToHashSet();
+        var minutes = Goal.ShortDay;
+        if (hasFullDays)
+        {
+            minutes = plan?.Minutes ?? preset?.GetMinutes() ?? Goal.UsualDay;
+        }
+
+        var daysOff = planLog.ListDates(PlanLog.DayOff).ToHashSet();
         var week = plan?.Dates.Week ?? Weekdays.All;
 
         // Up to data format 3, a preset could be scheduled to start later. It starts now.
-        return new Goal(
-            first < today ? first : today, interviews, DifficultyLevels.GetTarget(settings.Level), minutes)
+        var start = first < today ? first : today;
+        return new Goal(start, interviews, DifficultyLevels.GetTarget(settings.Level), minutes)
         {
-            IsDesignRound = ticks.Round == RoundKind.Design,
-            IsOff = date => off.Contains(date) || !week.HasFlag((Weekdays)(1 << (((int)date.DayOfWeek + 6) % 7))),
+            IsDesignRound = planLog.Round == RoundKind.Design,
+            IsOff = date => daysOff.Contains(date) || !week.HasFlag(GetWeekday(date)),
         };
     }
 
+    private static Weekdays GetWeekday(DateOnly date)
+    {
+        // The flags of Weekdays start with Monday, but DayOfWeek starts with Sunday.
+        var daysSinceMonday = ((int)date.DayOfWeek + 6) % 7;
+        return (Weekdays)(1 << daysSinceMonday);
+    }
+
     private IEnumerable<StudyAction> ListActivities(
-        PlanLog ticks,
+        PlanLog planLog,
         ImmutableArray<TimedDesign> timed,
         ImmutableArray<MockSummary> rounds,
         Func<DateTimeOffset, DateOnly> dayOf) =>
     [
-        .. ticks.ListActivities(),
-        .. ticks.ListLegacyActivities(bank, dayOf),
+        .. planLog.ListActivities(),
+        .. planLog.ListLegacyActivities(bank, dayOf),
         .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
         .. rounds.Where(summary => summary.Role == MockRole.Interviewer)
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
     ];
 
     private static IEnumerable<Gap> ListGaps(
-        PlanLog ticks, ImmutableArray<TimedDesign> timed, ImmutableArray<Question> own) =>
+        PlanLog planLog, ImmutableArray<TimedDesign> timed, ImmutableArray<Question> own) =>
     [
         .. timed.SelectMany(
             design => design.Weakest, (design, weak) => new Gap(design.Day, GapKind.Stage, weak.Question)),
-        .. ticks[PlanLog.QuestionAsked]
-            .Where(tick => own.Any(question => question.Id == tick.Words[0]))
-            .Select(tick => new Gap(tick.Date, GapKind.Asked, tick.Words[0])),
+        .. planLog[PlanLog.QuestionAsked]
+            .Where(entry => own.Any(question => question.Id == entry.Words[0]))
+            .Select(entry => new Gap(entry.Date, GapKind.Asked, entry.Words[0])),
     ];
 
     private async Task<(ImmutableArray<TimedDesign>, ImmutableArray<MockAdvice>)> LoadFinishedRounds(
         Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
         var asCandidate = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
-        var received = asCandidate.IsEmpty ? [] : await feedback.ListReceived(user, cancel);
-        var marks = asCandidate.IsEmpty ? null : await mocks.ListGrades(user, cancel);
-        var advice = asCandidate.Reverse()
-            .SelectMany(summary => MockAdvice.ListForRound(new ReviewLog(marks![summary.Id]), dayOf))
-            .Concat(received.Select(entry =>
-                MockAdvice.Of(
-                    dayOf(entry.At), entry.Feedback, isStage: spoken.FindStage(entry.Feedback.Subject) is not null)))
-            .Where(mockAdvice => spoken.FindStage(mockAdvice.Step.Subject) is not null
-                || bank.Guides.Any(guide => guide.Topic == mockAdvice.Step.Subject));
-        ImmutableArray<TimedDesign> timed =
-        [
-            .. asCandidate.Reverse()
-                .Join(
-                    bank.Mocks.Where(mock => mock.IsDesign),
-                    summary => summary.Mock,
-                    mock => mock.Slug,
-                    (summary, mock) => TimedDesign.Of(bank.FindMock(summary) ?? mock, marks![summary.Id], dayOf),
-                    StringComparer.Ordinal)
-                .OfType<TimedDesign>(),
-        ];
-        return (timed, [.. advice]);
+        if (asCandidate.IsEmpty)
+        {
+            return ([], []);
+        }
+
+        var received = await feedback.ListReceived(user, cancel);
+        var grades = await mocks.ListGrades(user, cancel);
+        var oldestFirst = asCandidate.Reverse().ToList();
+        var timed = oldestFirst
+            .Join(
+                bank.Mocks.Where(mock => mock.IsDesign),
+                summary => summary.Mock,
+                mock => mock.Slug,
+                (summary, mock) => TimedDesign.Of(bank.FindMock(summary) ?? mock, grades[summary.Id], dayOf),
+                StringComparer.Ordinal)
+            .OfType<TimedDesign>();
+        var fromReports = oldestFirst
+            .SelectMany(summary => MockAdvice.ListForRound(new ReviewLog(grades[summary.Id]), dayOf));
+        var fromPartners = received
+            .Select(entry => MockAdvice.Of(dayOf(entry.At), entry.Feedback, IsStage(entry.Feedback.Subject)));
+        var advice = fromReports.Concat(fromPartners)
+            .Where(mockAdvice => IsStage(mockAdvice.Step.Subject) || HasGuide(mockAdvice.Step.Subject));
+        return ([.. timed], [.. advice]);
+
+        bool IsStage(string subject) => spoken.FindStage(subject) is not null;
+
+        bool HasGuide(string subject) => bank.Guides.Any(guide => guide.Topic == subject);
     }
 }

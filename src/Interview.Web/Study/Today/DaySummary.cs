@@ -31,13 +31,17 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
     /// <summary>The round that the learner prepares for.</summary>
     public RoundKind Round { get; init; } = RoundKind.Design;
 
-    /// <summary>Finds the item with a page at the path, or returns null.</summary>
-    public DaySummaryItem? FindByPath(PathString path) => Items.OrderBy(line => line.IsDone)
-        .FirstOrDefault(
-            line => line.UrlPrefixes.Any(place => path.StartsWithSegments(place, StringComparison.Ordinal)));
+    /// <summary>Finds the item with a page at the path, preferring an unfinished one, or returns null.</summary>
+    public DaySummaryItem? FindByPath(PathString path)
+    {
+        return Items.FirstOrDefault(item => !item.IsDone && HasPage(item)) ?? Items.FirstOrDefault(HasPage);
+
+        bool HasPage(DaySummaryItem item) =>
+            item.UrlPrefixes.Any(prefix => path.StartsWithSegments(prefix, StringComparison.Ordinal));
+    }
 
     /// <summary>Finds the next unfinished item, or returns null.</summary>
-    public DaySummaryItem? FindNext(DaySummaryItem line) => Items.SkipWhile(other => other != line).Skip(1)
+    public DaySummaryItem? FindNext(DaySummaryItem item) => Items.SkipWhile(other => other != item).Skip(1)
         .FirstOrDefault(other => !other.IsDone);
 }
 

@@ -10,6 +10,8 @@ namespace Interview.Web.Study.Today;
 internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
 {
     private const int MaxNamedTopics = 3;
+    private const int MaxNamedModules = 2;
+    private const int CommonDesignCount = 10;
 
     /// <summary>Rounds to whole minutes, with a minimum of one.</summary>
     public static int RoundMinutes(double minutes) => Math.Max(1, (int)Math.Round(minutes));
@@ -26,9 +28,16 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         bank.FindTopic(slug)?.Title ?? day.Own.FirstOrDefault(question => question.Id == slug)?.Title ?? slug;
 
     /// <summary>Gets the title of an open gap.</summary>
-    public string GetTitle(DailyPlan day, Gap gap) => spoken.FindStage(gap.Subject) is var (mock, stage)
-        ? $"{stage.Name}: {GetDesignSubject(mock)}"
-        : GetTopicTitle(day, gap.Subject);
+    public string GetTitle(DailyPlan day, Gap gap)
+    {
+        if (spoken.FindStage(gap.Subject) is not { } found)
+        {
+            return GetTopicTitle(day, gap.Subject);
+        }
+
+        var (mock, stage) = found;
+        return $"{stage.Name}: {GetDesignSubject(mock)}";
+    }
 
     public string GetTitle(DailyPlan day, DayItem item) => item.Activity switch
     {
@@ -51,7 +60,8 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     /// <summary>What a day is about, in a few words.</summary>
     public string GetTitle(DailyPlan day, DayList list)
     {
-        if ((list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam]) is { } large)
+        var large = list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam];
+        if (large is not null)
         {
             return GetTitle(day, large);
         }
@@ -71,7 +81,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             return "Final review";
         }
 
-        if ((list[Activity.CatchUp] ?? list[Activity.StillOpen]) is not null)
+        if (list[Activity.CatchUp] is not null || list[Activity.StillOpen] is not null)
         {
             return "What's still open";
         }
@@ -81,7 +91,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             return "Reviews";
         }
 
-        return list.Items is [var first, ..] ? GetTitle(day, first) : "Nothing is due";
+        return list.Items.IsEmpty ? "Nothing is due" : GetTitle(day, list.Items[0]);
     }
 
     public string GetReason(DailyPlan day, DayItem item) => item.Activity switch
@@ -121,35 +131,60 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     private static string GetDesignSubject(MockInterview mock) =>
         mock.Title.StartsWith("Design ", StringComparison.Ordinal) ? mock.Title["Design ".Length..] : mock.Title;
 
-    private static string GetReason(DailyPlan day, Gap gap) => gap switch
+    private static string GetReason(DailyPlan day, Gap gap)
     {
-        { Kind: GapKind.Asked } => "You were asked this in an interview. Answer it aloud.",
-        _ when day.Advice.LastOrDefault(advice => advice.Gap == gap) is { } advice => advice.Why,
-        _ => day.Timed.SelectMany(design => design.Weakest)
+        if (gap.Kind == GapKind.Asked)
+        {
+            return "You were asked this in an interview. Answer it aloud.";
+        }
+
+        if (day.Advice.LastOrDefault(entry => entry.Gap == gap) is { } advice)
+        {
+            return advice.Why;
+        }
+
+        var points = day.Timed.SelectMany(design => design.Weakest)
             .Where(stage => stage.Question == gap.Subject)
-            .Select(stage => $"In your mock, you missed {stage.Points.Count - stage.Points.Sum} of "
-                + $"{Numbers.Pluralize(stage.Points.Count, "point")} here. Say it once more.")
-            .LastOrDefault("Say it once more."),
-    };
+            .Select(stage => stage.Points)
+            .LastOrDefault();
+        if (points is null)
+        {
+            return "Say it once more.";
+        }
+
+        var missed = points.Count - points.Sum;
+        return $"In your mock, you missed {missed} of {Numbers.Pluralize(points.Count, "point")} here. "
+            + "Say it once more.";
+    }
 
     private Lookup GetLookup(DayItem item) => bank.Lookups.First(lookup => lookup.Slug == item.Subjects[0]);
 
     private string FormatTopics(DailyPlan day, DayItem item)
     {
-        var titles = item.Subjects.Take(MaxNamedTopics).Select(topic => GetTopicTitle(day, topic));
-        var more = item.Subjects.Length - MaxNamedTopics;
-        return string.Join(" · ", more > 0 ? titles.Append($"and {more} more") : titles);
+        var titles = item.Subjects.Take(MaxNamedTopics).Select(topic => GetTopicTitle(day, topic)).ToList();
+        if (item.Subjects.Length > MaxNamedTopics)
+        {
+            titles.Add($"and {item.Subjects.Length - MaxNamedTopics} more");
+        }
+
+        return string.Join(" · ", titles);
     }
 
-    private string DescribeFrequency(MockInterview design) =>
-        design.Rank is not null && bank.Mocks.Count(mock => mock.IsDesign && mock.Rank < design.Rank) < 10
-            ? "It's one of the most common designs."
-            : "";
+    private string DescribeFrequency(MockInterview design)
+    {
+        if (design.Rank is null)
+        {
+            return "";
+        }
+
+        var moreCommonCount = bank.Mocks.Count(mock => mock.IsDesign && mock.Rank < design.Rank);
+        return moreCommonCount < CommonDesignCount ? "It's one of the most common designs." : "";
+    }
 
     private string FormatModules(DayItem topics)
     {
         var modules = topics.Subjects.CountBy(topic => bank.FindTopic(topic)!.Module.ShortTitle)
             .OrderByDescending(module => module.Value).Select(module => module.Key).ToList();
-        return string.Join(" · ", modules.Take(2));
+        return string.Join(" · ", modules.Take(MaxNamedModules));
     }
 }

@@ -16,7 +16,11 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
     /// <summary>What a partner said, as a sentence; null for the app's own advice.</summary>
     private string? PartnerComment { get; init; }
 
-    public string Why => (PartnerComment ?? $"In your mock, {Step.Why}.") + " " + Step.Kind switch
+    public string Why => $"{Finding} {Instruction}";
+
+    private string Finding => PartnerComment ?? $"In your mock, {Step.Why}.";
+
+    private string Instruction => Step.Kind switch
     {
         RoundNextStepKind.Read => "Read up on it.",
         RoundNextStepKind.Deepen => "Say it once more, then compare with the next level's answer.",
@@ -24,19 +28,24 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
     };
 
     /// <summary>Creates advice from a partner's suggested improvement, quoting their comment if any.</summary>
-    public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage) =>
-        new(
-            day, new RoundNextStep(
-                isStage ? RoundNextStepKind.Say : RoundNextStepKind.Read, feedback.Subject, feedback.Change), Rank: -1)
-        {
-            PartnerComment = feedback.Words.Length > 0
-                ? $"{feedback.From} told you: “{feedback.Words}”"
-                : $"{feedback.From} picked this point for you: “{feedback.Change}”",
-        };
+    public static MockAdvice Of(DateOnly day, PartnerFeedback feedback, bool isStage)
+    {
+        var kind = isStage ? RoundNextStepKind.Say : RoundNextStepKind.Read;
+        var comment = feedback.Words.Length > 0
+            ? $"{feedback.From} told you: “{feedback.Words}”"
+            : $"{feedback.From} picked this point for you: “{feedback.Change}”";
+        var step = new RoundNextStep(kind, feedback.Subject, feedback.Change);
+        return new MockAdvice(day, step, Rank: -1) { PartnerComment = comment };
+    }
 
     /// <summary>Lists one round's advice. Empty if the candidate removed it from the list.</summary>
-    public static IEnumerable<MockAdvice> ListForRound(ReviewLog log, Func<DateTimeOffset, DateOnly> dayOf) =>
-        log is { Result: { IsPlanned: true } result, SettledAt: { } at }
-            ? result.Next.Select((step, rank) => new MockAdvice(dayOf(at), step, rank))
-            : [];
+    public static IEnumerable<MockAdvice> ListForRound(ReviewLog log, Func<DateTimeOffset, DateOnly> dayOf)
+    {
+        if (log.Result is { IsPlanned: true } result && log.SettledAt is { } settledAt)
+        {
+            return result.Next.Select((step, rank) => new MockAdvice(dayOf(settledAt), step, rank));
+        }
+
+        return [];
+    }
 }

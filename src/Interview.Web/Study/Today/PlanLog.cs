@@ -39,18 +39,18 @@ internal sealed class PlanLog(FollowedPlan? plan)
     public const string TopicDone = "topic ";
 
     private readonly ILookup<string, (DateOnly Date, string[] Words)> _entries = (
-        from tick in plan?.Ticks.Keys ?? []
-        let words = tick.Split(' ')
+        from entry in plan?.Ticks.Keys ?? []
+        let words = entry.Split(' ')
         let date = words.Length > 1 ? ParseDate(words[1]) : null
         where date is not null
         select (Verb: words[0], Date: date.Value, Words: words[2..]))
-        .ToLookup(tick => tick.Verb, tick => (tick.Date, tick.Words), StringComparer.Ordinal);
+        .ToLookup(entry => entry.Verb, entry => (entry.Date, entry.Words), StringComparer.Ordinal);
 
     /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
     public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
 
     /// <summary>The coming round. Plans up to data format 4 prepared for distributed systems, and still do.</summary>
-    public RoundKind Round => _entries[RoundChosen].Select(tick => Enum.Parse<RoundKind>(tick.Words[0]))
+    public RoundKind Round => _entries[RoundChosen].Select(entry => Enum.Parse<RoundKind>(entry.Words[0]))
         .FirstOrDefault(MadeAt is null ? RoundKind.Design : RoundKind.Distributed);
 
     /// <summary>The log entries that have the given verb.</summary>
@@ -61,7 +61,7 @@ internal sealed class PlanLog(FollowedPlan? plan)
 
     public static string FormatEntry(StudyAction action) => FormatEntry($"{action.Kind}", action.Day, action.Subject);
 
-    public static bool HasPrefix(string tick, string verb) => tick.StartsWith($"{verb} ", StringComparison.Ordinal);
+    public static bool HasPrefix(string entry, string verb) => entry.StartsWith($"{verb} ", StringComparison.Ordinal);
 
     /// <summary>Formats a date for log entries and forms.</summary>
     public static string FormatDate(DateOnly date) => date.ToString("O", CultureInfo.InvariantCulture);
@@ -72,19 +72,21 @@ internal sealed class PlanLog(FollowedPlan? plan)
             ? date
             : null;
 
-    public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(tick => tick.Date);
+    public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(entry => entry.Date);
 
     public IEnumerable<StudyAction> ListActivities() => Enum.GetValues<StudyActionKind>()
         .SelectMany(
-            kind => _entries[$"{kind}"], (kind, tick) => new StudyAction(tick.Date, kind, string.Concat(tick.Words)));
+            kind => _entries[$"{kind}"],
+            (kind, entry) => new StudyAction(entry.Date, kind, string.Concat(entry.Words)));
 
     /// <summary>Lists what was checked off by hand, in entries without a date, up to data format 3.</summary>
     public IEnumerable<StudyAction> ListLegacyActivities(QuestionBank bank, Func<DateTimeOffset, DateOnly> dayOf)
     {
+        // False sorts before true, so a day's title is looked up in the learner's own preset first.
         var presetDays = bank.Plans.OrderBy(preset => preset.Slug != plan?.Plan).SelectMany(preset => preset.Days);
-        return plan?.Ticks.SelectMany(tick => Parse(tick.Key, dayOf(tick.Value))) ?? [];
+        return plan?.Ticks.SelectMany(entry => Parse(entry.Key, dayOf(entry.Value))) ?? [];
 
-        IEnumerable<StudyAction> Parse(string tick, DateOnly date) => tick.Split(' ', 2) switch
+        IEnumerable<StudyAction> Parse(string entry, DateOnly date) => entry.Split(' ', 2) switch
         {
             ["topic", var topic] => [new(date, StudyActionKind.Closed, topic)],
             ["read", var topic] => [new(date, StudyActionKind.Closed, topic), new(date, StudyActionKind.Read, topic)],
@@ -96,13 +98,13 @@ internal sealed class PlanLog(FollowedPlan? plan)
     }
 
     public LessTime? FindReducedTime(DateOnly day) => _entries[TimeReduced]
-        .Where(tick => tick.Date == day)
-        .Select(tick => new LessTime(int.Parse(tick.Words[0], CultureInfo.InvariantCulture), [.. tick.Words[1..]]))
+        .Where(entry => entry.Date == day)
+        .Select(entry => new LessTime(int.Parse(entry.Words[0], CultureInfo.InvariantCulture), [.. entry.Words[1..]]))
         .FirstOrDefault();
 
     /// <summary>Gets the URL of the session in which a day's item was last started, or null.</summary>
     public string? FindSessionUrl(DateOnly day, DayItem item) => _entries[ItemStarted]
-        .Where(tick => tick.Date == day && tick.Words[0] == item.Key)
-        .Select(tick => tick.Words[1])
+        .Where(entry => entry.Date == day && entry.Words[0] == item.Key)
+        .Select(entry => entry.Words[1])
         .FirstOrDefault();
 }

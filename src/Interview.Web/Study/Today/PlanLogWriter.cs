@@ -9,7 +9,7 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Study.Today;
 
 /// <summary>Writes to a learner's plan. The first write starts the plan.</summary>
-internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore kept)
+internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore savedItems)
 {
     /// <summary>Logs an activity. A guide or a scenario also gets the mark that other pages show.</summary>
     public async Task RecordActivity(DailyPlan day, StudyActionKind kind, params IReadOnlyList<string> subjects)
@@ -19,7 +19,7 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore kept)
         if (kind is StudyActionKind.Read or StudyActionKind.Ran)
         {
             var prefix = kind == StudyActionKind.Read ? SearchEntry.GuidePrefix : SearchEntry.ScenarioPrefix;
-            await kept.MarkRead(day.User, [.. subjects.Select(subject => prefix + subject)], isRead: true);
+            await savedItems.MarkRead(day.User, [.. subjects.Select(subject => prefix + subject)], isRead: true);
         }
     }
 
@@ -31,11 +31,13 @@ internal sealed class PlanLogWriter(FollowedPlans plans, SavedItemStore kept)
             await Follow(day.User, new StudyDates(day.Date, Weekdays.All), minutes: null);
         }
 
-        await plans.UpdateCompleted(day.User, added, tick => isRemoved?.Invoke(tick) == true
-            || IsOld(tick, PlanLog.ItemStarted) || IsOld(tick, PlanLog.TimeReduced));
+        await plans.UpdateCompleted(day.User, added, entry => isRemoved?.Invoke(entry) == true || IsExpired(entry));
 
-        bool IsOld(string tick, string verb) =>
-            PlanLog.HasPrefix(tick, verb) && !PlanLog.HasPrefix(tick, PlanLog.FormatEntry(verb, day.Date));
+        bool IsExpired(string entry) =>
+            IsForAnotherDay(entry, PlanLog.ItemStarted) || IsForAnotherDay(entry, PlanLog.TimeReduced);
+
+        bool IsForAnotherDay(string entry, string verb) =>
+            PlanLog.HasPrefix(entry, verb) && !PlanLog.HasPrefix(entry, PlanLog.FormatEntry(verb, day.Date));
     }
 
     /// <summary>Starts an interview plan, keeping an earlier plan's log, such as the designs read.</summary>

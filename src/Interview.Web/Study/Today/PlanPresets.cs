@@ -14,8 +14,16 @@ internal static class PlanPresets
     public static int GetMinutes(this StudyPlan preset) =>
         Goal.MinutesOffered.MinBy(minutes => Math.Abs(minutes - preset.Days.Average(day => day.Minutes)));
 
-    public static Weekdays GetWeekdays(this StudyPlan preset) =>
-        preset.Weekdays.Aggregate(Weekdays.None, (week, day) => week | Enum.Parse<Weekdays>($"{day}"));
+    public static Weekdays GetWeekdays(this StudyPlan preset)
+    {
+        var week = Weekdays.None;
+        foreach (var day in preset.Weekdays)
+        {
+            week |= Enum.Parse<Weekdays>($"{day}");
+        }
+
+        return week;
+    }
 
     /// <summary>Returns the day after a preset's last study day, given its start date.</summary>
     public static DateOnly GetEnd(this StudyPlan preset, DateOnly start) =>

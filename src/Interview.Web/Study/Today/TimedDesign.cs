@@ -33,12 +33,14 @@ internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableAr
             return new TimedDesign(mock, dayOf(at), []) { Points = new Tally(result.OutOf, result.Points) };
         }
 
-        if (events.GroupBy(mark => dayOf(mark.At)).FirstOrDefault() is not { } first)
+        var firstDay = events.GroupBy(mark => dayOf(mark.At)).FirstOrDefault();
+        if (firstDay is null)
         {
             return null;
         }
 
-        var marks = MockGrades.Of(first);
-        return new TimedDesign(mock, first.Key, [.. mock.Stages.Select((_, stage) => marks.ComputeScore(mock, stage))]);
+        var grades = MockGrades.Of(firstDay);
+        var stageScores = mock.Stages.Select((_, stage) => grades.ComputeScore(mock, stage));
+        return new TimedDesign(mock, firstDay.Key, [.. stageScores]);
     }
 }

@@ -36,71 +36,92 @@ internal static class TodayEndpoints
     /// <summary>
     /// Opens the item with the given key, or the first remaining item if the key is missing or stale.
     /// </summary>
-    private static Task<IResult> Open([FromForm] string? item, DayNavigator guide, HttpContext context) =>
-        context.RunWithDay(async day => await guide.Open(
-            day,
-            day.List.Items.Where(DayNavigator.CanBeOpened).OrderBy(dayItem => dayItem.Key != item).FirstOrDefault()));
-
-    private static Task<IResult> Advance(
-        [FromForm] string? item, [FromForm] string? page, DayNavigator guide, HttpContext context) =>
+    private static Task<IResult> Open([FromForm] string? item, DayNavigator navigator, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            if (day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item) is not { } from)
+            var remaining = day.List.Items.Where(DayNavigator.CanBeOpened).ToList();
+            var requested = remaining.Find(dayItem => dayItem.Key == item);
+            return await navigator.Open(day, requested ?? remaining.FirstOrDefault());
+        });
+
+    private static Task<IResult> Advance(
+        [FromForm] string? item, [FromForm] string? page, DayNavigator navigator, HttpContext context) =>
+        context.RunWithDay(async day =>
+        {
+            var current = day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item);
+            if (current is null)
             {
                 return null;
             }
 
-            return await guide.Advance(day, from, page);
+            return await navigator.Advance(day, current, page);
         });
 
     /// <summary>A number of minutes that isn't offered restores the full day.</summary>
-    private static Task<IResult> ReduceTime([FromForm] string? minutes, PlanLogWriter notes, HttpContext context) =>
+    private static Task<IResult> ReduceTime([FromForm] string? minutes, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            var done = day.List.Items.Where(item => item.IsDone).Select(item => item.Key);
-            string[] less = FormText.ParseInt(minutes) is { } left && LessTime.Offered.Contains(left)
-                ? [PlanLog.FormatEntry(PlanLog.TimeReduced, day.Date, done.Prepend($"{left}"))]
-                : [];
-            await notes.Write(day, less, tick => PlanLog.HasPrefix(tick, PlanLog.TimeReduced));
+            List<string> added = [];
+            if (FormText.ParseInt(minutes) is { } left && LessTime.Offered.Contains(left))
+            {
+                var done = day.List.Items.Where(item => item.IsDone).Select(item => item.Key);
+                added.Add(PlanLog.FormatEntry(PlanLog.TimeReduced, day.Date, done.Prepend($"{left}")));
+            }
+
+            await planLog.Write(day, added, entry => PlanLog.HasPrefix(entry, PlanLog.TimeReduced));
             return null;
         });
 
-    private static Task<IResult> SetDayEnded([FromForm] string? ended, PlanLogWriter notes, HttpContext context) =>
+    private static Task<IResult> SetDayEnded([FromForm] string? ended, PlanLogWriter planLog, HttpContext context) =>
         context.RunWithDay(async day =>
         {
-            var tick = PlanLog.FormatEntry(new StudyAction(day.Date, StudyActionKind.Ended));
-            await notes.Write(day, ended == "no" ? [] : [tick], other => other == tick);
+            var endedEntry = PlanLog.FormatEntry(new StudyAction(day.Date, StudyActionKind.Ended));
+            List<string> added = [];
+            if (ended != "no")
+            {
+                added.Add(endedEntry);
+            }
+
+            await planLog.Write(day, added, entry => entry == endedEntry);
             return null;
         });
 
     /// <summary>Opens the guide of the next new topic. Reviews never come early.</summary>
-    private static Task<IResult> StudyAhead([FromForm] string? _, DayItemUrls places, HttpContext context) =>
+    private static Task<IResult> StudyAhead([FromForm] string? _, DayItemUrls urls, HttpContext context) =>
         context.RunWithDay(day =>
-            Task.FromResult(places.FindGuideUrl(day.Coached.Progress.Unstarted.FirstOrDefault()?.Slug ?? "")));
+        {
+            var nextTopic = day.Coached.Progress.Unstarted.FirstOrDefault();
+            return Task.FromResult(urls.FindGuideUrl(nextTopic?.Slug ?? ""));
+        });
 
     /// <summary>Marks topics as read, sets them aside, or restores them.</summary>
     private static Task<IResult> UpdateTopics(
         [FromForm] FormValue[] topic,
         [FromForm] string? change,
         [FromForm] string? returnUrl,
-        PlanLogWriter notes,
-        DayItemUrls places,
+        PlanLogWriter planLog,
+        DayItemUrls urls,
         HttpContext context) => context.RunWithDay(async day =>
         {
             var topics =
-                topic.Select(formValue => formValue.Text).Where(slug => places.FindGuideUrl(slug) is not null).ToList();
-            await (change switch
-            {
-                "read" => notes.RecordActivity(day, StudyActionKind.Read, topics),
-                "close" => notes.RecordActivity(day, StudyActionKind.Closed, topics),
-                "skip" => notes.RecordActivity(day, StudyActionKind.Skipped, topics),
-                "exclude" => notes.RecordActivity(day, StudyActionKind.Excluded, topics),
-                "restore" => Undo(StudyActionKind.Skipped, StudyActionKind.Excluded),
-                _ => Undo(StudyActionKind.Closed),
-            });
+                topic.Select(formValue => formValue.Text).Where(slug => urls.FindGuideUrl(slug) is not null).ToList();
+            await ApplyTopicChange(day, change, topics, planLog);
             return LocalUrl.GetOrDefault(returnUrl, "/");
-
-            Task Undo(params StudyActionKind[] kinds) => notes.Write(day, [], tick =>
-                kinds.Any(kind => PlanLog.HasPrefix(tick, $"{kind}")) && topics.Contains(tick.Split(' ')[^1]));
         });
+
+    private static Task ApplyTopicChange(DailyPlan day, string? change, List<string> topics, PlanLogWriter planLog)
+    {
+        return change switch
+        {
+            "read" => planLog.RecordActivity(day, StudyActionKind.Read, topics),
+            "close" => planLog.RecordActivity(day, StudyActionKind.Closed, topics),
+            "skip" => planLog.RecordActivity(day, StudyActionKind.Skipped, topics),
+            "exclude" => planLog.RecordActivity(day, StudyActionKind.Excluded, topics),
+            "restore" => Undo(StudyActionKind.Skipped, StudyActionKind.Excluded),
+            _ => Undo(StudyActionKind.Closed),
+        };
+
+        Task Undo(params StudyActionKind[] kinds) => planLog.Write(day, [], entry =>
+            kinds.Any(kind => PlanLog.HasPrefix(entry, $"{kind}")) && topics.Contains(entry.Split(' ')[^1]));
+    }
 }

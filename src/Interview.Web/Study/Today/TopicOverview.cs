@@ -26,8 +26,15 @@ internal sealed class TopicOverview(DailyPlan day)
     public StandingCounts MorningCounts => StandingCounts.Of(Topics.Select(GetMorningStanding));
 
     /// <summary>Such as <c>17 of your 43 topics are solid</c>.</summary>
-    public string SolidText => $"{Counts.Solid} of your {Numbers.Pluralize(Topics.Count, "topic")} "
-        + $"{(Counts.Solid == 1 ? "is" : "are")} solid";
+    public string SolidText
+    {
+        get
+        {
+            var solid = Counts.Solid;
+            var verb = solid == 1 ? "is" : "are";
+            return $"{solid} of your {Numbers.Pluralize(Topics.Count, "topic")} {verb} solid";
+        }
+    }
 
     private StudyProgress Progress => day.Coached.Progress;
 
@@ -52,6 +59,7 @@ internal sealed class TopicOverview(DailyPlan day)
         _ => "Now shaky",
     };
 
+    /// <summary>Sorts by standing, from weak to solid, but with the new topics last.</summary>
     private List<TopicStatus> Sort(IEnumerable<string> slugs) =>
     [
         .. slugs.Select(slug => TopicStatus.Of(Progress, slug))

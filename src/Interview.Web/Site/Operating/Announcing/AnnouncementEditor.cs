@@ -7,7 +7,7 @@ namespace Interview.Web.Site.Operating.Announcing;
 
 /// <summary>Updates the site announcement: immediately on this node, and on others at their next poll.</summary>
 internal sealed partial class AnnouncementEditor(
-    Announcements announcements, SiteMonitor watch, TimeProvider time, ILogger<AnnouncementEditor> log)
+    Announcements announcements, SiteMonitor monitor, TimeProvider time, ILogger<AnnouncementEditor> log)
 {
     private const string FieldFormat = "yyyy-MM-dd'T'HH:mm";
 
@@ -15,7 +15,7 @@ internal sealed partial class AnnouncementEditor(
     public static TimeZoneInfo Zone => VisitorLocale.TimeZone ?? TimeZoneInfo.Utc;
 
     /// <summary>The announcement that pages show now, or null.</summary>
-    public Announcement? Current => watch.Announcement;
+    public Announcement? Current => monitor.Announcement;
 
     /// <summary>The announcement's end time as a form value. Defaults to this time tomorrow.</summary>
     public string End => TimeZoneInfo.ConvertTime(Current?.EndsAt ?? time.GetUtcNow().AddDays(1), Zone)
@@ -32,7 +32,8 @@ internal sealed partial class AnnouncementEditor(
             return "Enter the date and time when it ends.";
         }
 
-        var problem = await announcements.Set(new(text ?? "", new DateTimeOffset(local, Zone.GetUtcOffset(local))));
+        var endsAt = new DateTimeOffset(local, Zone.GetUtcOffset(local));
+        var problem = await announcements.Set(new(text ?? "", endsAt));
         if (problem is null)
         {
             await LogAndRefresh(by);
@@ -51,7 +52,7 @@ internal sealed partial class AnnouncementEditor(
     private Task LogAndRefresh(Guid by)
     {
         AnnouncementChanged(by);
-        return watch.Refresh(CancellationToken.None);
+        return monitor.Refresh(CancellationToken.None);
     }
 
     [LoggerMessage(LogLevel.Information, "Account {Account} changed the announcement.")]

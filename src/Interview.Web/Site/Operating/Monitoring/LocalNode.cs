@@ -27,22 +27,13 @@ internal sealed class LocalNode(
     private readonly int _maxConnections = configuration.GetDatabaseOptions().MaxConnections();
 
     /// <summary>The release version and abbreviated commit hash.</summary>
-    public static string Version { get; } =
-        typeof(LocalNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
-            .InformationalVersion.Split('+') switch
-        {
-            [var release, { Length: > CommitLength } commit] => $"{release}+{commit[..CommitLength]}",
-            var parts => string.Join('+', parts),
-        };
+    public static string Version { get; } = ReadVersion();
 
     /// <summary>The node's ID, which is regenerated at each startup.</summary>
     public Guid Id { get; } = Guid.NewGuid();
 
     /// <summary>The node's machine name and configured port.</summary>
-    public string Name { get; } =
-        (configuration["urls"] ?? configuration["http_ports"])?.Split(';')[0].Split(':')[^1].TrimEnd('/') is { } port
-            ? $"{Environment.MachineName}:{port}"
-            : Environment.MachineName;
+    public string Name { get; } = ReadName(configuration);
 
     /// <summary>Collects the current metrics.</summary>
     public NodeMetrics CollectMetrics(TimeSpan clockAhead)
@@ -68,5 +59,30 @@ internal sealed class LocalNode(
             UnwritableTempFolder = temp.UnwritableFolder,
             AiProblem = model.Status.Problem,
         };
+    }
+
+    private static string ReadVersion()
+    {
+        var attribute = typeof(LocalNode).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!;
+        var version = attribute.InformationalVersion;
+        if (version.Split('+') is [var release, { Length: > CommitLength } commit])
+        {
+            return $"{release}+{commit[..CommitLength]}";
+        }
+
+        return version;
+    }
+
+    private static string ReadName(IConfiguration configuration)
+    {
+        var addresses = configuration["urls"] ?? configuration["http_ports"];
+        if (addresses is null)
+        {
+            return Environment.MachineName;
+        }
+
+        var firstAddress = addresses.Split(';')[0];
+        var port = firstAddress.Split(':')[^1].TrimEnd('/');
+        return $"{Environment.MachineName}:{port}";
     }
 }

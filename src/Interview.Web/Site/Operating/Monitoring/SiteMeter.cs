@@ -6,12 +6,12 @@ namespace Interview.Web.Site.Operating.Monitoring;
 
 /// <summary>Publishes the operators' page statistics as metrics, without querying the database.</summary>
 internal sealed class SiteMeter(
-    IMeterFactory meters, SiteMonitor watch, LocalNode node, RecentErrors errors, TimeProvider time) : IHostedService
+    IMeterFactory meters, SiteMonitor monitor, LocalNode node, RecentErrors errors, TimeProvider time) : IHostedService
 {
     /// <summary>The meter's name.</summary>
     public const string Name = MeterNames.Web;
 
-    private NodeMetrics Metrics => node.CollectMetrics(watch.View.ClockAhead);
+    private NodeMetrics Metrics => node.CollectMetrics(monitor.View.ClockAhead);
 
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)
@@ -54,7 +54,7 @@ internal sealed class SiteMeter(
             "1 if the latest content update was rejected.");
         meter.CreateObservableGauge(
             "interview.database.up",
-            () => watch.View.Failure is null && Metrics.SaveFailure is null ? 1 : 0,
+            () => monitor.View.Failure is null && Metrics.SaveFailure is null ? 1 : 0,
             null,
             "1 if this node can read and write the database.");
     }
@@ -69,12 +69,19 @@ internal sealed class SiteMeter(
         AddGauge("interview.backup.age", "s", "Since the last backup; infinite without one.", state =>
             (time.GetUtcNow() - state.ClockAhead - state.LastBackup)?.TotalSeconds ?? double.PositiveInfinity);
 
-        // Before the first poll, report no value instead of a wrong one.
         void AddGauge(string name, string unit, string description, Func<SiteState, double> read) =>
-            meter.CreateObservableGauge(
-                name,
-                IEnumerable<Measurement<double>> () => watch.View.State is { } state ? [new(read(state))] : [],
-                unit,
-                description);
+            meter.CreateObservableGauge<double>(name, () => Measure(read), unit, description);
+    }
+
+    private Measurement<double>[] Measure(Func<SiteState, double> read)
+    {
+        // Before the first poll, report no value instead of a wrong one.
+        var state = monitor.View.State;
+        if (state is null)
+        {
+            return [];
+        }
+
+        return [new(read(state))];
     }
 }

@@ -23,7 +23,7 @@ internal sealed partial class SiteMonitor(
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim _lock = new(1);
-    private readonly string[] _named = Array.ConvertAll(
+    private readonly string[] _operatorEmails = Array.ConvertAll(
         OperatorAuthorizer.ReadConfiguredEmails(configuration),
         email => new UpperInvariantLookupNormalizer().NormalizeEmail(email));
 
@@ -85,21 +85,22 @@ internal sealed partial class SiteMonitor(
 
     private async Task<SiteSnapshot> ReadAndReport(SiteSnapshot before, CancellationToken cancel)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        limit.CancelAfter(Timeout);
+        using var readTimeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        readTimeout.CancelAfter(Timeout);
         var view = before with { IsUnreachable = true };
         try
         {
             view = new SiteSnapshot
             {
-                OperatorSignIns = await states.ListOperatorSignIns(_named, limit.Token),
-                State = await states.Read(limit.Token),
+                OperatorSignIns = await states.ListOperatorSignIns(_operatorEmails, readTimeout.Token),
+                State = await states.Read(readTimeout.Token),
                 ReadAt = Time.GetUtcNow(),
             };
 
             // Shutdown waits for this write, because a report after the node deregisters would look like a crash.
-            using var toWrite = new CancellationTokenSource(Timeout);
-            await states.Report(node.Id, node.Name, node.CollectMetrics(view.ClockAhead).ToJson(), toWrite.Token);
+            using var writeTimeout = new CancellationTokenSource(Timeout);
+            var metrics = node.CollectMetrics(view.ClockAhead);
+            await states.Report(node.Id, node.Name, metrics.ToJson(), writeTimeout.Token);
             return view;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)

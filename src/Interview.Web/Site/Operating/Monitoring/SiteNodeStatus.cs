@@ -11,13 +11,13 @@ internal sealed record SiteNodeStatus(string Name, NodeMetrics Metrics, TimeSpan
     public bool IsSilent => Age >= TimeSpan.FromMinutes(1);
 
     /// <summary>Lists this node's current status and the other nodes' last reported status.</summary>
-    public static IReadOnlyList<SiteNodeStatus> ListAll(LocalNode own, SiteSnapshot view) =>
-    [
-        .. (view.State?.Nodes ?? []).Where(other => other.Id != own.Id)
-            .Select(
-                other => new SiteNodeStatus(
-                    other.Name, NodeMetrics.FromJson(other.Figures), other.Age, IsLocal: false))
-            .Prepend(new SiteNodeStatus(own.Name, own.CollectMetrics(view.ClockAhead), TimeSpan.Zero, IsLocal: true))
-            .OrderBy(line => line.Name, StringComparer.Ordinal),
-    ];
+    public static IReadOnlyList<SiteNodeStatus> ListAll(LocalNode own, SiteSnapshot view)
+    {
+        var local = new SiteNodeStatus(own.Name, own.CollectMetrics(view.ClockAhead), TimeSpan.Zero, IsLocal: true);
+        var others = (view.State?.Nodes ?? [])
+            .Where(node => node.Id != own.Id)
+            .Select(node => new SiteNodeStatus(
+                node.Name, NodeMetrics.FromJson(node.Figures), node.Age, IsLocal: false));
+        return [.. others.Prepend(local).OrderBy(node => node.Name, StringComparer.Ordinal)];
+    }
 }

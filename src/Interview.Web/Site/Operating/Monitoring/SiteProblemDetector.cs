@@ -23,16 +23,24 @@ internal static class SiteProblemDetector
 
     /// <summary>All problems, urgent ones first.</summary>
     public static IReadOnlyList<SiteProblem> Detect(
-        SiteSnapshot view, IReadOnlyList<SiteNodeStatus> nodes, DateTimeOffset now) =>
-    [
-        .. CheckDatabase(view)
-            .Concat(nodes.SelectMany(CheckNode))
-            .Concat(CheckContent(nodes))
-            .Concat(view.IsUnreachable ? [] : CheckPages(nodes)) // without the database, every page fails
-            .Concat(view.State is { } state ? CheckSite(state, now - state.ClockAhead) : [])
-            .Concat(InstallationChecks.CheckNodes(nodes, view.State?.ConnectionLimit))
-            .OrderByDescending(trouble => trouble.IsUrgent),
-    ];
+        SiteSnapshot view, IReadOnlyList<SiteNodeStatus> nodes, DateTimeOffset now)
+    {
+        List<SiteProblem> problems = [.. CheckDatabase(view), .. nodes.SelectMany(CheckNode), .. CheckContent(nodes)];
+
+        // Without the database, every page fails.
+        if (!view.IsUnreachable)
+        {
+            problems.AddRange(CheckPages(nodes));
+        }
+
+        if (view.State is { } state)
+        {
+            problems.AddRange(CheckSite(state, now - state.ClockAhead));
+        }
+
+        problems.AddRange(InstallationChecks.CheckNodes(nodes, view.State?.ConnectionLimit));
+        return [.. problems.OrderByDescending(problem => problem.IsUrgent)];
+    }
 
     private static SiteProblem[] CheckDatabase(SiteSnapshot view) => view switch
     {
@@ -46,44 +54,49 @@ internal static class SiteProblemDetector
     private static IEnumerable<SiteProblem> CheckNode(SiteNodeStatus node)
     {
         var name = node.Name;
-        var figures = node.Metrics;
+        var metrics = node.Metrics;
         if (node.IsSilent)
         {
-            var since =
+            var detail =
                 $"No report for {TimeText.FormatDuration(node.Age)}. It has crashed, or can't write to the database.";
-            yield return new($"{name} is silent", since, "Start and stop", IsUrgent: true);
+            yield return new($"{name} is silent", detail, "Start and stop", IsUrgent: true);
             yield break;
         }
 
-        if (figures.SaveFailure is { } failure)
+        if (metrics.SaveFailure is { } failure)
         {
             yield return new($"{name} can't save answers", failure.Message, GetHelp(failure.Cause), IsUrgent: true);
         }
 
-        if (IsClockSkewed(figures.ClockAhead))
+        if (IsClockSkewed(metrics.ClockAhead))
         {
-            var by =
-                TimeText.FormatDuration(TimeSpan.FromSeconds(Math.Round(figures.ClockAhead.Duration().TotalSeconds)));
             yield return new(
-                $"The clock on {name} is {by} {(figures.ClockAhead > TimeSpan.Zero ? "ahead" : "behind")}",
+                $"The clock on {name} is {DescribeSkew(metrics.ClockAhead)}",
                 "It differs from the database's, so exams and assessments end at the wrong time.",
                 "The clock is wrong",
                 IsUrgent: true);
         }
 
-        if (figures.MemoryBytes > MaxMemoryUsage * figures.MemoryLimitBytes)
+        if (metrics.MemoryBytes > MaxMemoryUsage * metrics.MemoryLimitBytes)
         {
-            var use =
-                $"It uses {ByteSizes.Format(figures.MemoryBytes)} of {ByteSizes.Format(figures.MemoryLimitBytes)}.";
-            yield return new($"{name} is low on memory", use, "Memory is short");
+            var usage =
+                $"It uses {ByteSizes.Format(metrics.MemoryBytes)} of {ByteSizes.Format(metrics.MemoryLimitBytes)}.";
+            yield return new($"{name} is low on memory", usage, "Memory is short");
         }
 
-        if (figures.EmailFailedAgo is { TotalDays: < 1 } ago)
+        if (metrics.EmailFailedAgo is { TotalDays: < 1 } ago)
         {
             var latest = $"Refused or expired, most recently {TimeText.FormatAgo(ago)}. The log has the reason.";
             yield return new(
-                $"{name} gave up on {FormatCount(figures.FailedEmails, "email")}", latest, "Emails don't arrive");
+                $"{name} gave up on {FormatCount(metrics.FailedEmails, "email")}", latest, "Emails don't arrive");
         }
+    }
+
+    private static string DescribeSkew(TimeSpan clockAhead)
+    {
+        var skew = TimeSpan.FromSeconds(Math.Round(clockAhead.Duration().TotalSeconds));
+        var direction = clockAhead > TimeSpan.Zero ? "ahead" : "behind";
+        return $"{TimeText.FormatDuration(skew)} {direction}";
     }
 
     private static string GetHelp(SaveFailureCause cause) => cause switch
@@ -96,8 +109,8 @@ internal static class SiteProblemDetector
     private static IEnumerable<SiteProblem> CheckContent(IReadOnlyList<SiteNodeStatus> nodes) => nodes
         .Where(node => !node.IsSilent && node.Metrics.RefusedContent is not null)
         .GroupBy(node => node.Metrics.RefusedContent!, node => node.Name, StringComparer.Ordinal)
-        .Select(same => new SiteProblem(
-            $"{string.Join(", ", same)} rejected a content update", same.Key, "Content was refused"));
+        .Select(nodeNames => new SiteProblem(
+            $"{string.Join(", ", nodeNames)} rejected a content update", nodeNames.Key, "Content was refused"));
 
     private static IEnumerable<SiteProblem> CheckPages(IReadOnlyList<SiteNodeStatus> nodes) => nodes
         .SelectMany(node => node.Metrics.Errors.Select(page => (Page: page.Key, Count: page.Value, node.Name)))

@@ -19,7 +19,8 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
         {
             NeedsAddress = false,
         },
-        new("add-user", "Creates an account, and prints a link to choose its password.", (users, to) => users.Add(to)),
+        new("add-user",
+            "Creates an account, and prints a link to choose its password.", (users, email) => users.Add(email)),
         CreateForAction("make-operator", "Makes an account an operator.", UserAct.MakeOperator),
         CreateForAction("remove-operator", "Makes an operator an ordinary user.", UserAct.RemoveOperator),
         CreateForAction("block-user", "Signs an account out, and keeps it from signing in.", UserAct.Block),
@@ -56,11 +57,10 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
         await app.Services.PrepareInterviewDatabase();
         await using var scope = app.Services.CreateAsyncScope();
         await using var output = Console.OpenStandardOutput();
-        return await Work(
-            ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, Console.Error),
-            argument ?? "");
+        var users = ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, Console.Error);
+        return await Work(users, argument ?? "");
     }
 
     private static UserCommand CreateForAction(string name, string summary, UserAct act) =>
-        new(name, summary, (users, who) => users.Apply(act, who));
+        new(name, summary, (users, emailOrId) => users.Apply(act, emailOrId));
 }

@@ -29,8 +29,7 @@ internal sealed class UserConsole(
         {
             var account = user.Account;
             var seen = user.SeenAt?.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
-            var status =
-                account.BlockedAt is not null ? "blocked" : operators.IsOperator(account) ? "operator" : "user";
+            var status = DescribeStatus(account);
             await Print(
                 $"{account.Id}\t{account.Email ?? "-"}\t{seen ?? "-"}\t"
                 + $"{UserLabels.DescribeSignInMethods(user)}\t{status}");
@@ -57,12 +56,12 @@ internal sealed class UserConsole(
     }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
-    public async Task<int> Apply(UserAct act, string who)
+    public async Task<int> Apply(UserAct act, string emailOrId)
     {
-        var account = await (Guid.TryParse(who, out _) ? accounts.FindByIdAsync(who) : accounts.FindByEmailAsync(who));
+        var account = await FindAccount(emailOrId);
         if (account is null)
         {
-            return await Fail($"No account has the email address {who}.");
+            return await Fail($"No account has the email address {emailOrId}.");
         }
 
         if (act == UserAct.RemoveOperator && operators.IsConfigured(account))
@@ -73,7 +72,7 @@ internal sealed class UserConsole(
         var outcome = await operations.Apply(act, account.Id, by: null);
         if (outcome != AccountOutcome.Succeeded)
         {
-            return await Fail($"The account {who} no longer exists.");
+            return await Fail($"The account {emailOrId} no longer exists.");
         }
 
         switch (act)
@@ -88,9 +87,22 @@ internal sealed class UserConsole(
                 break;
         }
 
-        await Print(UserActionLabels.DescribeOutcome(act, who));
+        await Print(UserActionLabels.DescribeOutcome(act, emailOrId));
         return 0;
     }
+
+    private string DescribeStatus(Account account)
+    {
+        if (account.BlockedAt is not null)
+        {
+            return "blocked";
+        }
+
+        return operators.IsOperator(account) ? "operator" : "user";
+    }
+
+    private Task<Account?> FindAccount(string emailOrId) =>
+        Guid.TryParse(emailOrId, out _) ? accounts.FindByIdAsync(emailOrId) : accounts.FindByEmailAsync(emailOrId);
 
     private async Task RemoveSecondFactor(Account account)
     {

@@ -21,13 +21,14 @@ internal static class UserEndpoints
     /// <summary>The action that a form names, or null if it has no button.</summary>
     public static UserAct? ParseAction(string? name)
     {
-        if (Enum.TryParse<UserAct>(name, out var act) && act is UserAct.MakeOperator or UserAct.RemoveOperator
-            or UserAct.Block or UserAct.Unblock or UserAct.SignOut or UserAct.Export or UserAct.Delete)
+        if (!Enum.TryParse<UserAct>(name, out var act))
         {
-            return act;
+            return null;
         }
 
-        return null;
+        var hasButton = act is UserAct.MakeOperator or UserAct.RemoveOperator or UserAct.Block or UserAct.Unblock
+            or UserAct.SignOut or UserAct.Export or UserAct.Delete;
+        return hasButton ? act : null;
     }
 
     private static async Task<IResult> ApplyAction(

@@ -7,7 +7,7 @@ namespace Interview.Web.Site.Operating.Users;
 
 /// <summary>The account operations shared by the operators' pages and the command line.</summary>
 internal sealed class UserOperations(
-    UserActs acts, PasswordReset reset, CookieValidator check, ILogger<UserOperations> log)
+    UserActs acts, PasswordReset reset, CookieValidator cookies, ILogger<UserOperations> log)
 {
     /// <summary>Creates an account.</summary>
     /// <param name="email">Its address.</param>
@@ -34,7 +34,7 @@ internal sealed class UserOperations(
             return outcome;
         }
 
-        check.Invalidate(account);
+        cookies.Invalidate(account);
         if (act == UserAct.SignOut && by is { } endedBy)
         {
             log.SessionsEnded(endedBy, account);

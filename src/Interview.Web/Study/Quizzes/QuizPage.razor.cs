@@ -1,0 +1,61 @@
+using Interview.Data.Sessions;
+using Interview.Mocks.Rounds;
+using Interview.Playback.Answers;
+using Interview.Questions;
+using Interview.Web.Shared.Visitors;
+using Interview.Web.Study.History;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Study.Quizzes;
+
+/// <summary>Loads a quiz for its start page, with the learner's running session and earlier scores.</summary>
+public sealed partial class QuizPage
+{
+    private Quiz? _quiz;
+    private Session? _running;
+    private IReadOnlyList<HistoryEntry> _sittings = [];
+    private InterviewLevel _level = InterviewLevel.Senior;
+
+    [Parameter] public required string Slug { get; set; }
+
+    /// <summary>With <c>exam</c>, the button for a timed sitting is the primary one.</summary>
+    [SupplyParameterFromQuery] public string? Mode { get; set; }
+
+    [Inject] private QuestionBank Bank { get; set; } = null!;
+    [Inject] private QuizSessions Sessions { get; set; } = null!;
+    [Inject] private CurrentLearner Learner { get; set; } = null!;
+
+    private bool SuggestsExam => Mode == "exam";
+
+    /// <summary>Whether more than half of the questions can show how an answer plays out.</summary>
+    private bool IsMostlyRunnable => _quiz!.Questions.Count(AnswerTab.CanRun) * 2 > _quiz.Questions.Length;
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        _quiz = Bank.FindQuiz(Slug);
+        if (_quiz is null)
+        {
+            return;
+        }
+
+        var state = await Learner.GetState();
+        if (state is null)
+        {
+            return;
+        }
+
+        if (state.HasUnfinishedSession && await Sessions.FindRunning(state.User, Slug) is { } id)
+        {
+            _running = await Sessions.Find(state.User, id);
+        }
+
+        _sittings = await CompleteRuns.List(Sessions, Bank, state.User, Slug);
+        if (state.Settings.Level is { } level)
+        {
+            _level = level;
+        }
+    }
+
+    private string? GetButtonClass(bool isSuggested) => isSuggested && _running is null ? "primary" : null;
+}

@@ -1,0 +1,69 @@
+using Interview.Data.Sessions;
+using Interview.Practice.Coaching;
+using Interview.Questions;
+using Interview.Web.Study.Today;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Study.Results;
+
+/// <summary>Finds the topics that a session missed, and which of them are in the learner's plan.</summary>
+public sealed partial class TopicsToStudy(QuestionBank bank)
+{
+    private const int MaxNamedTopics = 3;
+
+    private List<string> _missed = [];
+
+    /// <summary>The missed topics that are in the plan.</summary>
+    private List<string> _open = [];
+
+    /// <summary>The missed topics that the learner took out of the plan.</summary>
+    private List<string> _closed = [];
+
+    [Parameter, EditorRequired] public required SessionResult Result { get; set; }
+
+    /// <summary>The link to the plan, or to today's list.</summary>
+    [Parameter, EditorRequired] public required RenderFragment ChildContent { get; set; }
+
+    [CascadingParameter] private DailyPlan? Day { get; set; }
+
+    private Session Session => Result.Session;
+
+    private bool IsRemoved => _open.Count == 0 && _closed.Count > 0;
+
+    /// <summary>The topics that the button adds to the plan again, or takes out of it.</summary>
+    private List<string> TopicsToChange => IsRemoved ? _closed : _open;
+
+    private bool CanChangePlan => Day is { HasSchedule: true } && TopicsToChange.Count > 0;
+
+    private string Status =>
+        IsRemoved ? "They're out of your plan now, but still come back as reviews." : DescribeMissedTopics();
+
+    /// <inheritdoc/>
+    protected override void OnParametersSet()
+    {
+        var missedTopics = Session.Items.Where(item => item.WasMissed).Select(item => item.Question.Topic);
+        _missed = [.. missedTopics.Distinct(StringComparer.Ordinal)];
+        if (Day is null)
+        {
+            _open = [];
+            _closed = [];
+            return;
+        }
+
+        var closedTopics = Day.History.Deeds.Where(action => action.Kind == StudyActionKind.Closed)
+            .Select(action => action.Subject);
+        _open = [.. Day.Coached.TestMisses.Intersect(_missed, StringComparer.Ordinal)];
+        _closed = [.. closedTopics.Intersect(_missed, StringComparer.Ordinal)];
+    }
+
+    private string DescribeMissedTopics()
+    {
+        var names = _missed.Take(MaxNamedTopics).Select(topic => bank.FindTopic(topic)?.Title ?? topic).ToList();
+        if (_missed.Count > MaxNamedTopics)
+        {
+            names.Add($"and {_missed.Count - MaxNamedTopics} more");
+        }
+
+        return string.Join(" · ", names);
+    }
+}
