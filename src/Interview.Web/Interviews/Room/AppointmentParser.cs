@@ -6,6 +6,8 @@ namespace Interview.Web.Interviews.Room;
 /// <summary>Parses a meeting time from a form field.</summary>
 internal static class AppointmentParser
 {
+    private const string Format = "yyyy-MM-dd'T'HH:mm";
+
     private static readonly TimeSpan MaxLeadTime = TimeSpan.FromDays(366);
 
     /// <summary>
@@ -13,10 +15,12 @@ internal static class AppointmentParser
     /// </summary>
     public static DateTimeOffset? Parse(string? text, DateTimeOffset now)
     {
-        if (!DateTime.TryParseExact(
-                text, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
-            || local > (now + MaxLeadTime).UtcDateTime
-            || local < now.UtcDateTime.AddDays(-1))
+        if (!DateTime.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local))
+        {
+            return null;
+        }
+
+        if (local > (now + MaxLeadTime).UtcDateTime || local < now.UtcDateTime.AddDays(-1))
         {
             return null;
         }

@@ -20,8 +20,14 @@ internal sealed class InterviewerTurnRunner(
     /// <returns>Whether the round has changed.</returns>
     public async Task<bool> TakeTurn(Guid user, Guid id, TimeSpan idle, CancellationToken cancel)
     {
-        if (await sessions.Find(user, id, cancel) is not { IsAlone: true, IsEnded: false } session
-            || Round.Of(bank, session, await documents.Load(session, cancel: cancel)) is not { } round)
+        var session = await sessions.Find(user, id, cancel);
+        if (session is not { IsAlone: true, IsEnded: false })
+        {
+            return false;
+        }
+
+        var round = Round.Of(bank, session, await documents.Load(session, cancel: cancel));
+        if (round is null)
         {
             return false;
         }
@@ -31,14 +37,16 @@ internal sealed class InterviewerTurnRunner(
             model.StartWarmUp(round);
         }
 
-        if (ScriptedInterviewer.TakeTurn(round, time.GetUtcNow(), idle) is not [_, ..] proposed)
+        var proposed = ScriptedInterviewer.TakeTurn(round, time.GetUtcNow(), idle);
+        if (proposed.Length == 0)
         {
             return false;
         }
 
         // The reply is dropped if the candidate has moved on in the meantime.
         var reply = await model.Decide(round, proposed, cancel);
-        var outcome = await sessions.Add(user, id, now => now.Events[^1] == session.Events[^1] ? reply : [], cancel);
+        var outcome = await sessions.Add(
+            user, id, current => current.Events[^1] == session.Events[^1] ? reply : [], cancel);
         return outcome == MockOutcome.Succeeded;
     }
 }

@@ -10,10 +10,16 @@ internal static class RoomChangeStream
 {
     /// <summary>Streams the latest change number, and each later one, as server-sent events.</summary>
     public static async Task<IResult> Stream(
-        Guid id, MockSessions sessions, IHostApplicationLifetime app, HttpContext context) =>
-        context.User.GetVisitorId() is { } user && await sessions.Find(user, id, context.RequestAborted) is not null
-            ? TypedResults.ServerSentEvents(Follow(sessions, user, id, app.ApplicationStopping, context.RequestAborted))
-            : TypedResults.NotFound();
+        Guid id, MockSessions sessions, IHostApplicationLifetime app, HttpContext context)
+    {
+        var cancel = context.RequestAborted;
+        if (context.User.GetVisitorId() is not { } user || await sessions.Find(user, id, cancel) is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.ServerSentEvents(Follow(sessions, user, id, app.ApplicationStopping, cancel));
+    }
 
     private static async IAsyncEnumerable<SseItem<int>> Follow(
         MockSessions sessions,

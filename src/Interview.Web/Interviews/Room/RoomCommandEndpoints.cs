@@ -18,7 +18,7 @@ internal static class RoomCommandEndpoints
 {
     public static async Task<IResult> Execute(
         Guid id,
-        [AsParameters] RoomCommand move,
+        [AsParameters] RoomCommand command,
         QuestionBank bank,
         MockSessions sessions,
         MockDocuments documents,
@@ -38,8 +38,8 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        var papers = await SaveAndLoadDocuments(documents, user, session, move, cancel);
-        if (FindHandler(round, move, papers, bank, time, cancel) is not { } handler)
+        var papers = await SaveAndLoadDocuments(documents, user, session, command, cancel);
+        if (FindHandler(round, command, papers, bank, time, cancel) is not { } handler)
         {
             return MockRefusals.ToConflict(MockOutcome.WrongState);
         }
@@ -48,27 +48,29 @@ internal static class RoomCommandEndpoints
         if (outcome != MockOutcome.Succeeded)
         {
             // Without the page's script, the browser has left the field that held the message.
-            if (move.Act == "say" && context.Request.Headers["Sec-Fetch-Mode"] == "navigate")
+            if (command.Act == "say" && context.Request.Headers["Sec-Fetch-Mode"] == "navigate")
             {
-                return new RefusalResult(MockRefusals.Describe(outcome), move.Text);
+                return new RefusalResult(MockRefusals.Describe(outcome), command.Text);
             }
 
             return MockRefusals.ToConflict(outcome);
         }
 
         // The page's script shows the candidate's message first, and then requests a slow reply separately.
-        if (!(move.Act == "say" && turns.CanBeSlow && context.Request.Headers["Sec-Fetch-Mode"] == "cors"))
+        var isFromScript = context.Request.Headers["Sec-Fetch-Mode"] == "cors";
+        var defersReply = command.Act == "say" && turns.CanBeSlow && isFromScript;
+        if (!defersReply)
         {
             await turns.TakeTurn(user, id, TimeSpan.Zero, cancel);
         }
 
-        return TypedResults.LocalRedirect(move.Act == "end" ? GetUrlAfterEnd(session) : RoomEndpoints.GetUrl(id));
+        return TypedResults.LocalRedirect(command.Act == "end" ? GetUrlAfterEnd(session) : RoomEndpoints.GetUrl(id));
     }
 
     /// <summary>Redirects to the room if the interviewer said something. Otherwise, returns no content.</summary>
     public static async Task<IResult> TakeTurn(
         Guid id,
-        [AsParameters] RoomCommand move,
+        [AsParameters] RoomCommand command,
         MockSessions sessions,
         MockDocuments documents,
         InterviewerTurnRunner turns,
@@ -81,25 +83,25 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        await SaveAndLoadDocuments(documents, user, session, move, cancel);
+        await SaveAndLoadDocuments(documents, user, session, command, cancel);
         if (session.IsEnded)
         {
             return TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));
         }
 
-        var idle = TimeSpan.FromSeconds(FormText.ParseInt(move.Idle) ?? 0);
+        var idle = TimeSpan.FromSeconds(FormText.ParseInt(command.Idle) ?? 0);
         var hasChanged = await turns.TakeTurn(user, id, idle, cancel);
         return hasChanged ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id)) : TypedResults.NoContent();
     }
 
     /// <summary>Saves the results posted with the form, then returns the documents.</summary>
     private static async Task<IReadOnlyDictionary<MockDocument, DocumentText>> SaveAndLoadDocuments(
-        MockDocuments documents, Guid user, MockSession session, RoomCommand move, CancellationToken cancel)
+        MockDocuments documents, Guid user, MockSession session, RoomCommand command, CancellationToken cancel)
     {
         var papers = await documents.Load(session, cancel: cancel);
-        var results = move.Results?.ReplaceLineEndings("\n");
-        if (session.IsEnded || results is null
-            || results == (papers.GetValueOrDefault(MockDocument.Results)?.Text ?? ""))
+        var results = command.Results?.ReplaceLineEndings("\n");
+        var storedResults = papers.GetValueOrDefault(MockDocument.Results)?.Text ?? "";
+        if (session.IsEnded || results is null || results == storedResults)
         {
             return papers;
         }
@@ -113,16 +115,21 @@ internal static class RoomCommandEndpoints
         return papers;
     }
 
-    private static string GetUrlAfterEnd(
-        MockSession session) => session is { Match: { } match, Role: MockRole.Interviewer }
-        ? $"{MatchEndpoints.GetUrl(match)}/feedback"
-        : MockReportEndpoints.GetUrl(session.Id);
+    private static string GetUrlAfterEnd(MockSession session)
+    {
+        if (session is { Match: { } match, Role: MockRole.Interviewer })
+        {
+            return $"{MatchEndpoints.GetUrl(match)}/feedback";
+        }
+
+        return MockReportEndpoints.GetUrl(session.Id);
+    }
 
     /// <summary>The handler for any of the room's buttons, or null if there's no such button.</summary>
     /// <param name="round">The design round, or null for a coding round.</param>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindHandler(
         Round? round,
-        RoomCommand move,
+        RoomCommand command,
         IReadOnlyDictionary<MockDocument, DocumentText> documents,
         QuestionBank bank,
         TimeProvider time,
@@ -130,36 +137,53 @@ internal static class RoomCommandEndpoints
     {
         if (round is null)
         {
-            var text = FormText.NormalizeLines(move.Text);
-            return FindClockHandler(move.Act) ?? (now => CodingRound.Of(now, bank)!.CreateEvents(move.Act, text));
+            var text = FormText.NormalizeLines(command.Text);
+            return FindClockHandler(command.Act)
+                ?? (session => CodingRound.Of(session, bank)!.CreateEvents(command.Act, text));
         }
 
         // A partner's script depends on the grades, not on the documents.
-        var known = round.Session.Role == MockRole.Candidate ? documents : null;
-        var handler = FindScriptHandler(round, move, time)
-            ?? FindAssistantHandler(move)
-            ?? FindDesignHandler(round, move, bank, cancel);
-        return handler is null ? FindClockHandler(move.Act) : now => handler(Round.Of(bank, now, known)!);
+        var usedDocuments = round.Session.Role == MockRole.Candidate ? documents : null;
+        var handler = FindScriptHandler(round, command, time)
+            ?? FindAssistantHandler(command)
+            ?? FindDesignHandler(round, command, bank, cancel);
+        if (handler is null)
+        {
+            return FindClockHandler(command.Act);
+        }
+
+        return session => handler(Round.Of(bank, session, usedDocuments)!);
     }
 
     /// <summary>The handler for a button in a partner's script, or null for any other button.</summary>
-    private static Func<Round, NewMockEvent[]>? FindScriptHandler(Round before, RoomCommand move, TimeProvider time) =>
-        (before.Session.Role, move.Act) switch
+    private static Func<Round, NewMockEvent[]>? FindScriptHandler(
+        Round before, RoomCommand command, TimeProvider time) =>
+        (before.Session.Role, command.Act) switch
         {
             (MockRole.Interviewer, "end") => InterviewerPrompter.Finish,
-            (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted => round =>
-                InterviewerPrompter.ListSuggestedLines(round, MockTimes.Compute(round.Session, time.GetUtcNow()).Total)
-                    .FirstOrDefault(line => line.Key == move.Place) is { } line
-                    ? move.Act == "said" ? line.Events : line.Skipped
-                    : [],
+            (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted =>
+                round => RecordScriptLine(round, command, time),
             _ => null,
         };
 
+    private static NewMockEvent[] RecordScriptLine(Round round, RoomCommand command, TimeProvider time)
+    {
+        var elapsed = MockTimes.Compute(round.Session, time.GetUtcNow()).Total;
+        var line = InterviewerPrompter.ListSuggestedLines(round, elapsed)
+            .FirstOrDefault(suggested => suggested.Key == command.Place);
+        if (line is null)
+        {
+            return [];
+        }
+
+        return command.Act == "said" ? line.Events : line.Skipped;
+    }
+
     /// <summary>The handler for a button that only a round with an assistant has, or null for any other.</summary>
-    private static Func<Round, NewMockEvent[]>? FindAssistantHandler(RoomCommand move) => move.Act switch
+    private static Func<Round, NewMockEvent[]>? FindAssistantHandler(RoomCommand command) => command.Act switch
     {
         "share" => AssistantRound.Share,
-        "curveball" when MockPlace.Read(move.Place ?? "") is { } place =>
+        "curveball" when MockPlace.Read(command.Place ?? "") is { } place =>
             round => AssistantRound.Throw(round, place.Number),
         _ => null,
     };
@@ -176,44 +200,62 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for a design round's button, or null if there's no such button.</summary>
     private static Func<Round, NewMockEvent[]>? FindDesignHandler(
-        Round before, RoomCommand move, QuestionBank bank, CancellationToken cancel)
+        Round before, RoomCommand command, QuestionBank bank, CancellationToken cancel)
     {
         var mock = before.Mock;
-        var place = MockPlace.Read(move.Place ?? "");
-        return move.Act switch
+        var place = MockPlace.Read(command.Place ?? "");
+        return command.Act switch
         {
-            "say" when FormText.NormalizeLines(move.Text) is { Length: > 0 } words =>
+            "say" when FormText.NormalizeLines(command.Text) is { Length: > 0 } words =>
                 round => ScriptedInterviewer.RecordMessage(round, words),
-            "choose" => round => ScriptedInterviewer.ReplyToChoice(round, move.Intent),
-            "option" when place is not null => round => CurveballChoice.Choose(round, place, move.Option ?? ""),
+            "choose" => round => ScriptedInterviewer.ReplyToChoice(round, command.Intent),
+            "option" when place is not null => round => CurveballChoice.Choose(round, place, command.Option ?? ""),
             "run-design" => FailedRuns.RecordAndAsk,
             "next" => round => RoundAgenda.AskNextQuestion(round, round.Stage),
-            _ when RemarkButton.List(before).FirstOrDefault(button => button.Act == move.Act) is { } remark =>
+            _ when RemarkButton.List(before).FirstOrDefault(button => button.Act == command.Act) is { } remark =>
                 round => round.Session.IsAlone ? [new(MockRole.Candidate, MockEventKind.Said, remark.Message)] : [],
-            "interrupt" => round =>
-                round.Stage == round.DiveStage && !round.GetLines(CueKind.Curveball).Any()
-                    ? Curveballs.Throw(round)
-                    : [],
-            "stage" when FormText.ParseInt(move.Stage) is >= 0 and var stage && stage < mock.Stages.Length =>
+            "interrupt" => InterruptDive,
+            "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
                 round => RoundAgenda.RequestStage(round, stage),
             "ask" when mock.FindPrompt(place) is not null => _ => [RoundAgenda.Ask(place!.Stage, place.Number)],
-            "answer" when mock.FindPrompt(place) is not null => round =>
-                !round.Session.IsAlone ? [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")]
-                : place!.Stage == round.LastStage && !round.Session.Has(MockEventKind.Answered, place)
-                    ? Curveballs.AskForPrediction(round, place.Number)
-                : [],
-            "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(move.Mark ?? "") =>
-                round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {move.Mark}")],
-            "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == move.Claim) is { } claim =>
+            "answer" when mock.FindPrompt(place) is not null => round => AnswerPrompt(round, place!),
+            "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(command.Mark ?? "") =>
+                round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
+            "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
                 CreateCandidateHandler(
-                    MockEventKind.Claimed, DesignClaimResult.Search(claim, move.ToSettings(claim.Scenario), cancel)),
+                    MockEventKind.Claimed, DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), cancel)),
             "repair" when CurveballFixAttempt.Of(mock, place) is { } repair => CreateCandidateHandler(
                 MockEventKind.Repaired,
-                repair with { Settings = repair.Broken.With(move.GetValues(repair.Choices)).Settings }),
+                repair with { Settings = repair.Broken.With(command.GetValues(repair.Choices)).Settings }),
             _ => null,
         };
     }
 
-    private static Func<Round, NewMockEvent[]> CreateCandidateHandler(MockEventKind kind, object what) =>
-        _ => [new(MockRole.Candidate, kind, $"{what}")];
+    private static NewMockEvent[] InterruptDive(Round round)
+    {
+        if (round.Stage != round.DiveStage || round.GetLines(CueKind.Curveball).Any())
+        {
+            return [];
+        }
+
+        return Curveballs.Throw(round);
+    }
+
+    private static NewMockEvent[] AnswerPrompt(Round round, MockPlace place)
+    {
+        if (!round.Session.IsAlone)
+        {
+            return [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")];
+        }
+
+        if (place.Stage != round.LastStage || round.Session.Has(MockEventKind.Answered, place))
+        {
+            return [];
+        }
+
+        return Curveballs.AskForPrediction(round, place.Number);
+    }
+
+    private static Func<Round, NewMockEvent[]> CreateCandidateHandler(MockEventKind kind, object content) =>
+        _ => [new(MockRole.Candidate, kind, $"{content}")];
 }

@@ -52,12 +52,10 @@ internal static class RoomEndpoints
     public static async Task<IResult> CreateRoom(
         MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner)
     {
-        if (partner is null)
-        {
-            return TypedResults.LocalRedirect(GetUrl(await sessions.StartSolo(user, mock, level, minutes)));
-        }
-
-        return TypedResults.LocalRedirect(GetUrl(await sessions.Create(user, mock, level, minutes, partner)));
+        var id = partner is null
+            ? await sessions.StartSolo(user, mock, level, minutes)
+            : await sessions.Create(user, mock, level, minutes, partner);
+        return TypedResults.LocalRedirect(GetUrl(id));
     }
 
     /// <summary>Starts an interview with the app as the interviewer and returns its ID.</summary>
@@ -86,13 +84,12 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        var chosen = FormText.ParseEnum<InterviewLevel>(level) ?? InterviewLevel.Senior;
-        var length =
-            FormText.ParseInt(minutes) is { } sent && StageDurations.Lengths.Contains(sent) ? sent : mock.Minutes;
+        var chosenLevel = FormText.ParseEnum<InterviewLevel>(level) ?? InterviewLevel.Senior;
+        var length = ParseLength(minutes) ?? mock.Minutes;
         var user = await context.EnsureVisitor(visitors);
         if (role == Assistant)
         {
-            var id = await sessions.Create(user, mock.Slug, chosen, length, partner: null);
+            var id = await sessions.Create(user, mock.Slug, chosenLevel, length, partner: null);
             await sessions.Add(user, id, session => AssistantRound.Start(Round.Of(bank, session)!));
             return TypedResults.LocalRedirect(GetUrl(id));
         }
@@ -100,8 +97,12 @@ internal static class RoomEndpoints
         // Train the question matcher in the background while the candidate reads the task.
         _ = Task.Run(() => bank.Scripts.GetScript(mock).Learn(), CancellationToken.None);
         var partner = ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
-        return await CreateRoom(sessions, user, mock.Slug, chosen, length, partner);
+        return await CreateRoom(sessions, user, mock.Slug, chosenLevel, length, partner);
     }
+
+    /// <summary>Parses a round's length in minutes. Returns null unless it's one of the offered lengths.</summary>
+    private static int? ParseLength(string? text) =>
+        FormText.ParseInt(text) is { } minutes && StageDurations.Lengths.Contains(minutes) ? minutes : null;
 
     private static async Task<IResult> Join(
         string key, [FromForm] string? _, MockInvitations invitations, VisitorAccounts visitors, HttpContext context)
@@ -154,15 +155,15 @@ internal static class RoomEndpoints
         }
 
         var result = await documents.Write(user, id, paper, text, change.Number);
-        if (result.Value is { } written)
+        if (result.Value is not { } written)
         {
-            return DraftChange.CreateResponse(
-                text,
-                new(written.Text, written.Number),
-                other => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [other] });
+            return TypedResults.NotFound();
         }
 
-        return TypedResults.NotFound();
+        return DraftChange.CreateResponse(
+            text,
+            new(written.Text, written.Number),
+            other => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [other] });
     }
 
     private static async Task<IResult> SwapRoles(
@@ -188,7 +189,11 @@ internal static class RoomEndpoints
     private static string PickNextMock(ImmutableArray<MockInterview> mocks, string slug)
     {
         var isDesign = mocks.FirstOrDefault(mock => mock.Slug == slug)?.IsDesign ?? true;
-        var same = mocks.Where(mock => mock.IsDesign == isDesign).OrderBy(mock => mock.Rank ?? int.MaxValue).ToList();
-        return same[(same.FindIndex(mock => mock.Slug == slug) + 1) % same.Count].Slug;
+        var sameKind = mocks
+            .Where(mock => mock.IsDesign == isDesign)
+            .OrderBy(mock => mock.Rank ?? int.MaxValue)
+            .ToList();
+        var currentIndex = sameKind.FindIndex(mock => mock.Slug == slug);
+        return sameKind[(currentIndex + 1) % sameKind.Count].Slug;
     }
 }

@@ -28,10 +28,11 @@ internal sealed record RoomFocus(string Large, string Shown)
             _ => new RoomFocus("board", "talk"),
         };
         var isRunning = session is { IsStarted: true, IsEnded: false };
+        var interviewerPane = isRunning ? "guide" : "talk";
         return focus with
         {
             Stage = isRunning ? $"{session.Stage}" : "none",
-            Shown = session.Role == MockRole.Candidate ? focus.Shown : isRunning ? "guide" : "talk",
+            Shown = session.Role == MockRole.Candidate ? focus.Shown : interviewerPane,
         };
     }
 }

@@ -47,19 +47,32 @@ public sealed partial class RoomPage
 
     private bool IsAssistantLed => _round is { IsAssistantLed: true };
 
+    private bool IsWaitingForPartner => Line is not null && _session is { IsAlone: true, IsEnded: false };
+
+    private bool CanUseVoice =>
+        _session is { Role: MockRole.Candidate, IsEnded: false, IsAssessed: false } && !IsAssistantLed;
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _session = await Sessions.Find(Context.User.GetVisitorId(), Id, Context.RequestAborted);
-        if (_session is { } session)
+        var user = Context.User.GetVisitorId();
+        _session = await Sessions.Find(user, Id, Context.RequestAborted);
+        if (_session is null)
         {
-            _round = Round.Of(Bank, session);
-            _mock = _round?.Mock;
-            _times = MockTimes.Compute(session, Time.GetUtcNow());
-            _documents = await Documents.Load(session, cancel: Context.RequestAborted);
-            _match = session.Match is { } match ? await Matches.Find(Context.User.GetVisitorId()!.Value, match) : null;
+            return;
+        }
+
+        _round = Round.Of(Bank, _session);
+        _mock = _round?.Mock;
+        _times = MockTimes.Compute(_session, Time.GetUtcNow());
+        _documents = await Documents.Load(_session, cancel: Context.RequestAborted);
+        if (_session.Match is { } match)
+        {
+            _match = await Matches.Find(user!.Value, match);
         }
     }
+
+    private static int GetLatestEventNumber(MockSession session) => session.Events.LastOrDefault()?.Number ?? 0;
 
     private static string GetTitle(MockInterview mock, MockSession session)
     {
@@ -68,9 +81,9 @@ public sealed partial class RoomPage
             return HostLabels.GetTitle(session.Host);
         }
 
-        if (session is { IsApplicant: true, Host.Team: var team })
+        if (session is { IsApplicant: true, Host: { } host })
         {
-            return $"{team}: {mock.Title}";
+            return $"{host.Team}: {mock.Title}";
         }
 
         return mock.Title;

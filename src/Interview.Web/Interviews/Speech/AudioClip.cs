@@ -12,6 +12,8 @@ internal sealed record AudioClip(byte[] Wav)
     public const int MaxBytes = HeaderBytes + (60 * BytesPerSecond);
 
     private const int HeaderBytes = 44;
+    private const int FormatOffset = 8;
+    private const int DataSizeOffset = HeaderBytes - sizeof(int);
     private const int BytesPerSecond = 32_000;
 
     /// <summary>From "WAVE" to "data": PCM, one channel, 16,000 samples and 32,000 bytes a second, 16 bits.</summary>
@@ -23,14 +25,13 @@ internal sealed record AudioClip(byte[] Wav)
     /// <summary>Creates a clip from a WAV file, or returns null if it has another format or no samples.</summary>
     public static AudioClip? Parse(byte[] wav)
     {
-        if (wav.Length > HeaderBytes
-            && wav.AsSpan().StartsWith("RIFF"u8)
-            && wav.AsSpan(8).StartsWith(Format)
-            && BinaryPrimitives.ReadInt32LittleEndian(wav.AsSpan(HeaderBytes - 4)) == wav.Length - HeaderBytes)
+        if (wav.Length <= HeaderBytes)
         {
-            return new AudioClip(wav);
+            return null;
         }
 
-        return null;
+        var hasExpectedFormat = wav.AsSpan().StartsWith("RIFF"u8) && wav.AsSpan(FormatOffset).StartsWith(Format);
+        var declaredDataBytes = BinaryPrimitives.ReadInt32LittleEndian(wav.AsSpan(DataSizeOffset));
+        return hasExpectedFormat && declaredDataBytes == wav.Length - HeaderBytes ? new AudioClip(wav) : null;
     }
 }

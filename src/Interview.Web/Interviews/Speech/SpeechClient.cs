@@ -7,7 +7,7 @@ namespace Interview.Web.Interviews.Speech;
 /// <summary>Calls the speech-to-text and text-to-speech server. Any failure results in no response.</summary>
 internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<SpeechClient> log) : IDisposable
 {
-    private const int MaxResponseBytes = 4 << 20;
+    private const int MaxResponseBytes = 4 * 1024 * 1024;
 
     /// <summary>For servers that have a separate path for each model, such as Azure's deployments.</summary>
     private const string ModelPlaceholder = "{model}";
@@ -72,17 +72,22 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
             Uri.EscapeDataString(ModelPlaceholder), Uri.EscapeDataString(model), StringComparison.Ordinal);
         address.Path = $"{basePath.TrimEnd('/')}/audio/{path}";
         using var request = new HttpRequestMessage(HttpMethod.Post, address.Uri) { Content = content };
-        request.Headers.Authorization = settings.Key is { } key ? new AuthenticationHeaderValue("Bearer", key) : null;
+        if (settings.Key is { } key)
+        {
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
+        }
+
         try
         {
-            using var answer = await _client.SendAsync(request, cancel);
-            return read(await answer.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync(cancel));
+            using var response = await _client.SendAsync(request, cancel);
+            response.EnsureSuccessStatusCode();
+            return read(await response.Content.ReadAsByteArrayAsync(cancel));
         }
-        catch (Exception reason) when (!cancel.IsCancellationRequested
-            && reason is HttpRequestException or OperationCanceledException or JsonException)
+        catch (Exception exception) when (!cancel.IsCancellationRequested
+            && exception is HttpRequestException or OperationCanceledException or JsonException)
         {
             // Don't log the message: the server may quote the text or the API key in it.
-            LogFailure(path, reason.GetType().Name, (int?)(reason as HttpRequestException)?.StatusCode ?? 0);
+            LogFailure(path, exception.GetType().Name, (int?)(exception as HttpRequestException)?.StatusCode ?? 0);
             return null;
         }
     }

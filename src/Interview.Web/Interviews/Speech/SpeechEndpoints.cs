@@ -16,7 +16,7 @@ internal static class SpeechEndpoints
         // Validate at startup.
         var settings = SpeechSettings.Load(configuration);
         return services
-            .AddSingleton(all => new SpeechClient(settings, all.GetRequiredService<ILogger<SpeechClient>>()))
+            .AddSingleton(provider => new SpeechClient(settings, provider.GetRequiredService<ILogger<SpeechClient>>()))
             .AddSingleton<SpeechRateLimiter>();
     }
 
@@ -48,7 +48,7 @@ internal static class SpeechEndpoints
             return CreateErrorResult(StatusCodes.Status404NotFound);
         }
 
-        if (context.Request.ContentLength is not ({ } length and <= AudioClip.MaxBytes))
+        if (context.Request.ContentLength is not { } length || length > AudioClip.MaxBytes)
         {
             return CreateErrorResult(StatusCodes.Status413PayloadTooLarge);
         }
@@ -60,7 +60,8 @@ internal static class SpeechEndpoints
             return CreateErrorResult(StatusCodes.Status415UnsupportedMediaType);
         }
 
-        if (!limits.TryAcquire(context, (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration)))
+        var clips = (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration);
+        if (!limits.TryAcquire(context, clips))
         {
             return CreateErrorResult(StatusCodes.Status429TooManyRequests);
         }
@@ -87,11 +88,13 @@ internal static class SpeechEndpoints
         HttpContext context)
     {
         var cancel = context.RequestAborted;
-        if (!endpoint.CanSynthesize
-            || await sessions.Find(context.User.GetVisitorId(), id, cancel) is not { IsAlone: true } session
-            || bank.FindMock(session) is not { } mock
-            || FormText.ParseInt(line) is not (> 0 and var number)
-            || await SpeechText.Render(mock, session, number, context.RequestServices) is not { Length: > 0 } words)
+        if (!endpoint.CanSynthesize)
+        {
+            return CreateErrorResult(StatusCodes.Status404NotFound);
+        }
+
+        var words = await FindLineText(id, line, bank, sessions, context);
+        if (string.IsNullOrEmpty(words))
         {
             return CreateErrorResult(StatusCodes.Status404NotFound);
         }
@@ -107,6 +110,26 @@ internal static class SpeechEndpoints
         }
 
         return CreateErrorResult(StatusCodes.Status502BadGateway);
+    }
+
+    /// <summary>The text of a line in the visitor's own solo round. Null or empty if there's none to speak.</summary>
+    private static async Task<string?> FindLineText(
+        Guid id, string? line, QuestionBank bank, MockSessions sessions, HttpContext context)
+    {
+        var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
+        if (session is not { IsAlone: true })
+        {
+            return null;
+        }
+
+        var mock = bank.FindMock(session);
+        var number = FormText.ParseInt(line) ?? 0;
+        if (mock is null || number <= 0)
+        {
+            return null;
+        }
+
+        return await SpeechText.Render(mock, session, number, context.RequestServices);
     }
 
     /// <summary>Includes a body so that an error page doesn't replace the response.</summary>

@@ -26,12 +26,12 @@ internal sealed record SpeechSettings(
 
     private static SpeechSettings? Parse(IConfiguration configuration)
     {
-        var own = Read("SpeechEndpoint");
-        var hears = Read("TranscriptionModel");
-        var speaks = Read("VoiceModel");
-        if ((hears ?? speaks) is null)
+        var hasOwnEndpoint = Read("SpeechEndpoint") is not null;
+        var transcriptionModel = Read("TranscriptionModel");
+        var voiceModel = Read("VoiceModel");
+        if (transcriptionModel is null && voiceModel is null)
         {
-            if (own is null)
+            if (!hasOwnEndpoint)
             {
                 return null;
             }
@@ -40,21 +40,22 @@ internal sealed record SpeechSettings(
                 "Interviewer:SpeechEndpoint has no model; set Interviewer:TranscriptionModel or VoiceModel.");
         }
 
+        var endpointSetting = hasOwnEndpoint ? "SpeechEndpoint" : "Endpoint";
+
         // The chat model's key never goes to another server.
-        var server = own is null ? "Endpoint" : "SpeechEndpoint";
-        var key = (own ?? Read("SpeechKey")) is null ? "Key" : "SpeechKey";
+        var keySetting = hasOwnEndpoint || Read("SpeechKey") is not null ? "SpeechKey" : "Key";
         var timeout = AiSettings.ParseTimeout(Read("Timeout") ?? "60");
-        if (Read(server) is not { } endpoint)
+        if (Read(endpointSetting) is not { } endpoint)
         {
             throw new SettingException("Interviewer:SpeechEndpoint is empty; set it, or Interviewer:Endpoint.");
         }
 
         return new SpeechSettings(
             AiSettings.ParseEndpoint(
-                endpoint, configuration.IsEnabled("Interviewer:AllowHttp"), $"Interviewer:{server}"),
-            AiSettings.ParseApiKey(Read(key), $"Interviewer:{key}"),
-            hears,
-            speaks,
+                endpoint, configuration.IsEnabled("Interviewer:AllowHttp"), $"Interviewer:{endpointSetting}"),
+            AiSettings.ParseApiKey(Read(keySetting), $"Interviewer:{keySetting}"),
+            transcriptionModel,
+            voiceModel,
             Read("Voice") ?? "alloy",
             timeout < MaxTimeout ? timeout : MaxTimeout);
 

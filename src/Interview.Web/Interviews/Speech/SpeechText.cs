@@ -40,8 +40,16 @@ internal static class SpeechText
 
     private static string ExtractText(IElement line)
     {
-        line.QuerySelectorAll(ExcludedSelector).ToList().ForEach(item => item.Remove());
-        line.QuerySelectorAll("p, li").ToList().ForEach(item => item.Append(line.Owner!.CreateTextNode(" ")));
+        foreach (var excluded in line.QuerySelectorAll(ExcludedSelector).ToList())
+        {
+            excluded.Remove();
+        }
+
+        foreach (var block in line.QuerySelectorAll("p, li").ToList())
+        {
+            block.Append(line.Owner!.CreateTextNode(" "));
+        }
+
         return string.Join(' ', line.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
     }
 }

@@ -28,15 +28,26 @@ internal sealed class RoundReviewEditor(
 
     /// <summary>Undoes a correction in a legacy round, restoring the automatic grade.</summary>
     public Task<bool> Undo(Guid user, Guid id, string mark) => Update(user, id, (round, log) =>
-        round.IsLegacy && log.FindCorrection(mark) is { } correction
-            ? ReviewAnswers.WithVerdict(round, [ReviewLog.CreateEvent(correction with { IsUndone = true })])
-            : null);
+    {
+        if (!round.IsLegacy || log.FindCorrection(mark) is not { } correction)
+        {
+            return null;
+        }
+
+        return ReviewAnswers.WithVerdict(round, [ReviewLog.CreateEvent(correction with { IsUndone = true })]);
+    });
 
     /// <summary>Adds the next steps to the coach's list, or removes them.</summary>
     public Task<bool> SetPlanned(Guid user, Guid id, bool isPlanned) => Update(user, id, (round, log) =>
-        RoundVerdict.Load(round, log) is { IsReviewed: true } verdict
-            ? [ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(verdict.ToResult(round, isPlanned))]
-            : null);
+    {
+        var verdict = RoundVerdict.Load(round, log);
+        if (verdict is not { IsReviewed: true })
+        {
+            return null;
+        }
+
+        return [ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(verdict.ToResult(round, isPlanned))];
+    });
 
     /// <summary>Stores the reply of the candidate's own assistant. It changes no test result.</summary>
     public Task<bool> SaveReply(Guid user, Guid id, string reply) => Update(user, id, (round, _) =>
@@ -65,12 +76,13 @@ internal sealed class RoundReviewEditor(
             return false;
         }
 
-        Round? asked = null;
-        var isAsked = await Update(user, id, (round, log) =>
+        Round? roundToReview = null;
+        var isRequested = await Update(user, id, (round, log) =>
         {
-            asked = round;
-            if (AllowsAiReview(round) && !round.IsAssistantLed && log is { Model: null, TimesAsked: < MaxRequests }
-                && log.TimesAsked == timesAsked)
+            roundToReview = round;
+            var allowsReview = AllowsAiReview(round) && !round.IsAssistantLed;
+            var canRequest = log is { Model: null, TimesAsked: < MaxRequests };
+            if (allowsReview && canRequest && log.TimesAsked == timesAsked)
             {
                 return [ReviewLog.CreateRequestEvent()];
             }
@@ -78,13 +90,19 @@ internal sealed class RoundReviewEditor(
             return null;
         });
 
-        // Leaving the page doesn't stop it: the operator has paid for the answer.
-        if (isAsked && await model.Review(asked!, visitor, CancellationToken.None) is { } found)
+        if (!isRequested)
         {
-            await Update(user, id, (_, log) => log.Model is null ? [ReviewLog.CreateEvent(found)] : null);
+            return false;
         }
 
-        return isAsked;
+        // Leaving the page doesn't stop it: the operator has paid for the answer.
+        var review = await model.Review(roundToReview!, visitor, CancellationToken.None);
+        if (review is not null)
+        {
+            await Update(user, id, (_, log) => log.Model is null ? [ReviewLog.CreateEvent(review)] : null);
+        }
+
+        return true;
     }
 
     private async Task<bool> Update(Guid user, Guid id, Func<Round, ReviewLog, NewMockEvent[]?> change)

@@ -1,6 +1,7 @@
 using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Verdicts;
+using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Interviews.Verdicts;
@@ -20,6 +21,10 @@ public sealed partial class VerdictHeader
     private RoundVerdict Verdict => Report.Verdict!;
 
     private bool IsStale => Stale is not null && Page.IsOwn;
+
+    private bool CanChangeReview => Page.CanCorrect && !Page.IsAssistantLed && Verdict.Review.ReviewablePoints.Any();
+
+    private string TimeTaken => TimeText.FormatDuration(Report.Taken);
 
     private string Headline => Verdict.Review switch
     {

@@ -38,12 +38,30 @@ public sealed partial class AnswerInput
 
     private bool IsGraded => IsRevealed && !State.Tries.IsEmpty;
 
-    private bool IsDisabled => IsRevealed ? _options.Count == 0 : IsLocked || State.IsComparing;
+    private bool IsDisabled
+    {
+        get
+        {
+            // Options stay enabled after the last try, because they become the feedback's tabs.
+            if (IsRevealed)
+            {
+                return _options.Count == 0;
+            }
+
+            return IsLocked || State.IsComparing;
+        }
+    }
+
+    private bool IsSpoken => SecondsToSpeak > 0;
 
     private bool HasCheckboxes => Question is MultipleChoiceQuestion && !IsRevealed;
 
+    private bool CanClearChoice => !HasCheckboxes && Cleared.HasDelegate;
+
     /// <inheritdoc/>
     protected override void OnParametersSet() => _options = MarkedOption.ListAll(State);
+
+    private static string GetNumberLabel(string unit) => unit.Length > 0 ? $"A number ({unit})" : "A number";
 
     private bool IsChecked(MarkedOption marked, int place)
     {

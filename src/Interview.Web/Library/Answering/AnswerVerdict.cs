@@ -21,8 +21,9 @@ internal sealed record AnswerVerdict(string Text, string? State)
     /// <param name="tryIndex">The number of tries before it.</param>
     public static AnswerVerdict Of(Question question, double score, int tryIndex)
     {
-        if (question is OpenQuestion { Rubric.Length: > 1 and var points })
+        if (question is OpenQuestion open && open.Rubric.Length > 1)
         {
+            var points = open.Rubric.Length;
             return new($"You made {Math.Round(score * points)} of {points} points", GetState(score));
         }
 

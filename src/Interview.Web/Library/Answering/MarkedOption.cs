@@ -29,8 +29,8 @@ internal sealed record MarkedOption(QuestionOption Option)
         var options = OptionPositions.ListOptions(card.Item)
             .Select((option, place) => Mark(card, option, place))
             .ToList();
-        var opening = FindDefault(card, options);
-        return options.ConvertAll(option => option == opening ? option with { IsDefault = true } : option);
+        var defaultOption = FindDefault(card, options);
+        return options.ConvertAll(option => option == defaultOption ? option with { IsDefault = true } : option);
     }
 
     private static MarkedOption Mark(QuestionCardState card, QuestionOption option, int place)
@@ -96,6 +96,7 @@ internal sealed record MarkedOption(QuestionOption Option)
             return options.Find(option => option.Option.Response == card.Tries[card.OpenTry]);
         }
 
+        // With checkboxes, a wrong choice comes first, and then a correct option that was left out.
         return options.Find(option => option.State == AnswerOption.ResultState.Wrong)
             ?? options.Find(option => option is { IsRight: true, Try: < 0 })
             ?? options.Find(option => option.IsRight);

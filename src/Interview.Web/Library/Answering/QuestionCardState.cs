@@ -32,15 +32,26 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     public bool HasHint => CanReveal && QuizHints.HasMore(Item);
 
     /// <summary>Whether the screen has a place for runs. Only races work offline, since they need no script.</summary>
-    public bool HasRuns =>
-        !IsExam && AnswerTab.CanRun(Question) && (!IsOffline || Question.Run?.Original.Cases[0] is ProgramSetup);
+    public bool HasRuns => !IsExam && AnswerTab.CanRun(Question) && (!IsOffline || IsRace);
 
     /// <summary>The canonical responses that have been graded, oldest first.</summary>
     public ImmutableArray<string> Tries =>
         !IsExam && Item.Answer is { } last ? Item.EarlierTries.Add(last.Response) : [];
 
     /// <summary>The index of the try that the screen opens on, or -1 if there's none.</summary>
-    public int OpenTry => IsReview ? Math.Min(0, Tries.Length - 1) : Tries.Length - 1;
+    public int OpenTry
+    {
+        get
+        {
+            var tryCount = Tries.Length;
+            if (tryCount == 0)
+            {
+                return -1;
+            }
+
+            return IsReview ? 0 : tryCount - 1;
+        }
+    }
 
     /// <summary>Whether the screen opens on the correct answer, because the learner asked to see it.</summary>
     public bool OpensOnAnswer
@@ -71,7 +82,8 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
                 return "";
             }
 
-            return OptionPositions.FromResponse(Question, Item.OptionOrder, IsReview ? Tries[0] : last.Response);
+            var response = IsReview ? Tries[0] : last.Response;
+            return OptionPositions.FromResponse(Question, Item.OptionOrder, response);
         }
     }
 
@@ -83,6 +95,9 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     /// <summary>The position of the option that a hint has ruled out, if any.</summary>
     public int? RuledOut => CanCheck ? QuizHints.FindEliminatedOption(Item) : null;
 
+    /// <summary>Whether the question's run is a race.</summary>
+    internal bool IsRace => Question.Run?.Original.Cases[0] is ProgramSetup;
+
     /// <summary>Creates the item for a question outside a session.</summary>
     public static SessionItem CreateItem(Question question) =>
         new(0, "", "", question, PracticeOrder.Compute(question), IsFlagged: false, Answer: null, IsSettled: false);
@@ -91,8 +106,15 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     public static QuestionCardState ForReview(SessionItem item) =>
         new(item with { IsSettled = true }) { IsReview = true };
 
-    public string DeselectRuledOut(string draft) =>
-        RuledOut is { } place && OptionPositions.IsPicked(draft, place) ? OptionPositions.Toggle(draft, place) : draft;
+    public string DeselectRuledOut(string draft)
+    {
+        if (RuledOut is { } place && OptionPositions.IsPicked(draft, place))
+        {
+            return OptionPositions.Toggle(draft, place);
+        }
+
+        return draft;
+    }
 
     /// <summary>Whether a draft is an option that has already failed. Choosing it again only shows its run.</summary>
     public bool IsTriedOption(string draft) => OptionPositions.ListOptions(Item)

@@ -16,21 +16,46 @@ internal static class QuizHints
     /// <summary>
     /// Determines whether another hint is available. An option is eliminated only before the first try.
     /// </summary>
-    public static bool HasMore(SessionItem item) => item.Question.Hints.IsEmpty
-        ? item is { Hints: 0, Answer: null } && ListWrongOptions(item).Length >= MinWrongOptions
-        : item.Hints < item.Question.Hints.Length;
+    public static bool HasMore(SessionItem item)
+    {
+        if (!item.Question.Hints.IsEmpty)
+        {
+            return item.Hints < item.Question.Hints.Length;
+        }
+
+        return item is { Hints: 0, Answer: null } && ListWrongOptions(item).Length >= MinWrongOptions;
+    }
 
     public static ImmutableArray<RichText> ListRevealed(SessionItem item) =>
         FindEliminatedOption(item) is null ? [.. item.Question.Hints.Take(item.Hints)] : [EliminationHint];
 
     /// <summary>Gets the position of the option that a hint eliminated, or null.</summary>
-    public static int? FindEliminatedOption(SessionItem item) =>
-        item is { Hints: > 0, Question.Hints.IsEmpty: true }
-            && ListWrongOptions(item) is { Length: >= MinWrongOptions } wrong
-            ? wrong.MaxBy(place => item.OptionOrder[place]) // by the file's order, so that its place tells nothing
-            : null;
+    public static int? FindEliminatedOption(SessionItem item)
+    {
+        var usedElimination = item.Hints > 0 && item.Question.Hints.IsEmpty;
+        if (!usedElimination)
+        {
+            return null;
+        }
 
-    private static int[] ListWrongOptions(SessionItem item) => item.Question is ChoiceQuestion choice
-        ? [.. Enumerable.Range(0, item.OptionOrder.Length).Where(at => !choice.Options[item.OptionOrder[at]].IsRight)]
-        : [];
+        var wrongPlaces = ListWrongOptions(item);
+        if (wrongPlaces.Length < MinWrongOptions)
+        {
+            return null;
+        }
+
+        // Choose by the file's order, so that the option's place on the screen gives nothing away.
+        return wrongPlaces.MaxBy(place => item.OptionOrder[place]);
+    }
+
+    private static int[] ListWrongOptions(SessionItem item)
+    {
+        if (item.Question is not ChoiceQuestion choice)
+        {
+            return [];
+        }
+
+        var places = Enumerable.Range(0, item.OptionOrder.Length);
+        return [.. places.Where(place => !choice.Options[item.OptionOrder[place]].IsRight)];
+    }
 }

@@ -32,12 +32,13 @@ public sealed record QuizNotice(string Text, bool IsWarning)
             return null;
         }
 
-        return CreateWarning(card.Question switch
+        var instruction = card.Question switch
         {
             ScheduleQuestion { Drill: SettingsDrill } => "Change a setting first.",
             ScheduleQuestion => "Take a step first.",
-            var question when TypedAnswers.IsTyped(question) => "Type an answer first.",
+            _ when TypedAnswers.IsTyped(card.Question) => "Type an answer first.",
             _ => "Choose an answer first.",
-        });
+        };
+        return CreateWarning(instruction);
     }
 }

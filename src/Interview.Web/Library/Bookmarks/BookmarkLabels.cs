@@ -16,7 +16,8 @@ internal static class BookmarkLabels
     /// <summary>Describes a filter's results, such as <c>12 guides you haven't read</c>.</summary>
     public static string FormatCount(int count, BookmarkFilter view, SearchCategory category)
     {
-        var noun = SearchCategoryLabels.GetSingular(category).ToLowerInvariant() + (count == 1 ? "" : "s");
+        var singular = SearchCategoryLabels.GetSingular(category).ToLowerInvariant();
+        var noun = count == 1 ? singular : $"{singular}s";
         var verb = category == SearchCategory.Guides ? "read" : "done";
         return view switch
         {

@@ -21,16 +21,16 @@ internal sealed record BookmarkList(
 
     /// <summary>Loads a page of the list.</summary>
     public static async Task<BookmarkList> Load(
-        SavedItemStore kept, Func<string, SearchEntry?> named, Guid user, string? show, int page)
+        SavedItemStore store, Func<string, SearchEntry?> findEntry, Guid user, string? show, int page)
     {
-        var all = (await kept.ListForUser(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
+        var all = (await store.ListForUser(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
         var view = ParseFilter(null, show);
         var shown = all.Where(item => Matches(view, item)).ToList();
         page = Math.Min(page, Pager.CountPages(shown.Count, Pager.Size));
         var items = shown.Skip((page - 1) * Pager.Size).Take(Pager.Size).Select(item => item.Item).ToList();
-        var notes = await kept.GetNotes(user, items);
-        return new BookmarkList(
-            all, view, [.. items.Select(item => (item, named(item), notes.GetValueOrDefault(item)))], page);
+        var notes = await store.GetNotes(user, items);
+        var rows = items.Select(item => (item, findEntry(item), notes.GetValueOrDefault(item)));
+        return new BookmarkList(all, view, [.. rows], page);
     }
 
     /// <summary>Counts the items that match a filter.</summary>

@@ -15,22 +15,22 @@ internal sealed class CodeDrafts(FormDrafts drafts)
     public async Task<string?> Find(Guid user, CodeQuestion exercise, CancellationToken cancel)
     {
         var draft = await drafts.Find(user, GetDraftName(exercise), cancel);
-        if (draft.Text.Length > 0
-            && JsonSerializer.Deserialize<Dictionary<string, string[]>>(draft.Text)!.GetValueOrDefault(Field)
-                is [var code, ..])
+        if (draft.Text.Length == 0)
         {
-            return code;
+            return null;
         }
 
-        return null;
+        var fields = JsonSerializer.Deserialize<Dictionary<string, string[]>>(draft.Text)!;
+        return fields.GetValueOrDefault(Field)?.FirstOrDefault();
     }
 
     /// <summary>Replaces a learner's draft.</summary>
     public async Task Write(Guid user, CodeQuestion exercise, string code)
     {
         var text = DraftEndpoints.SerializeFields(new(StringComparer.Ordinal) { [Field] = [code] });
-        await drafts.Write(
-            user, GetDraftName(exercise), (await drafts.Find(user, GetDraftName(exercise))) with { Text = text });
+        var name = GetDraftName(exercise);
+        var draft = await drafts.Find(user, name);
+        await drafts.Write(user, name, draft with { Text = text });
     }
 
     private static string GetDraftName(CodeQuestion exercise) => $"{QuestionUrls.Get(exercise)}#";

@@ -33,9 +33,9 @@ internal static class CodeEndpoints
             return TypedResults.NotFound();
         }
 
-        if (exercise.Read(code ?? "").Response is { } taken)
+        if (exercise.Read(code ?? "").Response is { } validCode)
         {
-            await drafts.Write(await context.EnsureVisitor(visitors), exercise, taken);
+            await drafts.Write(await context.EnsureVisitor(visitors), exercise, validCode);
         }
 
         return TypedResults.LocalRedirect(QuestionUrls.Get(exercise));

@@ -85,8 +85,15 @@ public sealed partial class ExercisePage
         if (Context.User.GetVisitorId() is { } user)
         {
             _attempts = await Attempts.ListRecent(user, _exercise.Id, Context.RequestAborted);
-            _code = await Drafts.Find(user, _exercise, Context.RequestAborted)
-                ?? (_attempts is [var last, ..] ? last.Code : _code);
+            var draft = await Drafts.Find(user, _exercise, Context.RequestAborted);
+            if (draft is not null)
+            {
+                _code = draft;
+            }
+            else if (_attempts.Count > 0)
+            {
+                _code = _attempts[0].Code;
+            }
         }
 
         if (Run is not null)
@@ -96,14 +103,23 @@ public sealed partial class ExercisePage
         }
         else if (Attempt is not null)
         {
-            var asked = _attempts.FirstOrDefault(
+            var requested = _attempts.FirstOrDefault(
                 attempt => attempt.At.UtcTicks.ToString(CultureInfo.InvariantCulture) == Attempt);
-            await ShowEarlierCode(asked?.Code, "That isn't one of your latest attempts.");
+            await ShowEarlierCode(requested?.Code, "That isn't one of your latest attempts.");
         }
     }
 
-    private async Task ShowEarlierCode(string? code, string ifMissing) => (_earlier, _earlierError) =
-        code is not null && _exercise!.Read(code).Response is { } read ? await JudgeCode(read) : (null, ifMissing);
+    private async Task ShowEarlierCode(string? code, string errorIfMissing)
+    {
+        if (code is null || _exercise!.Read(code).Response is not { } validCode)
+        {
+            _earlier = null;
+            _earlierError = errorIfMissing;
+            return;
+        }
+
+        (_earlier, _earlierError) = await JudgeCode(validCode);
+    }
 
     private Task<(JudgedCode? Result, string? Problem)> JudgeCode(string code) =>
         Scheduler.TryRun(
@@ -120,20 +136,40 @@ public sealed partial class ExercisePage
             await Drafts.Write(user, exercise, _code);
         }
 
-        (_judged, _problem) = reading.Response is { } code ? await JudgeCode(code) : (null, reading.Problem);
+        if (reading.Response is { } code)
+        {
+            (_judged, _problem) = await JudgeCode(code);
+        }
+        else
+        {
+            _judged = null;
+            _problem = reading.Problem;
+        }
+
+        await RecordAttempt(user, exercise);
+        _attempts = await Attempts.ListRecent(user, exercise.Id);
+        if (HasPassed)
+        {
+            var progress = await ExerciseProgress.Load(Bank, Attempts, user);
+            _next = progress.FindNextUnsolved(exercise);
+        }
+    }
+
+    private async Task RecordAttempt(Guid user, CodeQuestion exercise)
+    {
+        if (_judged is null)
+        {
+            return;
+        }
 
         // Running the code of "Find the bug" as it is neither counts as an attempt nor gives the bug away.
-        var given = exercise.Mistakes is [var bug, ..] ? exercise.Read(bug.Code).Response : null;
-        if (_judged is not null && _judged.Code == given)
+        var buggyCode = exercise.Mistakes is [var bug, ..] ? exercise.Read(bug.Code).Response : null;
+        if (_judged.Code == buggyCode)
         {
             _judged = _judged with { Mistake = null };
-        }
-        else if (_judged is not null)
-        {
-            await Attempts.Record(user, exercise, _judged.Code, _judged.Judgment.Verdict);
+            return;
         }
 
-        _attempts = await Attempts.ListRecent(user, exercise.Id);
-        _next = HasPassed ? (await ExerciseProgress.Load(Bank, Attempts, user)).FindNextUnsolved(exercise) : null;
+        await Attempts.Record(user, exercise, _judged.Code, _judged.Judgment.Verdict);
     }
 }

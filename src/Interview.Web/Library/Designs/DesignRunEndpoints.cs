@@ -25,7 +25,8 @@ internal static class DesignRunEndpoints
     private static async Task<IResult> Render(
         string slug, SetupStep? step, RunInput input, QuestionBank bank, HttpContext context)
     {
-        if (await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context)?.Open(step)) is not { } view)
+        var view = await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context)?.Open(step));
+        if (view is null)
         {
             return RedirectToDesign(slug, bank);
         }
@@ -42,22 +43,21 @@ internal static class DesignRunEndpoints
 
     private static async Task<IResult> GetFrames(string slug, RunInput input, HttpContext context)
     {
-        if (await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context))
-            is { Drawn: null or { Obstacle: null } } view)
+        var view = await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context));
+        if (view is null || view.Drawn?.Obstacle is not null)
         {
-            return await WidgetEndpoints.ListFrames(
-                context, query => WidgetEndpoints.Compute(context, () => view.Widget.CreateFrame(query)));
+            return TypedResults.NotFound();
         }
 
-        return TypedResults.NotFound();
+        return await WidgetEndpoints.ListFrames(
+            context, query => WidgetEndpoints.Compute(context, () => view.Widget.CreateFrame(query)));
     }
 
     private static DesignRunView? CreateView(string slug, RunInput input, HttpContext context)
     {
         var bank = context.RequestServices.GetRequiredService<QuestionBank>();
-        return bank.Mocks.FirstOrDefault(mock => mock.Slug == slug) is { Workload: not null } found
-            ? new DesignRunView(bank, found, input.Drawing)
-            : null;
+        var found = bank.Mocks.FirstOrDefault(mock => mock.Slug == slug);
+        return found?.Workload is null ? null : new DesignRunView(bank, found, input.Drawing);
     }
 
     internal sealed record RunInput(string? Drawing);

@@ -42,9 +42,7 @@ public sealed class DesignRunView
     /// <summary>Goes to a step, unless an earlier one still has to be confirmed.</summary>
     internal DesignRunView Open(SetupStep? step)
     {
-        var next = Drawn is null or { IsHopeless: true } ? SetupStep.Result : Drawn.NextStep;
-        var furthest = Drawn?.Obstacle is not null && next > SetupStep.Paths ? SetupStep.Paths : next;
-        Step = Drawn is not null && step >= SetupStep.Kinds && step < furthest ? step.Value : furthest;
+        Step = ChooseStep(step);
         if (Step == SetupStep.Result)
         {
             // Another option changes the flows, so a drawing's paths would have to be confirmed again.
@@ -59,30 +57,104 @@ public sealed class DesignRunView
     [
         .. Enum.GetValues<BoxKind>()
             .Select(kind => new SelectOption($"{kind}", Prose.Capitalize(DesignText.GetName(kind)))),
-        .. Ungrouped.Where(other => other.Id != box.Id && (other.Kind != BoxKind.Client || other.Id == box.SameAs))
-            .OrderBy(other => (other.Id != box.SameAs, other.Kind != box.Kind))
-            .Take(MaxGroupOptions)
+        .. ListPossibleGroups(box)
             .Select(other => new SelectOption(DrawnDesign.GroupPrefix + other.Id, $"Part of {other.Name}", "Group")),
     ];
 
     /// <summary>Whether a durable flow would depend on this cache or queue to keep its data.</summary>
-    internal bool AsksAboutDisk(DesignBox box) => box.Kind is BoxKind.Cache or BoxKind.Queue && Model.Paths.Any(path =>
-        path.Flow.IsDurable && path.Stops.Contains(box) && (path.Home == box || !path.Home!.IsDurable));
+    internal bool AsksAboutDisk(DesignBox box)
+    {
+        if (box.Kind is not (BoxKind.Cache or BoxKind.Queue))
+        {
+            return false;
+        }
+
+        return Model.Paths
+            .Where(path => path.Flow.IsDurable && path.Stops.Contains(box))
+            .Any(path => path.Home == box || !path.Home!.IsDurable);
+    }
 
     /// <summary>Whether a deadline depends on the order in which this queue hands out its work.</summary>
     internal bool AsksAboutOrder(DesignBox box) => BacklogCheck.ListSharedQueues(Model.Paths).Contains(box);
 
-    internal static string Describe(Flow flow) => $"{flow.Name}: " + string.Join(", ", new[]
+    internal static string Describe(Flow flow) =>
+        $"{flow.Name}: {string.Join(", ", DescribeLoad(flow).Concat(DescribeBehavior(flow)))}";
+
+    private static IEnumerable<string> DescribeLoad(Flow flow)
     {
-        $"{Prose.FormatNumber(flow.Rate * flow.Peak)} a second at the peak",
-        flow.Items > 1 ? $"{Prose.FormatNumber(flow.Items)} items each" : null,
-        flow.HotKeyRate > 0 ? $"{Prose.FormatNumber(flow.HotKeyRate)} for the hottest key" : null,
-        flow.Connections > 0 ? Prose.FormatCount(flow.Connections, "connection") : null,
-        flow.Bytes > 0 ? $"{LoadText.FormatAmount(LoadUnit.Bytes, flow.Bytes)} to keep" : null,
-        flow.Size > 0 ? LoadText.FormatAmount(LoadUnit.Bandwidth, flow.PeakBitRate) : null,
-        flow.Backlog is { } backlog ? $"{Prose.FormatNumber(backlog.Items)} at once for {backlog.Name}" : null,
-        flow.Deadline is { } deadline ? $"due within {LoadText.FormatWait(deadline)}" : null,
-        flow.HitRate is { } hits ? $"{100 * hits.Worst:0} to {Prose.FormatPercent(hits.Best)} cacheable" : null,
-        flow.MayPause ? "may pause" : null,
-    }.OfType<string>());
+        yield return $"{Prose.FormatNumber(flow.Rate * flow.Peak)} a second at the peak";
+        if (flow.Items > 1)
+        {
+            yield return $"{Prose.FormatNumber(flow.Items)} items each";
+        }
+
+        if (flow.HotKeyRate > 0)
+        {
+            yield return $"{Prose.FormatNumber(flow.HotKeyRate)} for the hottest key";
+        }
+
+        if (flow.Connections > 0)
+        {
+            yield return Prose.FormatCount(flow.Connections, "connection");
+        }
+
+        if (flow.Bytes > 0)
+        {
+            yield return $"{LoadText.FormatAmount(LoadUnit.Bytes, flow.Bytes)} to keep";
+        }
+
+        if (flow.Size > 0)
+        {
+            yield return LoadText.FormatAmount(LoadUnit.Bandwidth, flow.PeakBitRate);
+        }
+    }
+
+    private static IEnumerable<string> DescribeBehavior(Flow flow)
+    {
+        if (flow.Backlog is { } backlog)
+        {
+            yield return $"{Prose.FormatNumber(backlog.Items)} at once for {backlog.Name}";
+        }
+
+        if (flow.Deadline is { } deadline)
+        {
+            yield return $"due within {LoadText.FormatWait(deadline)}";
+        }
+
+        if (flow.HitRate is { } hits)
+        {
+            yield return $"{100 * hits.Worst:0} to {Prose.FormatPercent(hits.Best)} cacheable";
+        }
+
+        if (flow.MayPause)
+        {
+            yield return "may pause";
+        }
+    }
+
+    private SetupStep ChooseStep(SetupStep? requested)
+    {
+        if (Drawn is null)
+        {
+            return SetupStep.Result;
+        }
+
+        var furthest = Drawn.IsHopeless ? SetupStep.Result : Drawn.NextStep;
+        if (Drawn.Obstacle is not null && furthest is SetupStep.Counts or SetupStep.Result)
+        {
+            furthest = SetupStep.Paths;
+        }
+
+        // The steps are declared in the order in which they're taken.
+        var isEarlierStep = requested >= SetupStep.Kinds && requested < furthest;
+        return isEarlierStep ? requested!.Value : furthest;
+    }
+
+    /// <summary>Lists the boxes that a box can be part of: its current group first, then those of its kind.</summary>
+    private IEnumerable<DesignBox> ListPossibleGroups(DesignBox box) => Ungrouped
+        .Where(other => other.Id != box.Id)
+        .Where(other => other.Kind != BoxKind.Client || other.Id == box.SameAs)
+        .OrderByDescending(other => other.Id == box.SameAs)
+        .ThenByDescending(other => other.Kind == box.Kind)
+        .Take(MaxGroupOptions);
 }

@@ -25,8 +25,8 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
     public static IEnumerable<DocGroup> GroupByAudience(ImmutableArray<Document> all)
     {
         var known = Audiences
-            .Select(reader => new DocGroup(
-                reader.Title, [.. reader.Slugs.SelectMany(slug => all.Where(document => document.Slug == slug))]))
+            .Select(audience => new DocGroup(
+                audience.Title, [.. audience.Slugs.SelectMany(slug => all.Where(document => document.Slug == slug))]))
             .ToList();
         var others = new DocGroup("More", [.. all.Except(known.SelectMany(group => group.Documents))]);
         return known.Append(others).Where(group => !group.Documents.IsEmpty);

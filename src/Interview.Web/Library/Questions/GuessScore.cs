@@ -21,10 +21,10 @@ internal static class GuessScore
     public static double? Compute(Question question) => question switch
     {
         TrueFalseQuestion => RandomGuess.OfOne([1, 0]),
-        MultipleChoiceQuestion many => RandomGuess.OfMany(
-            many.Options.Count(option => option.IsRight),
-            many.Options.Count(option => !option.IsRight),
-            (right, wrong) => ComputeScore(many, right, wrong)),
+        MultipleChoiceQuestion multipleChoice => RandomGuess.OfMany(
+            multipleChoice.Options.Count(option => option.IsRight),
+            multipleChoice.Options.Count(option => !option.IsRight),
+            (right, wrong) => ComputeScore(multipleChoice, right, wrong)),
         ChoiceQuestion choiceQuestion =>
             RandomGuess.OfOne([.. choiceQuestion.Options.Select(option => option.IsRight ? 1.0 : 0.0)]),
         NumericQuestion or OrderQuestion or MatchQuestion or ClozeQuestion => null,

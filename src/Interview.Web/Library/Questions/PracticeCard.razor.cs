@@ -37,11 +37,11 @@ public sealed partial class PracticeCard(
     [Parameter]
     public int Seconds { get; set; } = 120;
 
-    /// <summary>What stands above the question, such as its title.</summary>
+    /// <summary>The content above the question, such as its title.</summary>
     [Parameter]
     public RenderFragment? Header { get; set; }
 
-    /// <summary>What stands below the options.</summary>
+    /// <summary>The content below the options.</summary>
     [Parameter]
     public RenderFragment? Aside { get; set; }
 
@@ -79,6 +79,8 @@ public sealed partial class PracticeCard(
 
     private bool IsInInterview => OnSaved is not null;
 
+    private bool SavesDraft => !_item.IsSettled && TypedAnswers.IsTyped(Question);
+
     private QuestionCardState Card => new(_item, HasCompared: _isComparing);
 
     /// <summary>The ID of the next question in order, wrapping around after the last.</summary>
@@ -113,11 +115,7 @@ public sealed partial class PracticeCard(
             return;
         }
 
-        _item = _item with { Hints = Math.Clamp(FormText.ParseInt(Hints) ?? 0, 0, PracticeSessions.MaxHints) };
-        foreach (var tried in (Tried ?? []).Take(Question.MostTries - 1))
-        {
-            AddTry(tried);
-        }
+        RestoreHintsAndTries();
 
         // A page from an earlier release can ask for a retry that's no longer allowed.
         if (_item.IsSettled)
@@ -147,6 +145,16 @@ public sealed partial class PracticeCard(
         }
     }
 
+    private void RestoreHintsAndTries()
+    {
+        var hintCount = Math.Clamp(FormText.ParseInt(Hints) ?? 0, 0, PracticeSessions.MaxHints);
+        _item = _item with { Hints = hintCount };
+        foreach (var tried in (Tried ?? []).Take(Question.MostTries - 1))
+        {
+            AddTry(tried);
+        }
+    }
+
     private async Task Reveal()
     {
         if (_item.Answer is null)
@@ -166,7 +174,8 @@ public sealed partial class PracticeCard(
         }
 
         _points = string.Join(',', Points ?? []);
-        if (Question is OpenQuestion open && Compared is null && open.Read(ToSubmission(_draft)).Problem is null)
+        var needsComparison = Question is OpenQuestion && Compared is null;
+        if (needsComparison && Question.Read(ToSubmission(_draft)).Problem is null)
         {
             _isComparing = true;
             return QuizNotice.ConfirmPoints;

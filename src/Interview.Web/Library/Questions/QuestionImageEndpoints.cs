@@ -8,8 +8,11 @@ namespace Interview.Web.Library.Questions;
 internal static class QuestionImageEndpoints
 {
     public static void MapQuestionImages(this IEndpointRouteBuilder routes) =>
-        routes.MapGet("/pictures/{module}/{name}", (string module, string name, ContentSource content) =>
-            content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(module, name))) is { } path
-                ? AspNetResults.File(path, PictureFile.MediaTypeOf(name))
-                : AspNetResults.NotFound());
+        routes.MapGet("/pictures/{module}/{name}", GetImage);
+
+    private static IResult GetImage(string module, string name, ContentSource content)
+    {
+        var path = content.Find(folder => PictureFile.PathOf(folder, PictureFile.AddressOf(module, name)));
+        return path is null ? AspNetResults.NotFound() : AspNetResults.File(path, PictureFile.MediaTypeOf(name));
+    }
 }

@@ -26,30 +26,29 @@ public sealed record QuestionList(
     /// <param name="bank">The questions.</param>
     /// <param name="find">Finds the matches, ignoring the filters on the learner's progress.</param>
     /// <param name="status">Returns the learner's statuses for a question ID.</param>
-    /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
+    /// <param name="savedItems">The user's bookmarks and notes, keyed by item.</param>
     internal static QuestionList Build(
         SearchQuery query,
         QuestionBank bank,
         Func<SearchQuery, SearchMatches> find,
         Func<string, ImmutableArray<QuestionStatus>> status,
-        IReadOnlyDictionary<string, SavedItem> kept)
+        IReadOnlyDictionary<string, SavedItem> savedItems)
     {
         var found = find(query);
-        var fitting = found.Entries.Select(CreateRow).ToImmutableArray();
-        var ofStatus = fitting.Where(row => query.Status is not { } asked || row.Statuses.Contains(asked)).ToList();
-        var rows = ofStatus.Where(MatchesBookmarkFilter)
-            .OrderBy(row => query.Text.Length > 0 ? 0 : QuestionStatuses.GetSortRank(row.Statuses))
-            .ToImmutableArray();
+        var allRows = found.Entries.Select(CreateRow).ToList();
+        var rowsByStatus = allRows.FindAll(MatchesStatusFilter);
+        var rowsByBookmark = allRows.FindAll(MatchesBookmarkFilter);
+        var rows = Sort(rowsByStatus.Where(MatchesBookmarkFilter), query);
+        var statusCounts = rowsByBookmark
+            .SelectMany(row => row.Statuses)
+            .CountBy(questionStatus => questionStatus)
+            .ToImmutableDictionary();
+        var bookmarkCounts = Enum.GetValues<BookmarkFilter>().ToImmutableDictionary(
+            view => view, view => rowsByStatus.Count(row => BookmarkList.Matches(view, row.Kept)));
         return new QuestionList(
-            rows,
-            fitting.Count(MatchesBookmarkFilter),
-            fitting.Where(MatchesBookmarkFilter)
-                .SelectMany(row => row.Statuses)
-                .CountBy(questionStatus => questionStatus)
-                .ToImmutableDictionary(),
-            Enum.GetValues<BookmarkFilter>().ToImmutableDictionary(
-                view => view, view => ofStatus.Count(row => BookmarkList.Matches(view, row.Kept))),
-            FormatHeading(rows.Length, bank, query));
+            rows, rowsByBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query));
+
+        bool MatchesStatusFilter(QuestionRow row) => query.Status is not { } wanted || row.Statuses.Contains(wanted);
 
         bool MatchesBookmarkFilter(QuestionRow row) => BookmarkList.Matches(query.Kept, row.Kept);
 
@@ -62,24 +61,40 @@ public sealed record QuestionList(
                 topic?.Title ?? question.Topic,
                 QuestionKinds.Get(question).Label,
                 status(question.Id),
-                kept.GetValueOrDefault(entry.Id!),
+                savedItems.GetValueOrDefault(entry.Id!),
                 () => query.Text.Length == 0 ? [] : SearchExcerpt.Build(entry.Texts(), found.Forms));
         }
     }
 
+    private static ImmutableArray<QuestionRow> Sort(IEnumerable<QuestionRow> rows, SearchQuery query)
+    {
+        // The results of a search are already ordered by relevance.
+        if (query.Text.Length > 0)
+        {
+            return [.. rows];
+        }
+
+        return [.. rows.OrderBy(row => QuestionStatuses.GetSortRank(row.Statuses))];
+    }
+
     private static string FormatHeading(int count, QuestionBank bank, SearchQuery query)
     {
-        var about = bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
+        var topicTitle = bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
             ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == query.Topic)?.Module.Title;
         var number = count == 0 ? "No" : Numbers.FormatCount(count);
-        var noun = (query.Kept == BookmarkFilter.Bookmarks ? "bookmarked " : "")
-            + (count == 1 ? "question" : "questions")
-            + query.Kept switch
-            {
-                BookmarkFilter.Notes => " with notes",
-                BookmarkFilter.Mine => " you added",
-                _ => "",
-            };
+        var noun = count == 1 ? "question" : "questions";
+        var subject = query.Kept switch
+        {
+            BookmarkFilter.Bookmarks => $"bookmarked {noun}",
+            BookmarkFilter.Notes => $"{noun} with notes",
+            BookmarkFilter.Mine => $"{noun} you added",
+            _ => noun,
+        };
+        if (topicTitle is not null)
+        {
+            subject += $" on {Titles.ToMidSentence(topicTitle)}";
+        }
+
         var status = query.Status switch
         {
             QuestionStatus.New => " you haven't tried",
@@ -88,6 +103,6 @@ public sealed record QuestionList(
             QuestionStatus.Solved => " you answered correctly",
             _ => "",
         };
-        return $"{number} {noun}{(about is null ? "" : $" on {Titles.ToMidSentence(about)}")}{status}";
+        return $"{number} {subject}{status}";
     }
 }

@@ -12,7 +12,7 @@ public sealed partial class QuestionsPage(QuestionBank bank)
     private SearchQuery _query = null!;
     private BankSearch _own = null!;
     private QuestionList _list = null!;
-    private bool _isEarly;
+    private bool _isSearchPending;
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
     [Inject] private BankSearch Search { get; set; } = null!;
@@ -23,6 +23,8 @@ public sealed partial class QuestionsPage(QuestionBank bank)
 
     private bool IsMine => _query.Kept == BookmarkFilter.Mine;
 
+    private bool UsesMoreFilters => _query is not { Kind: null, Level: null, Kept: BookmarkFilter.All };
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -30,11 +32,11 @@ public sealed partial class QuestionsPage(QuestionBank bank)
         var due = await Today.ListDueQuestions();
         _query = SearchQuery.Parse(bank, SearchCategory.Questions, Context.Request.QueryString.ToString());
         _own = await Own.GetForLearner(Context.User.GetVisitorId());
-        _isEarly = _query.Text.Length > 0 && !IsMine && !Search.IsReady;
+        _isSearchPending = _query.Text.Length > 0 && !IsMine && !Search.IsReady;
         _list = QuestionList.Build(
-            _isEarly ? _query with { Text = "" } : _query,
+            _isSearchPending ? _query with { Text = "" } : _query,
             bank,
-            asked => IsMine ? _own.Find(asked) : Search.Find(asked, _own),
+            query => IsMine ? _own.Find(query) : Search.Find(query, _own),
             id => QuestionStatuses.Compute(skills.GetValueOrDefault(id), due.Contains(id)),
             await Progress.SavedItems);
     }

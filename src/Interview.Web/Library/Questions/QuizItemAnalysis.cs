@@ -24,22 +24,36 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
         { Count: < ItemStatistics.LeastForDiscrimination } => null,
         { Facility: >= TooEasyPercent } => "Almost everyone answers correctly",
         { Discrimination.Index: < 0 } => "Check the key: strong candidates miss it",
-        { Facility: var facility } when facility <= Guess => "No better than guessing",
+        _ when Statistics.Facility <= Guess => "No better than guessing",
         { Discrimination.Index: < MinDiscriminationPercent } => "Doesn't tell strong from weak",
         _ => null,
     };
 
     /// <summary>The average score as display text. Small samples aren't shown as a percentage.</summary>
-    public string AverageText => Statistics switch
+    public string AverageText
     {
-        { Facility: null } => "–",
-        { Count: < ItemStatistics.LeastForDiscrimination, Facility: { } facility }
-            when Question is OpenQuestion { Rubric.Length: > 0 and var each } =>
-            $"{Numbers.Format(facility * Statistics.Count * each / 100, "0.#")} of {Statistics.Count * each} points",
-        { Count: < ItemStatistics.LeastForDiscrimination, Facility: { } facility } =>
-            $"{Numbers.Format(facility * Statistics.Count / 100)} of {Statistics.Count}",
-        { Facility: { } facility } => FormatPercent(facility),
-    };
+        get
+        {
+            if (Statistics.Facility is not { } facility)
+            {
+                return "–";
+            }
+
+            var count = Statistics.Count;
+            if (count >= ItemStatistics.LeastForDiscrimination)
+            {
+                return FormatPercent(facility);
+            }
+
+            if (Question is OpenQuestion open && open.Rubric.Length > 0)
+            {
+                var pointsEach = open.Rubric.Length;
+                return $"{Numbers.Format(facility * count * pointsEach / 100, "0.#")} of {count * pointsEach} points";
+            }
+
+            return $"{Numbers.Format(facility * count / 100)} of {count}";
+        }
+    }
 
     /// <summary>Formats a percentage, or a dash if there is none.</summary>
     public static string FormatPercent(double? value) => value is { } known ? $"{Numbers.Format(known, "0;−0")}%" : "–";

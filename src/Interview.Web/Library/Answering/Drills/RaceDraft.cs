@@ -13,13 +13,18 @@ internal sealed class RaceDraft(RaceNarrator narrator)
     /// <summary>Returns null unless the drill is answered with a run that the board can draw.</summary>
     public static RaceDraft? Create(BreakDrill drill, RunWording? wording)
     {
-        if (drill is RunDrill && RaceNarrator.Find(drill.Scenario, drill.Settings, wording) is { } narrator
-            && narrator.Replay([]) is not null)
+        if (drill is not RunDrill)
         {
-            return new RaceDraft(narrator);
+            return null;
         }
 
-        return null;
+        var narrator = RaceNarrator.Find(drill.Scenario, drill.Settings, wording);
+        if (narrator is null || narrator.Replay([]) is null)
+        {
+            return null;
+        }
+
+        return new RaceDraft(narrator);
     }
 
     public string RenderBoard(ImmutableArray<ushort> choices) =>
@@ -31,14 +36,18 @@ internal sealed class RaceDraft(RaceNarrator narrator)
         var client = narrator.ListTurns(choices.Add(next)).Last().Client;
         var before = Run(choices);
         var card = Run(choices.Add(next)).Cards.Skip(before.Cards.Count).FirstOrDefault();
-        var statements = card?.Commands.Where(command => command.Target != CommandTarget.Application);
-        var action = card switch
+        var clientName = before.Run.Program.GetName(client);
+        if (card is null)
         {
-            null when before.Run.Last.Queue.Contains(client) => "continues once its wait is over",
-            null => "has nothing to send",
-            _ => string.Join(' ', statements!.Select(command => command.Text).DefaultIfEmpty(card.Result)),
-        };
-        return $"{before.Run.Program.GetName(client)}: {action}";
+            var isWaiting = before.Run.Last.Queue.Contains(client);
+            return isWaiting ? $"{clientName}: continues once its wait is over" : $"{clientName}: has nothing to send";
+        }
+
+        var statements = card.Commands
+            .Where(command => command.Target != CommandTarget.Application)
+            .Select(command => command.Text)
+            .DefaultIfEmpty(card.Result);
+        return $"{clientName}: {string.Join(' ', statements)}";
     }
 
     private RaceBoard Run(ImmutableArray<ushort> choices) => new(narrator.Replay(choices)!);

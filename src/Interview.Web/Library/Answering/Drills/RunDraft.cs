@@ -43,9 +43,7 @@ public sealed class RunDraft
     public bool IsBuilding => !CanBelieve || Believes == false;
 
     /// <summary>The parameters that the learner can set. Empty if the answer is a run.</summary>
-    public ImmutableArray<Parameter> Parameters => Drill is SettingsDrill { MaySet: var names }
-        ? [.. Drill.Scenario.Parameters.Where(parameter => names.Contains(parameter.Name, StringComparer.Ordinal))]
-        : [];
+    public ImmutableArray<Parameter> Parameters => Drill is SettingsDrill drill ? ListSettableParameters(drill) : [];
 
     /// <summary>The names of the steps taken.</summary>
     public ImmutableArray<string> Steps { get; private set; } = [];
@@ -54,14 +52,28 @@ public sealed class RunDraft
     public bool IsDone => Drill is RunDrill drill && drill.IsBroken(Playback!);
 
     /// <summary>The answer so far, in the question's response format, or empty if there is none.</summary>
-    public string Value => (Believes, Playback) switch
+    public string Value
     {
-        (true, _) => ClaimQuestion.Holds,
-        (null, _) when CanBelieve => "",
-        (_, { Length: > 0 } run) => BuildLink(run.Choices),
-        (_, null) when IsSet => BuildLink([]),
-        _ => "",
-    };
+        get
+        {
+            if (Believes == true)
+            {
+                return ClaimQuestion.Holds;
+            }
+
+            if (CanBelieve && Believes is null)
+            {
+                return "";
+            }
+
+            if (Playback is null)
+            {
+                return IsSet ? BuildLink([]) : "";
+            }
+
+            return Playback.Length > 0 ? BuildLink(Playback.Choices) : "";
+        }
+    }
 
     /// <summary>Whether the settings have changed and can be submitted.</summary>
     public bool IsSet { get; private set; }
@@ -85,17 +97,21 @@ public sealed class RunDraft
         if (value == ClaimQuestion.Holds && CanBelieve)
         {
             Believes = true;
+            return;
         }
-        else if (value.Length > 0 && ParseRunId(value) is { } run)
+
+        if (value.Length == 0 || ParseRunId(value) is not { } run)
         {
-            Believes = CanBelieve ? false : null;
-            Settings = Settings.Read(Drill.Scenario, run.Parameters).Settings;
-            IsSet = true;
-            Restart();
-            foreach (var choice in run.Choices)
-            {
-                Choose(choice);
-            }
+            return;
+        }
+
+        Believes = CanBelieve ? false : null;
+        Settings = Settings.Read(Drill.Scenario, run.Parameters).Settings;
+        IsSet = true;
+        Restart();
+        foreach (var choice in run.Choices)
+        {
+            Choose(choice);
         }
     }
 
@@ -105,12 +121,19 @@ public sealed class RunDraft
     /// <summary>Advances the run by the chosen step.</summary>
     public void Choose(ushort choice)
     {
-        if (Playback is { } run && run.Step < RunDrill.MostSteps
-            && run.Options.FirstOrDefault(option => option.Choice == choice) is { } option)
+        if (Playback is not { } run || run.Step >= RunDrill.MostSteps)
         {
-            Steps = Steps.Add(Describe(option));
-            run.Choose(choice);
+            return;
         }
+
+        var chosen = run.Options.FirstOrDefault(option => option.Choice == choice);
+        if (chosen is null)
+        {
+            return;
+        }
+
+        Steps = Steps.Add(Describe(chosen));
+        run.Choose(choice);
     }
 
     /// <summary>Undoes the last step.</summary>
@@ -141,11 +164,17 @@ public sealed class RunDraft
     internal string Describe(PlayOption option) =>
         Race?.DescribeChoice(Playback!.Choices, option.Choice) ?? Phrases.Reword(option.Name);
 
+    private static ImmutableArray<Parameter> ListSettableParameters(SettingsDrill drill) =>
+    [
+        .. drill.Scenario.Parameters.Where(parameter => drill.MaySet.Contains(parameter.Name, StringComparer.Ordinal)),
+    ];
+
     private RunId? ParseRunId(string value)
     {
         try
         {
-            return RunLink.Read(value) is var run && Drill.Refuse(run) is null ? run : null;
+            var run = RunLink.Read(value);
+            return Drill.Refuse(run) is null ? run : null;
         }
         catch (FormatException)
         {

@@ -7,13 +7,25 @@ namespace Interview.Web.Library.Answering.Drills;
 internal static class RunDraftText
 {
     /// <summary>Gets the screen reader announcement after each step.</summary>
-    public static string DescribeStatus(RunDraft draft) => (draft.IsBuilding, draft.Playback) switch
+    public static string DescribeStatus(RunDraft draft)
     {
-        (false, _) => "",
-        (_, null) => draft.IsSet ? "Your settings are ready to check." : "Change a setting to answer.",
-        (_, { Length: 0 }) => "Nothing has happened yet.",
-        (_, { } run) => $"Step {run.Step}: {draft.Steps[^1].TrimEnd(';')}. {DescribeOutcome(draft)}",
-    };
+        if (!draft.IsBuilding)
+        {
+            return "";
+        }
+
+        if (draft.Playback is not { } run)
+        {
+            return draft.IsSet ? "Your settings are ready to check." : "Change a setting to answer.";
+        }
+
+        if (run.Length == 0)
+        {
+            return "Nothing has happened yet.";
+        }
+
+        return $"Step {run.Step}: {draft.Steps[^1].TrimEnd(';')}. {DescribeOutcome(draft)}";
+    }
 
     /// <summary>Describes the limits and their usage so far, or returns null if there are none.</summary>
     public static string? DescribeLimits(RunDraft draft)
@@ -30,14 +42,14 @@ internal static class RunDraftText
             return steps;
         }
 
-        return $"Injected so far: {FaultCount.InWords(FaultCount.Of(run.Trace))}. Limit: "
-            + $"{FaultCount.InWords(limits.Faults)}. {steps}".TrimEnd();
+        var injected = FaultCount.InWords(FaultCount.Of(run.Trace));
+        return $"Injected so far: {injected}. Limit: {FaultCount.InWords(limits.Faults)}. {steps}".TrimEnd();
     }
 
-    private static string DescribeOutcome(RunDraft draft) => (draft.IsDone, draft.Playback) switch
+    private static string DescribeOutcome(RunDraft draft) => draft switch
     {
-        (true, _) => "The invariant is broken.",
-        (_, { Options.IsEmpty: true }) => "The run is over, and the invariant holds.",
+        { IsDone: true } => "The invariant is broken.",
+        { Playback.Options.IsEmpty: true } => "The run is over, and the invariant holds.",
         _ => "Not yet.",
     };
 }

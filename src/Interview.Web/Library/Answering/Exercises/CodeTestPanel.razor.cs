@@ -1,5 +1,6 @@
 using Interview.Judge;
 using Interview.Questions.Kinds.Code;
+using Interview.Web.Library.Code.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Library.Answering.Exercises;
@@ -21,6 +22,8 @@ public sealed partial class CodeTestPanel : IDisposable
     private string? _note;
     private bool _isJudging;
 
+    private string? Headline => _judgment is null ? null : CodeVerdictText.GetHeadline(_judgment);
+
     /// <inheritdoc/>
     public void Dispose()
     {
@@ -37,11 +40,11 @@ public sealed partial class CodeTestPanel : IDisposable
 
         _isJudging = true;
         _note = "Testing your code…";
-        var gone = _disposal.Token;
-        var code = _code = await Saved() ?? Exercise.Start;
+        var cancel = _disposal.Token;
+        _code = await Saved() ?? Exercise.Start;
         try
         {
-            _judgment = await Tester.Test(Session, Exercise, code, gone);
+            _judgment = await Tester.Test(Session, Exercise, _code, cancel);
             _note = _judgment is null ? "The judge is busy. Try again in a moment." : null;
         }
         catch (Interview.Data.DatabaseUnavailableException)

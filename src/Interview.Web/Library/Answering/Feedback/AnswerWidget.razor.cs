@@ -23,16 +23,16 @@ public sealed partial class AnswerWidget
 
     private IEnumerable<string> ListCaptions()
     {
-        var shown = Run.Verdict.Evidence.Setup;
-        if (shown.IsScript)
+        var setup = Run.Verdict.Evidence.Setup;
+        if (setup.IsScript)
         {
             yield return "Illustration";
         }
-        else if (shown is ProgramSetup { Order: not null })
+        else if (setup is ProgramSetup { Order: not null })
         {
             yield return "One chosen order";
         }
-        else if (shown is ElectionSetup)
+        else if (setup is ElectionSetup)
         {
             yield return "Every order ran, and this is one of them.";
         }
@@ -42,9 +42,9 @@ public sealed partial class AnswerWidget
             yield return "The same picture for every option";
         }
 
-        if (shown.Case is null)
+        if (setup.Case is null)
         {
-            if (Run.Role == OptionRole.Explanation && shown.Headline is null)
+            if (Run.Role == OptionRole.Explanation && setup.Headline is null)
             {
                 yield return Run.Verdict.IsConfirmed
                     ? "This is how the problem happens."
@@ -54,7 +54,7 @@ public sealed partial class AnswerWidget
             yield break;
         }
 
-        yield return $"Case: {shown.Case}";
+        yield return $"Case: {setup.Case}";
         if (Run is { Role: OptionRole.Fix, Verdict.IsConfirmed: true, Cases.Length: > 1 })
         {
             yield return $"Also passed: {string.Join("; ", Run.Cases.Skip(1).Select(other => other.Case))}";

@@ -24,7 +24,8 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         }
 
         var runs = ListRuns([.. card.Tries]);
-        if (!runs.Exists(run => run.Response is not null))
+        var hasRunPerAnswer = runs.Exists(run => run.Response is not null);
+        if (!hasRunPerAnswer)
         {
             var tab = CreateForAnswer(runs.FirstOrDefault());
             var isCorrectedInPlace = card.OpenTry >= 0 && MatchInput.ShowsCorrections(Question);
@@ -122,16 +123,18 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 
     private FeedbackTab CreateForAnswer(AnswerTab? run)
     {
-        var grade = card.OpenTry >= 0 && Question is not CodeQuestion ? Question.Mark(card.Tries[card.OpenTry]) : null;
+        var canGrade = card.OpenTry >= 0 && Question is not CodeQuestion;
+        var grade = canGrade ? Question.Mark(card.Tries[card.OpenTry]) : null;
         var isExact = grade is { Score: >= 1 } && Question is not NumericQuestion;
         var hasOwnSolution = Question is OpenQuestion or CodeQuestion;
+        var isAnswerRedundant = isExact || hasOwnSolution;
         return new FeedbackTab(Id: 0, GetVerdict(card.OpenTry))
         {
             IsDefault = true,
             Run = run,
-            Findings = card.IsRevealed ? grade?.Findings ?? [] : [],
+            Findings = card.IsRevealed && grade is not null ? grade.Findings : [],
             Remarks = grade is { Score: < 1 } ? grade.Remarks : [],
-            ShowsAnswer = card.IsRevealed && !isExact && !hasOwnSolution && card.Item.CanBeAnswered,
+            ShowsAnswer = card.IsRevealed && !isAnswerRedundant && card.Item.CanBeAnswered,
             ShowsWhy = card.IsRevealed,
         };
     }

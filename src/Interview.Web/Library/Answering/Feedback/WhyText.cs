@@ -19,7 +19,8 @@ internal sealed partial record WhyText(string StartHtml, string RestHtml)
         var paragraph = html["<p>".Length..paragraphEnd];
         var following = html[(paragraphEnd + "</p>".Length)..].TrimStart();
         var ends = ListSentenceEnds(paragraph).Append(paragraph.Length).ToList();
-        var end = ends.TakeWhile(end => CountWords(paragraph[..end]) <= maxWords).DefaultIfEmpty(ends[0]).Last();
+        var fittingEnds = ends.TakeWhile(index => CountWords(paragraph[..index]) <= maxWords);
+        var end = fittingEnds.LastOrDefault(defaultValue: ends[0]);
         if (end < paragraph.Length)
         {
             return new WhyText($"<p>{paragraph[..end]}</p>", $"<p>{paragraph[end..].TrimStart()}</p>{following}");

@@ -18,12 +18,19 @@ internal static class AnswerParts
     public static string Combine(Question question, IEnumerable<string?> parts)
     {
         var texts = parts.Select(part => part ?? "").ToList();
-        return question is ClozeQuestion
-            ? Join(texts.Select(text => text.Replace(ClozeQuestion.Separator, ' ')))
-            : Join(texts);
+        if (texts.TrueForAll(text => text.Length == 0))
+        {
+            return "";
+        }
 
-        string Join(IEnumerable<string> clean) =>
-            texts.TrueForAll(text => text.Length == 0) ? "" : string.Join(GetSeparator(question), clean);
+        var separator = GetSeparator(question);
+        if (question is ClozeQuestion)
+        {
+            // A separator that was typed into a gap would split it in two.
+            return string.Join(separator, texts.Select(text => text.Replace(ClozeQuestion.Separator, ' ')));
+        }
+
+        return string.Join(separator, texts);
     }
 
     /// <summary>Returns the text with one part replaced.</summary>

@@ -30,21 +30,22 @@ internal sealed record CodeRunModel(
     public static CodeRunModel Build(Judgment judgment, string code, string? check)
     {
         var run = judgment.Run;
-        var kept = run.SetItem(run.Length - 1, run[^1] with { Matters = true }).Index()
+        var lastStep = run[^1] with { Matters = true };
+        var shown = run.SetItem(run.Length - 1, lastStep).Index()
             .Where(step => run.Length <= MaxSteps || step.Item.Matters)
             .TakeLast(MaxSteps)
             .ToList();
-        var steps = kept.ConvertAll(step => step.Item);
+        var steps = shown.ConvertAll(step => step.Item);
+        var numbers = shown.ConvertAll(step => step.Index + 1);
         return new(
-            (judgment.RunIsShortest ? "The shortest" : "A")
-                + $" run that {(judgment.Verdict == Interview.Judge.Verdict.Stuck ? "gets stuck" : "breaks it")}",
+            GetTitle(judgment),
             judgment.Verdict.Word(),
             judgment.Message,
             code,
             check,
             run.Length,
             LayOutThreads(judgment.Threads, steps),
-            CreateSteps(steps, kept.ConvertAll(step => step.Index + 1), check is null));
+            CreateSteps(steps, numbers, hidesCheck: check is null));
     }
 
     /// <summary>Gets the text of a step's line, or null if it's hidden.</summary>
@@ -52,6 +53,13 @@ internal sealed record CodeRunModel(
         (step.InCheck ? Check : Code)?.Split('\n').ElementAtOrDefault(step.Line - 1)?.Trim();
 
     public string ToJson() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
+
+    private static string GetTitle(Judgment judgment)
+    {
+        var subject = judgment.RunIsShortest ? "The shortest run" : "A run";
+        var outcome = judgment.Verdict == Interview.Judge.Verdict.Stuck ? "gets stuck" : "breaks it";
+        return $"{subject} that {outcome}";
+    }
 
     /// <summary>Lists the steps. The details of a summary follow it, folded under it.</summary>
     private static ImmutableArray<CodeRunStep> CreateSteps(List<RunStep> steps, List<int> numbers, bool hidesCheck)
@@ -61,7 +69,8 @@ internal sealed record CodeRunModel(
         {
             var row = rows.Count;
             var earlierDetails = row - index;
-            rows.Add(CreateStep(step, numbers[index], FindCollapsedStart(steps, index) + earlierDetails, hidesCheck));
+            var fold = FindCollapsedStart(steps, index) + earlierDetails;
+            rows.Add(CreateStep(step, numbers[index], fold, hidesCheck));
             rows.AddRange(step.Details.Select(detail => CreateStep(detail, numbers[index], row, hidesCheck)));
         }
 
@@ -71,7 +80,8 @@ internal sealed record CodeRunModel(
     private static CodeRunStep CreateStep(RunStep step, int number, int? fold, bool hidesCheck)
     {
         var inCheck = step.Place.Source == Source.Check;
-        return new(number, step.Thread, inCheck && hidesCheck ? 0 : step.Place.Line, inCheck, step.Did, step.Told)
+        var line = inCheck && hidesCheck ? 0 : step.Place.Line;
+        return new(number, step.Thread, line, inCheck, step.Did, step.Told)
         {
             Said = step.Said,
             Matters = step.Matters,
@@ -84,20 +94,24 @@ internal sealed record CodeRunModel(
         };
     }
 
-    private static CodeRunPosition CreatePosition(ThreadStanding standing) => new(
-        standing.Place is { Source: Source.Code } place ? place.Line : 0,
-        standing.Status switch
+    private static CodeRunPosition CreatePosition(ThreadStanding thread)
+    {
+        var line = thread.Place is { Source: Source.Code } place ? place.Line : 0;
+        var note = thread.Status switch
         {
-            ThreadStatus.Waiting => $"waits for {standing.WaitsFor}",
+            ThreadStatus.Waiting => $"waits for {thread.WaitsFor}",
             ThreadStatus.Ended => "has ended",
             _ => "",
-        });
+        };
+        return new(line, note);
+    }
 
     /// <summary>If a step is one of two or more consecutive irrelevant steps, finds the first of them.</summary>
     private static int? FindCollapsedStart(List<RunStep> steps, int place)
     {
         var first = steps.FindLastIndex(place, step => step.Matters) + 1;
-        return first <= place && !steps[first + 1].Matters ? first : null;
+        var isCollapsed = first <= place && !steps[first + 1].Matters;
+        return isCollapsed ? first : null;
     }
 
     /// <summary>Threads get columns in the order they first become relevant. The others use the full width.</summary>
@@ -105,28 +119,56 @@ internal sealed record CodeRunModel(
     {
         var acting = steps.Where(step => step is { Matters: true, IsEvent: false })
             .Select(step => step.Thread).Distinct().ToList();
-        var others = acting.Where(thread => thread > 0).ToList();
-        var columns = others.Count > MaxColumns ? [] : others.Count > 0 ? others : acting;
-        var badges = names.Select(Abbreviate).ToList();
+        var workers = acting.Where(thread => thread > 0).ToList();
+        var columns = ChooseColumns(acting, workers);
+        var abbreviations = names.Select(Abbreviate).ToList();
         return
         [
             .. names.Select((name, thread) => new CodeRunThread(
                 name,
-                badges.Count(badge => badge == badges[thread]) > 1 ? $"{badges[thread][..1]}{thread}" : badges[thread],
-                columns.IndexOf(thread) + 1,
-                others.Contains(thread) ? (others.IndexOf(thread) % ColorCount) + 1 : ColorCount + 1)),
+                GetBadge(abbreviations, thread),
+                Column: columns.IndexOf(thread) + 1,
+                GetColor(workers, thread))),
         ];
     }
 
+    /// <summary>The first thread gets a column only if no other thread acts.</summary>
+    private static List<int> ChooseColumns(List<int> acting, List<int> workers)
+    {
+        if (workers.Count > MaxColumns)
+        {
+            return [];
+        }
+
+        return workers.Count > 0 ? workers : acting;
+    }
+
+    private static string GetBadge(List<string> abbreviations, int thread)
+    {
+        var abbreviation = abbreviations[thread];
+        var isAmbiguous = abbreviations.Count(other => other == abbreviation) > 1;
+        return isAmbiguous ? $"{abbreviation[..1]}{thread}" : abbreviation;
+    }
+
+    /// <summary>The workers take the colors in turn. All other threads share one more color.</summary>
+    private static int GetColor(List<int> workers, int thread)
+    {
+        var index = workers.IndexOf(thread);
+        return index >= 0 ? (index % ColorCount) + 1 : ColorCount + 1;
+    }
+
     /// <summary>"C1" for "Consumer 1", and "Re" for "Relay".</summary>
-    private static string Abbreviate(string name) =>
-        new string([.. name.Select(letter => char.IsLetterOrDigit(letter) ? letter : ' ')])
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
+    private static string Abbreviate(string name)
+    {
+        var withoutSymbols = new string([.. name.Select(letter => char.IsLetterOrDigit(letter) ? letter : ' ')]);
+        var words = withoutSymbols.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return words switch
         {
             [] => "T",
             [var word] => char.ToUpperInvariant(word[0]) + word[1..Math.Min(2, word.Length)],
             [var first, .., var last] => $"{first[0]}{last[0]}".ToUpperInvariant(),
         };
+    }
 }
 
 /// <summary>A thread of a run.</summary>
@@ -161,6 +203,8 @@ internal sealed record CodeRunStep(int Number, int Thread, int Line, bool InChec
     public required ImmutableArray<Field> Locals { get; init; }
 
     public required ImmutableArray<CodeRunPosition> Standings { get; init; }
+
+    public IEnumerable<Field> ListChangedValues() => Locals.Concat(Fields).Where(value => value.Changed);
 }
 
 /// <summary>A thread's position after a step.</summary>

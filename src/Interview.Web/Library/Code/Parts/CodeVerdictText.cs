@@ -54,11 +54,16 @@ internal static partial class CodeVerdictText
     public static string ToPlainText(string text) => InlineCodeRegex().Replace(text, "${code}");
 
     /// <summary>A rejection's headline already names the line.</summary>
-    private static string StripLinePrefix(Judgment judgment) =>
-        $"Line {FindErrorLine(judgment)}: " is var start && judgment.Message.StartsWith(start, StringComparison.Ordinal)
-        && judgment.Verdict == Verdict.Refused
-            ? judgment.Message[start.Length..]
-            : judgment.Message;
+    private static string StripLinePrefix(Judgment judgment)
+    {
+        var prefix = $"Line {FindErrorLine(judgment)}: ";
+        if (judgment.Verdict == Verdict.Refused && judgment.Message.StartsWith(prefix, StringComparison.Ordinal))
+        {
+            return judgment.Message[prefix.Length..];
+        }
+
+        return judgment.Message;
+    }
 
     [GeneratedRegex(@"(?<=\.)(?<!e\.g\.|i\.e\.)\s+", RegexOptions.None, 1000)]
     private static partial Regex SentenceBreakRegex();

@@ -34,8 +34,17 @@ internal static partial class PythonHighlighter
 
         return new(html.Append("</span>").ToString());
 
-        void OpenLine() => html.Append("<span data-line").Append(++line == highlightedLine ? " data-kind=\"bad\"" : "")
-            .Append("><i data-number=\"").Append(line).Append("\"></i>");
+        void OpenLine()
+        {
+            line++;
+            html.Append("<span data-line");
+            if (line == highlightedLine)
+            {
+                html.Append(" data-kind=\"bad\"");
+            }
+
+            html.Append("><i data-number=\"").Append(line).Append("\"></i>");
+        }
     }
 
     private static IEnumerable<(string Text, string? Kind)> Tokenize(string code)

@@ -10,6 +10,7 @@ namespace Interview.Web.Library.Code.Playground;
 public sealed partial class CodeTryPage
 {
     private const string Url = "/try/code";
+    private const char ByteOrderMark = '\uFEFF';
 
     private string _code = "";
     private JudgedCode? _judged;
@@ -60,10 +61,15 @@ public sealed partial class CodeTryPage
 
     private async Task Submit()
     {
-        (var code, _problem) = Upload is null
-            ? (SentCode ?? "", null)
-            : await UploadedCode.Read(Upload, Context.RequestAborted);
         _code = SentCode ?? "";
+        if (Upload is null)
+        {
+            await RunCode(_code);
+            return;
+        }
+
+        var (code, problem) = await UploadedCode.Read(Upload, Context.RequestAborted);
+        _problem = problem;
         if (code is not null)
         {
             await RunCode(code);
@@ -72,13 +78,21 @@ public sealed partial class CodeTryPage
 
     private async Task RunCode(string text)
     {
-        var code = _code = text.TrimStart('\uFEFF').Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
-        (_judged, _problem) = code.TrimEnd().Length switch
+        _code = text.TrimStart(ByteOrderMark).Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+        var length = _code.TrimEnd().Length;
+        if (length == 0)
         {
-            0 => (null, "Paste your code first."),
-            > CodeJudge.MostBytes => (null, "The code is longer than 20 KB. Shorten it."),
-            _ => await Scheduler.TryRun(
-                Requester.From(Context), JudgedCode.CreateComputation(exercise: null, code), Context.RequestAborted),
-        };
+            _problem = "Paste your code first.";
+            return;
+        }
+
+        if (length > CodeJudge.MostBytes)
+        {
+            _problem = "The code is longer than 20 KB. Shorten it.";
+            return;
+        }
+
+        var computation = JudgedCode.CreateComputation(exercise: null, _code);
+        (_judged, _problem) = await Scheduler.TryRun(Requester.From(Context), computation, Context.RequestAborted);
     }
 }

@@ -12,9 +12,14 @@ internal static class UploadedCode
     /// <summary>Reads an uploaded file, and returns either its code or an error message.</summary>
     public static async Task<(string? Code, string? Problem)> Read(IFormFile file, CancellationToken cancel)
     {
-        if (file.Length is 0 or > MaxBytes)
+        if (file.Length == 0)
         {
-            return (null, file.Length == 0 ? "That file is empty." : "That file is too large. We read up to 20 KB.");
+            return (null, "That file is empty.");
+        }
+
+        if (file.Length > MaxBytes)
+        {
+            return (null, "That file is too large. We read up to 20 KB.");
         }
 
         return await UploadedTextReader.Read(file, cancel) is { } code

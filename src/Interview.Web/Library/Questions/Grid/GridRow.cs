@@ -59,9 +59,7 @@ public sealed class GridRow(Question question)
     internal bool IsChanged => Existing is not null && Existing.ContentHash != Question.ContentHash;
 
     /// <summary>The question's kind, then those that it can become.</summary>
-    internal string[] Kinds => _kinds ??= Question is DrillQuestion or CodeQuestion
-        ? [Question.Kind]
-        : [Question.Kind, .. QuestionSource.ListKinds(Question.Source).Skip(1)];
+    internal string[] Kinds => _kinds ??= ListKinds();
 
     internal string Status
     {
@@ -120,7 +118,21 @@ public sealed class GridRow(Question question)
 
         Original = original;
         Question = current;
-        Match = Match is null ? null : Match with { Updated = updated };
+        if (Match is not null)
+        {
+            Match = Match with { Updated = updated };
+        }
+
         return true;
+    }
+
+    private string[] ListKinds()
+    {
+        if (Question is DrillQuestion or CodeQuestion)
+        {
+            return [Question.Kind];
+        }
+
+        return [Question.Kind, .. QuestionSource.ListKinds(Question.Source).Skip(1)];
     }
 }

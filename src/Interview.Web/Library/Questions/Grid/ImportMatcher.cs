@@ -22,10 +22,11 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
 
     public void Match(IReadOnlyList<GridRow> rows, CancellationToken cancel)
     {
-        var isRetired = _items.ToLookup(item => item.State == ItemState.Retired, item => item.Question);
-        MatchSame(rows, [.. isRetired[false]], Update, cancel);
-        MatchSame(rows, [.. isRetired[true]], (row, match) => row.KeepRetired(match), cancel);
-        SuggestSimilar(rows, isRetired[false], cancel);
+        var active = _items.Where(item => item.State != ItemState.Retired).Select(item => item.Question).ToList();
+        var retired = _items.Where(item => item.State == ItemState.Retired).Select(item => item.Question).ToList();
+        MatchSame(rows, active, Update, cancel);
+        MatchSame(rows, retired, (row, match) => row.KeepRetired(match), cancel);
+        SuggestSimilar(rows, active, cancel);
     }
 
     private static string[] ListOptions(Question question) =>
@@ -67,15 +68,24 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         void MatchBy(Func<Question, string> key, Func<Question, Question, bool> isSame)
         {
             var candidates = existing.ToLookup(key, StringComparer.Ordinal);
-            MatchEach(row => ListVersions(row).SelectMany(version => candidates[key(version)].Where(other =>
-                isSame(version, other) && (version.Kind == row.Original.Kind || version.Kind == other.Kind))));
+            MatchEach(row =>
+                from version in ListVersions(row)
+                from other in candidates[key(version)]
+                where isSame(version, other)
+                where version.Kind == row.Original.Kind || version.Kind == other.Kind
+                select other);
         }
 
         void MatchEach(Func<GridRow, IEnumerable<Question>> listCandidates)
         {
             var unmatchedCount = existing.Count(question => !_matched.Contains(question.Id));
-            foreach (var row in rows.Where(row => row.Match is null && unmatchedCount > 0))
+            foreach (var row in rows.Where(row => row.Match is null))
             {
+                if (unmatchedCount == 0)
+                {
+                    return;
+                }
+
                 cancel.ThrowIfCancellationRequested();
                 if (listCandidates(row).FirstOrDefault(other => !_matched.Contains(other.Id)) is { } match)
                 {
@@ -87,7 +97,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         }
     }
 
-    private void SuggestSimilar(IReadOnlyList<GridRow> rows, IEnumerable<Question> existing, CancellationToken cancel)
+    private void SuggestSimilar(IReadOnlyList<GridRow> rows, List<Question> existing, CancellationToken cancel)
     {
         var finder = new SimilarQuestionFinder(existing.Where(question => !_matched.Contains(question.Id)));
         foreach (var row in rows.Where(row => row.Match is null))
@@ -112,8 +122,8 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         yield return row.Original;
         if (!_conversions.TryGetValue(row, out var conversions))
         {
-            _conversions[row] = conversions = [.. row.Kinds.Skip(1)
-                .Select(kind => parser.Parse(row.Original.Id, new RowEdit(kind).Apply(row)).Question)];
+            conversions = [.. row.Kinds.Skip(1).Select(kind => ConvertTo(kind, row))];
+            _conversions[row] = conversions;
         }
 
         foreach (var conversion in conversions.OfType<Question>())
@@ -122,14 +132,20 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         }
     }
 
+    private Question? ConvertTo(string kind, GridRow row) =>
+        parser.Parse(row.Original.Id, new RowEdit(kind).Apply(row)).Question;
+
     private Question Merge(GridRow row, Question match)
     {
         var imported = row.Original;
         var converted = ListVersions(row).FirstOrDefault(version => version.Kind == match.Kind);
-        if (converted is not null && !columnParts.Contains(ColumnParts.Kind)
-            && (imported is OpenQuestion || GetAnswers(converted) == GetAnswers(match)))
+        if (converted is not null && !columnParts.Contains(ColumnParts.Kind))
         {
-            imported = converted;
+            var keepsTeamKind = imported is OpenQuestion || GetAnswers(converted) == GetAnswers(match);
+            if (keepsTeamKind)
+            {
+                imported = converted;
+            }
         }
 
         var decided = columnParts.ToHashSet(StringComparer.Ordinal);

@@ -123,6 +123,8 @@ public sealed partial class QuestionGrid(
     private static IEnumerable<SelectOption> ListKinds(GridRow row) => row.Kinds.Order(StringComparer.Ordinal)
         .Select(kind => new SelectOption(kind, QuestionKinds.Get(kind).Label));
 
+    private List<GridRow> ListSelectedRows() => [.. Rows.Where(row => row.IsSelected)];
+
     private bool IsLocked(GridRow row) => IsReadOnly || row.State == ItemState.Retired;
 
     // A retired question can be selected to restore it, but not to import it.
@@ -150,13 +152,16 @@ public sealed partial class QuestionGrid(
         return hiddenCount == 0 ? text : $"{text}, including {Numbers.FormatCount(hiddenCount)} that the search hides";
     }
 
-    private string GetUrl(int page) => "/" + navigation.ToBaseRelativePath(navigation.GetUriWithQueryParameters(
-        new Dictionary<string, object?>(StringComparer.Ordinal)
+    private string GetUrl(int page)
+    {
+        var parameters = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["q"] = RowEdit.NullIfBlank(_search),
             ["state"] = RowEdit.NullIfBlank(_status),
             [ListUrl.Page] = page > 1 ? page : null,
-        }));
+        };
+        return "/" + navigation.ToBaseRelativePath(navigation.GetUriWithQueryParameters(parameters));
+    }
 
     private Task Select(HashSet<GridRow> selected)
     {

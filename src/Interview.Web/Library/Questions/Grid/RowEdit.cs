@@ -10,7 +10,12 @@ internal sealed record RowEdit(string? Kind = null, string? Topic = null, string
     /// <summary>Returns the row's new source. A row that can't become the kind keeps its own.</summary>
     public string Apply(GridRow row)
     {
-        var source = MovesAnswer ? QuestionSource.MoveAnswerToPrompt(row.Question.Source) : row.Question.Source;
+        var source = row.Question.Source;
+        if (MovesAnswer)
+        {
+            source = QuestionSource.MoveAnswerToPrompt(source);
+        }
+
         if (Kind is not null && Kind != row.Question.Kind && row.Kinds.Contains(Kind, StringComparer.Ordinal))
         {
             source = QuestionSource.ChangeKind(source, Kind);
@@ -21,7 +26,12 @@ internal sealed record RowEdit(string? Kind = null, string? Topic = null, string
             source = QuestionSource.SetField(source, "team-topic", Topic);
         }
 
-        return Points is null ? source : QuestionSource.SetField(source, "points", Points);
+        if (Points is not null)
+        {
+            source = QuestionSource.SetField(source, "points", Points);
+        }
+
+        return source;
     }
 
     /// <summary>Combines this edit with an earlier one. This one wins where both change a field.</summary>

@@ -8,7 +8,7 @@ namespace Interview.Web.Library.Questions.Grid;
 /// <remarks>The result is only a suggestion: teams write different questions in nearly the same words.</remarks>
 internal sealed class SimilarQuestionFinder
 {
-    private const double MinSharedWords = 0.75;
+    private const double MinSimilarity = 0.75;
 
     // "What is a saga?" shares three of its four words with "What is a quorum?"
     private const int MinSharedWordCount = 4;
@@ -42,7 +42,7 @@ internal sealed class SimilarQuestionFinder
         }
 
         var candidates = Enumerable.Range(0, _questions.Length)
-            .Where(index => !_isTaken[index] && GetSimilarity(index) >= MinSharedWords)
+            .Where(index => !_isTaken[index] && GetSimilarity(index) >= MinSimilarity)
             .Where(index => sharedCounts[index] >= MinSharedWordCount || HaveSameAnswer(imported, _questions[index]))
             .Where(index => !HaveDifferentKeys(imported, _questions[index]))
             .ToList();

@@ -26,22 +26,28 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
             return imported.Source.Replace(imported.Id, existing.Id, StringComparison.Ordinal);
         }
 
-        return MergeText(oldKeys, newKeys, Key, "\n")
-            + Fence
-            + MergeText(oldBody, newBody, QuestionSource.SectionHeading, "\n\n");
+        var keys = MergeText(oldKeys, newKeys, Key, separator: "\n", ending: "");
+        var body = MergeText(oldBody, newBody, QuestionSource.SectionHeading, separator: "\n\n", ending: "\n");
+        return keys + Fence + body;
 
-        string MergeText(string before, string after, Regex start, string separator)
+        string MergeText(string before, string after, Regex start, string separator, string ending)
         {
             var parts = Split(before, start);
             if (existing.Kind != imported.Kind)
             {
-                Array.ForEach(KindSpecificParts, name => parts.Remove(name));
+                foreach (var name in KindSpecificParts)
+                {
+                    parts.Remove(name);
+                }
             }
 
             Update(parts, Split(after, start));
-            return parts.SequenceEqual(Split(before, start))
-                ? before
-                : string.Join(separator, parts.Select(part => part.Key + part.Value)) + separator[1..];
+            if (parts.SequenceEqual(Split(before, start)))
+            {
+                return before;
+            }
+
+            return string.Join(separator, parts.Select(part => part.Key + part.Value)) + ending;
         }
     }
 
@@ -55,7 +61,8 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
         foreach (var (name, part) in names.Zip(start.Split(text)))
         {
             // A code block can repeat a heading.
-            parts[name] = (parts.TryGetValue(name, out var first) ? $"{first}\n\n{name}{part}" : part).TrimEnd();
+            var wholePart = parts.TryGetValue(name, out var earlier) ? $"{earlier}\n\n{name}{part}" : part;
+            parts[name] = wholePart.TrimEnd();
         }
 
         return parts;

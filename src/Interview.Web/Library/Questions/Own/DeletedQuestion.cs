@@ -24,22 +24,30 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
         OwnQuestions own, SavedItemStore items, Guid user, Question question)
     {
         var deleted = new DeletedQuestion(question, IsBookmarked: false, Note: "");
-        var kept = (await items.ListForUser(user)).FirstOrDefault(kept => kept.Item == deleted.Item);
+        var saved = (await items.ListForUser(user)).FirstOrDefault(item => item.Item == deleted.Item);
         var notes = await items.GetNotes(user, [deleted.Item]);
         await own.Delete(user, [question.Id]);
-        await deleted.RestoreBookmark(items, user);
+
+        // The snapshot has no bookmark or note yet, so saving it clears both.
+        await deleted.SaveBookmarkAndNote(items, user);
         return deleted with
         {
-            IsBookmarked = kept is { IsBookmarked: true },
+            IsBookmarked = saved is { IsBookmarked: true },
             Note = notes.GetValueOrDefault(deleted.Item, ""),
         };
     }
 
     /// <summary>Parses its <c>Fields</c>. Returns null if they don't contain a question.</summary>
-    public static DeletedQuestion? Parse(OwnQuestions own, string id, string text, string? bookmark, string? note) =>
-        own.Parse(id, text).Question is { } question and not CodeQuestion
-            ? new DeletedQuestion(question, bookmark == On, note ?? "")
-            : null;
+    public static DeletedQuestion? Parse(OwnQuestions own, string id, string text, string? bookmark, string? note)
+    {
+        var question = own.Parse(id, text).Question;
+        if (question is null or CodeQuestion)
+        {
+            return null;
+        }
+
+        return new DeletedQuestion(question, bookmark == On, note ?? "");
+    }
 
     /// <summary>Restores the question, with its bookmark and note.</summary>
     public async Task<OwnQuestionOutcome> Undo(OwnQuestions own, SavedItemStore items, Guid user)
@@ -47,13 +55,13 @@ internal sealed record DeletedQuestion(Question Question, bool IsBookmarked, str
         var outcome = await own.Add(user, [Question]);
         if (outcome == OwnQuestionOutcome.Succeeded)
         {
-            await RestoreBookmark(items, user);
+            await SaveBookmarkAndNote(items, user);
         }
 
         return outcome;
     }
 
-    private async Task RestoreBookmark(SavedItemStore items, Guid user)
+    private async Task SaveBookmarkAndNote(SavedItemStore items, Guid user)
     {
         await items.Bookmark(user, Item, IsBookmarked);
         await items.SaveNote(user, Item, Note);

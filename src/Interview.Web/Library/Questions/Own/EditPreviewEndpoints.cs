@@ -19,15 +19,13 @@ internal static class EditPreviewEndpoints
         OwnQuestions own,
         HttpContext context)
     {
-        if (await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.Module}/{slug}") is { } question)
+        var question = await own.Find(context.User.GetVisitorId(), $"{OwnQuestions.Module}/{slug}");
+        if (question is null)
         {
-            return new RazorComponentResult(typeof(QuestionEditPreview), new
-            {
-                Reading =
-                    own.Parse(question.Id, EditableQuestion.Of(question, title, answer, body).ApplyTo(question.Source)),
-            });
+            return TypedResults.NotFound();
         }
 
-        return TypedResults.NotFound();
+        var source = EditableQuestion.Of(question, title, answer, body).ApplyTo(question.Source);
+        return new RazorComponentResult(typeof(QuestionEditPreview), new { Reading = own.Parse(question.Id, source) });
     }
 }

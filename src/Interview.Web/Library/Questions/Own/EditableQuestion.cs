@@ -12,19 +12,24 @@ namespace Interview.Web.Library.Questions.Own;
 internal sealed record EditableQuestion(string Title, string? Answer, string Body)
 {
     /// <summary>Extracts a question's editable parts.</summary>
-    public static EditableQuestion Of(Question question) => new(
-        question.Title,
-        question switch
+    public static EditableQuestion Of(Question question)
+    {
+        var answer = question switch
         {
             TrueFalseQuestion claim => claim.Answer ? "true" : "false",
             NumericQuestion numeric => numeric.Answer.ToString(),
             _ => null,
-        },
-        FrontMatter.Split(question.Source).Body.Trim());
+        };
+        return new(question.Title, answer, FrontMatter.Split(question.Source).Body.Trim());
+    }
 
     /// <summary>Creates the editable parts from a form's posted values.</summary>
-    public static EditableQuestion Of(Question question, string? title, string? answer, string? body) =>
-        new(title ?? "", Of(question).Answer is null ? null : answer ?? "", body ?? "");
+    public static EditableQuestion Of(Question question, string? title, string? answer, string? body)
+    {
+        var hasAnswerField = Of(question).Answer is not null;
+        var editedAnswer = hasAnswerField ? answer ?? "" : null;
+        return new(title ?? "", editedAnswer, body ?? "");
+    }
 
     /// <summary>Returns the question's full source with the edits applied.</summary>
     public string ApplyTo(string source)

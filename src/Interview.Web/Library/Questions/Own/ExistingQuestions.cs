@@ -27,11 +27,12 @@ internal sealed partial record ExistingQuestions(
         // A row that was skipped or hidden is still in the file.
         var unusedLines = preview.Unused.SelectMany(row => row.Text.Source.Text.Split('\n'))
             .Select(line => ListMarker.Parse(line)?.Text ?? line).ToHashSet(StringComparer.Ordinal);
-        var kept = preview.Rows.Select(row => row.Existing?.Id).OfType<string>().ToHashSet(StringComparer.Ordinal);
-        var importTimes = kept.Select(id => Origins.GetValueOrDefault(id)?.AddedAt).ToHashSet();
+        var idsInFile = preview.Rows.Select(row => row.Existing?.Id).OfType<string>()
+            .ToHashSet(StringComparer.Ordinal);
+        var importTimes = idsInFile.Select(id => Origins.GetValueOrDefault(id)?.AddedAt).ToHashSet();
         var name = RemoveCopyNumber(preview.File.Name);
         return [.. Items
-            .Where(item => item.State != ItemState.Retired && !kept.Contains(item.Question.Id))
+            .Where(item => item.State != ItemState.Retired && !idsInFile.Contains(item.Question.Id))
             .Select(item => item.Question)
             .Where(question => !unusedLines.Contains(question.Prompt.Plain.Split('\n')[0]))
             .Where(question => Origins.GetValueOrDefault(question.Id) is { } origin && IsSameFile(origin))];

@@ -16,6 +16,7 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
 {
     private const int BytesPerQuestion = 2048;
     private const int BytesPerUnusedText = 256;
+    private const int TextsPerQuestion = 3;
 
     /// <summary>The questions, in the order of the file.</summary>
     public ImmutableArray<GridRow> Rows { get; set; } = [];
@@ -45,12 +46,19 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
     public SavedImport? Saved { get; init; }
 
     /// <summary>Its approximate size in bytes. A question holds its source, HTML, and plain text.</summary>
-    public long Size => File.Bytes.Length
-        + Pictures.Values.Sum(picture => (long)picture.Length)
-        + Notes.Sum(note => 2L * note.What.Length)
-        + Unused.Sum(row => BytesPerUnusedText + (2L * row.Text.Source.Text.Length))
-        + Rows.Select(row => row.Question).Concat(Existing.Items.Select(item => item.Question))
-            .Sum(question => BytesPerQuestion + (6L * question.Source.Length));
+    public long Size
+    {
+        get
+        {
+            var pictureBytes = Pictures.Values.Sum(picture => (long)picture.Length);
+            var noteBytes = Notes.Sum(note => GetByteCount(note.What));
+            var unusedBytes = Unused.Sum(row => BytesPerUnusedText + GetByteCount(row.Text.Source.Text));
+            var questionBytes = Rows.Select(row => row.Question)
+                .Concat(Existing.Items.Select(item => item.Question))
+                .Sum(question => BytesPerQuestion + (TextsPerQuestion * GetByteCount(question.Source)));
+            return File.Bytes.Length + pictureBytes + noteBytes + unusedBytes + questionBytes;
+        }
+    }
 
     /// <summary>Creates the preview for a file with nothing to import.</summary>
     public static ImportPreview CreateFailed(ImportFile file, string problem) => new(file, [], problem);
@@ -65,7 +73,8 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
         var ids = added.Select(index => edits[index].Question.Id).Order(StringComparer.Ordinal).ToList();
         foreach (var (index, id) in added.Zip(ids))
         {
-            if (edits[index].Question is var question && question.Id != id)
+            var question = edits[index].Question;
+            if (question.Id != id)
             {
                 var source = QuestionSource.SetField(question.Source, "id", id);
                 edits[index] = new ItemEdit(parser.Parse(id, source).Question!, Basis: null);
@@ -74,6 +83,8 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
 
         return [.. edits];
     }
+
+    private static long GetByteCount(string text) => (long)text.Length * sizeof(char);
 }
 
 /// <summary>Unused text in a preview.</summary>

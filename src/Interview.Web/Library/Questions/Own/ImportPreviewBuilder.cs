@@ -68,14 +68,22 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
             read = AdaptForLearner(read, id);
         }
 
-        if (read.Question is { } question && _seen.Add(ComputeHash(question)))
+        if (read.Question is { } question)
         {
-            var idInFile = $"{OwnQuestions.Module}/{imported.Name}";
-            _rows.Add(new GridRow(question) { IsSelected = true, IdInFile = idInFile, Position = NextPosition });
-            return;
+            var isFirstCopy = _seen.Add(ComputeHash(question));
+            if (isFirstCopy)
+            {
+                var idInFile = $"{OwnQuestions.Module}/{imported.Name}";
+                _rows.Add(new GridRow(question) { IsSelected = true, IdInFile = idInFile, Position = NextPosition });
+                return;
+            }
         }
 
-        var reason = read.Problem ?? "It repeats an earlier question.";
+        AddSkipped(imported, read.Problem ?? "It repeats an earlier question.");
+    }
+
+    private void AddSkipped(ImportedFile imported, string reason)
+    {
         var note = new Note(imported.Line, $"“{imported.Name.Replace('-', ' ')}” was skipped. {reason}");
         var source = new SourceText(imported.Line, QuestionSource.GetBody(imported.Text)) { IsMarkdown = true };
         _notes.Add(note);

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Items;
+using Interview.Exchange;
 using Interview.Exchange.Spreadsheets;
 using Interview.Playback.Formatting;
 using Interview.Questions.Kinds.Open;
@@ -60,16 +61,31 @@ public sealed partial class ImportReview
 
     private bool HasWrittenAnswers => Rows.Any(row => row.Question is OpenQuestion { HasAnswer: true });
 
-    private int Selected => Rows.Count(row => row.IsSelected);
+    private int SelectedCount => Rows.Count(row => row.IsSelected);
 
-    private string Found => $"{Numbers.FormatCount(Count)} {(Count == 1 ? "question" : "questions")} found";
+    private bool CanImport => _pendingReads == 0 && SelectedCount > 0;
+
+    private string FoundText => $"{Numbers.FormatCount(Count)} {(Count == 1 ? "question" : "questions")} found";
 
     /// <inheritdoc/>
     protected override void OnInitialized()
     {
         Show(Imports.FindPreview(Owner, PreviewId));
-        Options = _preview?.File.SheetOptions ?? Options;
+        if (_preview is not null)
+        {
+            Options = _preview.File.SheetOptions;
+        }
     }
+
+    private static bool NeedsColumnCheck(ImportPreview preview, SheetLayout layout) =>
+        preview.Problem is not null || layout.Sheets.Length > 1 || !layout.Warnings.IsEmpty;
+
+    private static bool OffersReplacement(GridRow row) => row.IsChanged || row.IsSuggestion;
+
+    private static IEnumerable<(int Number, IReadOnlyList<string> Cells)> ListFirstRows(SheetLayout layout) =>
+        layout.FirstRows.Select(row => (row.Number, row.Cells));
+
+    private static List<string> ListRoleValues(SheetLayout layout) => [.. layout.Roles.Select(GetValue)];
 
     private static string GetValue(ColumnRole role) => role == ColumnRole.Ignore ? "" : role.ToString();
 
@@ -92,7 +108,8 @@ public sealed partial class ImportReview
         {
             var changed = rows.Count(row => row.IsChanged);
             var retired = rows.Count(row => row.State == ItemState.Retired);
-            var counts = $"{rows.Length - added - changed - retired} unchanged, {changed} changed, {added} new";
+            var unchanged = rows.Length - added - changed - retired;
+            var counts = $"{unchanged} unchanged, {changed} changed, {added} new";
             yield return retired == 0 ? $"{counts}." : $"{counts}, {retired} retired.";
         }
 
@@ -111,6 +128,8 @@ public sealed partial class ImportReview
 
         yield return "Nothing is saved yet.";
     }
+
+    private string Describe(Note note) => note.Line > 1 ? $"{LineName} {note.Line}: {note.What}" : note.What;
 
     private Task ChooseMatch(GridRow row, ChangeEventArgs change) => _grid.Run(() =>
     {
@@ -157,13 +176,21 @@ public sealed partial class ImportReview
         var file = _preview!.File with { SheetOptions = options };
         var preview = await Imports.QueueRead($"{Owner}", file, CancellationToken.None);
         _pendingReads--;
-        if (options == Options)
+        var isSuperseded = options != Options;
+        if (isSuperseded)
         {
-            // Keep the controls after an error, so that the change can be undone.
-            Show(preview.Problem is null ? preview : preview with { Layout = preview.Layout ?? _preview.Layout });
-            Imports.CachePreview(Owner, PreviewId, _preview);
-            Snackbar.Clear();
-            Snackbar.Add($"Preview updated: {Found}.", configure: snackbar => snackbar.HideIcon = true);
+            return;
         }
+
+        // Keep the controls after an error, so that the change can be undone.
+        if (preview.Problem is not null)
+        {
+            preview = preview with { Layout = preview.Layout ?? _preview.Layout };
+        }
+
+        Show(preview);
+        Imports.CachePreview(Owner, PreviewId, preview);
+        Snackbar.Clear();
+        Snackbar.Add($"Preview updated: {FoundText}.", configure: snackbar => snackbar.HideIcon = true);
     }
 }

@@ -12,15 +12,20 @@ internal static class OwnImageEndpoints
 
     public static void MapOwnImages(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(UrlPrefix + "{name}", async (string name, OwnPictures pictures, HttpContext context) =>
-            Send(context, name, await pictures.Find(context.User.GetVisitorId(), name, context.RequestAborted)));
-        routes.MapGet(
-            "/questions/import/{id:guid}/{name}",
-            (Guid id, string name, OwnQuestionImporter imports, HttpContext context) =>
-                Send(
-                    context,
-                    name,
-                    imports.FindPreview(context.User.GetVisitorId(), id)?.Pictures.GetValueOrDefault(name)));
+        routes.MapGet(UrlPrefix + "{name}", SendSaved);
+        routes.MapGet("/questions/import/{id:guid}/{name}", SendFromPreview);
+    }
+
+    private static async Task<IResult> SendSaved(string name, OwnPictures pictures, HttpContext context)
+    {
+        var picture = await pictures.Find(context.User.GetVisitorId(), name, context.RequestAborted);
+        return Send(context, name, picture);
+    }
+
+    private static IResult SendFromPreview(Guid id, string name, OwnQuestionImporter imports, HttpContext context)
+    {
+        var preview = imports.FindPreview(context.User.GetVisitorId(), id);
+        return Send(context, name, preview?.Pictures.GetValueOrDefault(name));
     }
 
     private static IResult Send(HttpContext context, string name, ReadOnlyMemory<byte>? picture)

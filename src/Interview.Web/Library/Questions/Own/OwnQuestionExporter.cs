@@ -14,13 +14,13 @@ internal sealed class OwnQuestionExporter(OwnQuestions own, OwnPictures pictures
     public async Task<ExportedQuestionFile?> Write(Guid? learner, FileFormat format, CancellationToken cancel)
     {
         var questions = await own.ListForUser(learner, cancel);
-        var shown = await pictures.ListForUser(learner, cancel);
+        var images = await pictures.ListForUser(learner, cancel);
         if (questions.IsEmpty)
         {
             return null;
         }
 
-        return await scheduler.Run(new Requester($"{learner}"), () => Write(format, questions, shown), cancel);
+        return await scheduler.Run(new Requester($"{learner}"), () => Write(format, questions, images), cancel);
     }
 
     private static ExportedQuestionFile Write(
@@ -34,7 +34,8 @@ internal sealed class OwnQuestionExporter(OwnQuestions own, OwnPictures pictures
             address => pictures.GetValueOrDefault(address[(address.LastIndexOf('/') + 1)..]));
 
         // Learners know their questions by title.
-        var titles = questions.ToDictionary(own => own.Id, own => $"“{own.Title}”", StringComparer.Ordinal);
+        var titles = questions.ToDictionary(
+            question => question.Id, question => $"“{question.Title}”", StringComparer.Ordinal);
         var losses = export.Losses.Select(loss => loss with { Question = titles[loss.Question] });
         return new ExportedQuestionFile(file.ToArray(), export with { Losses = [.. losses] });
     }

@@ -23,11 +23,13 @@ internal sealed class OwnQuestionImporter(
     /// <summary>The maximum image size.</summary>
     public const int MaxImageMegabytes = 1;
 
+    public const int BytesPerMegabyte = 1024 * 1024;
+
     public const string Expired = "This preview has expired. Choose the file again.";
 
     public static readonly ImportDefaults Defaults = new("Your questions", Level: 3);
 
-    private static readonly long MaxCacheSize = Math.Min(100 << 20, LimitedReader.AvailableMemory / 8);
+    private static readonly long MaxCacheSize = Math.Min(100 * BytesPerMegabyte, LimitedReader.AvailableMemory / 8);
     private static readonly TimeSpan ParseTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan TotalTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromHours(1);
@@ -107,8 +109,10 @@ internal sealed class OwnQuestionImporter(
         var reader = new ImportReader(OwnQuestions.Module, Defaults, count) { SheetOptions = file.SheetOptions };
         try
         {
-            var import = reader.Read(LimitedReader.AsStream(file.Bytes), file.Name).WithoutPictures(
-                file.Team is null ? CreateImageValidator() : (_, _) => "A team's questions can't have pictures.");
+            var validateImage = file.Team is null
+                ? CreateImageValidator()
+                : (_, _) => "A team's questions can't have pictures.";
+            var import = reader.Read(LimitedReader.AsStream(file.Bytes), file.Name).WithoutPictures(validateImage);
             var preview = new ImportPreviewBuilder(own, file, import).Build(cancel);
             new ImportMatcher(own, existing.Items, import.ColumnParts).Match(preview.Rows, cancel);
             return preview with { Existing = existing };
@@ -121,26 +125,29 @@ internal sealed class OwnQuestionImporter(
         }
     }
 
-    // An SVG can contain scripts, which browsers would run.
     private static Func<string, ReadOnlyMemory<byte>, string?> CreateImageValidator()
     {
         var total = 0;
         return (name, bytes) =>
         {
+            // An SVG can contain scripts, which browsers would run.
             if (name.EndsWith(".svg", StringComparison.Ordinal))
             {
                 return "Save it as PNG, JPEG, GIF, or WebP.";
             }
 
-            if (bytes.Length > MaxImageMegabytes << 20)
+            if (bytes.Length > MaxImageMegabytes * BytesPerMegabyte)
             {
                 return $"It's larger than {MaxImageMegabytes} MB.";
             }
 
             total += bytes.Length;
-            return total > OwnPictures.MaxMegabytes << 20
-                ? $"Your pictures can take up to {OwnPictures.MaxMegabytes} MB in total."
-                : null;
+            if (total > OwnPictures.MaxMegabytes * BytesPerMegabyte)
+            {
+                return $"Your pictures can take up to {OwnPictures.MaxMegabytes} MB in total.";
+            }
+
+            return null;
         };
     }
 

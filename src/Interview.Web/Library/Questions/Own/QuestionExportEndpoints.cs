@@ -11,12 +11,18 @@ internal static class QuestionExportEndpoints
     private static async Task<IResult> Send(string format, OwnQuestionExporter exports, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        if (FileFormats.All.FirstOrDefault(known => known.Name == format) is { } found
-            && await exports.Write(context.User.GetVisitorId(), found, context.RequestAborted) is { } written)
+        var fileFormat = FileFormats.All.FirstOrDefault(known => known.Name == format);
+        if (fileFormat is null)
         {
-            return TypedResults.File(written.Bytes, "application/octet-stream", $"questions{found.Extension}");
+            return TypedResults.NotFound();
         }
 
-        return TypedResults.NotFound();
+        var file = await exports.Write(context.User.GetVisitorId(), fileFormat, context.RequestAborted);
+        if (file is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.File(file.Bytes, "application/octet-stream", $"questions{fileFormat.Extension}");
     }
 }

@@ -63,7 +63,7 @@ public sealed partial class QuestionImport
 
     private async Task ReadUpload()
     {
-        if (Upload?.Length > OwnQuestionImporter.MaxFileMegabytes << 20)
+        if (Upload?.Length > OwnQuestionImporter.MaxFileMegabytes * OwnQuestionImporter.BytesPerMegabyte)
         {
             _problem = $"This file is over {OwnQuestionImporter.MaxFileMegabytes} MB. Split it into smaller files.";
             return;

@@ -56,7 +56,13 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
         var rows = new HashSet<GridRow>();
         foreach (var unused in texts.Intersect(preview.Unused))
         {
-            if (FindRowAbove(preview, unused) is { } row && TryAppend(row, unused.Text.Source))
+            var row = FindRowAbove(preview, unused);
+            if (row is null)
+            {
+                continue;
+            }
+
+            if (TryAppend(row, unused.Text.Source))
             {
                 added.Add(unused);
                 rows.Add(row);
@@ -78,11 +84,12 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
 
         preview.Unused = [.. preview.Unused.Except(used)];
         var after = new Snapshot(preview);
-        return new GridResult(_problem is null ? message : $"{message} Some text is still unused. {_problem}")
+        if (_problem is not null)
         {
-            Undo = before.Restore,
-            Redo = after.Restore,
-        };
+            message += $" Some text is still unused. {_problem}";
+        }
+
+        return new GridResult(message) { Undo = before.Restore, Redo = after.Restore };
     }
 
     private Question? CreateQuestion(SourceText source, string id)
@@ -91,7 +98,7 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
         {
             var files = UnusedTextConverter.ListQuestions(source, id, OwnQuestionImporter.Defaults);
             var results = files.Select(file => parser.Parse(id, file)).ToList();
-            return Check(results.Find(result => result.Question is not null) ?? results[^1]);
+            return GetQuestionOrRecordProblem(results.Find(result => result.Question is not null) ?? results[^1]);
         }
         catch (UnreadableException error)
         {
@@ -105,8 +112,7 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
         try
         {
             var markdown = UnusedTextConverter.ToMarkdown(source);
-            return row.TryChangeAllVersions(
-                question => Check(parser.Parse(question.Id, QuestionSource.AppendToAnswer(question.Source, markdown))));
+            return row.TryChangeAllVersions(question => AppendToAnswer(question, markdown));
         }
         catch (UnreadableException error)
         {
@@ -115,7 +121,13 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
         }
     }
 
-    private Question? Check(QuestionParseResult result)
+    private Question? AppendToAnswer(Question question, string markdown)
+    {
+        var source = QuestionSource.AppendToAnswer(question.Source, markdown);
+        return GetQuestionOrRecordProblem(parser.Parse(question.Id, source));
+    }
+
+    private Question? GetQuestionOrRecordProblem(QuestionParseResult result)
     {
         _problem ??= result.Problem;
         return result.Question;

@@ -22,6 +22,7 @@ public sealed partial class UnusedTextList(OwnQuestions parser)
     private static string Describe(UnusedText text) =>
         text.Reason.Title == UnusedReason.SkippedTitle ? $"{text.Location}: {text.Reason.Description}" : text.Location;
 
+    /// <summary>Groups the text by its reason. The groups that are expected to be unused come last.</summary>
     private IEnumerable<IGrouping<string, UnusedRow>> ListGroups() => Preview.Unused
         .GroupBy(row => row.Text.Reason.Title, StringComparer.Ordinal)
         .OrderBy(group => group.First().Text.Reason.IsExpected);

@@ -1,0 +1,56 @@
+using Interview.Data.Questions;
+using Interview.Questions;
+using Interview.Questions.Kinds.TrueFalse;
+using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Library.Questions.Own;
+
+/// <summary>Edits one of a learner's own questions.</summary>
+public sealed partial class EditPage
+{
+    [Parameter] public required string Slug { get; set; }
+    [SupplyParameterFromForm(Name = "title")] private string? Title { get; set; }
+    [SupplyParameterFromForm(Name = "answer")] private string? Answer { get; set; }
+    [SupplyParameterFromForm(Name = "body")] private string? Body { get; set; }
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+    [Inject] private OwnQuestions Own { get; set; } = null!;
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    private Question? _question;
+    private EditableQuestion _text = new("", null, "");
+    private string? _problem;
+
+    private string AnswerHint =>
+        _question is TrueFalseQuestion ? "Write true or false." : "Write a number, with its unit if it has one.";
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        _question = await Own.Find(Context.User.GetVisitorId(), $"{OwnQuestions.Module}/{Slug}");
+        if (_question is not null)
+        {
+            _text = EditableQuestion.Of(_question);
+        }
+    }
+
+    private async Task Save()
+    {
+        _text = EditableQuestion.Of(_question!, Title, Answer, Body);
+        var read = Own.Parse(_question!.Id, _text.ApplyTo(_question.Source));
+        if (read.Question is not { } changed)
+        {
+            _problem = $"Not saved. {read.Problem} {read.Advice}";
+            return;
+        }
+
+        var outcome = await Own.Update(Context.User.GetVisitorId()!.Value, changed);
+        if (outcome != OwnQuestionOutcome.Succeeded)
+        {
+            _problem = $"Not saved. {OwnQuestionRefusals.Describe(outcome)}";
+            return;
+        }
+
+        Navigation.NavigateTo($"/questions/{changed.Id}");
+    }
+}
