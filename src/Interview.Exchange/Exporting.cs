@@ -25,18 +25,18 @@ public static class Exporting
         string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)
     {
         var target = ExchangeFormats.Find(format);
-        var fitting = new FormatFitter(target.Capabilities);
+        var fitter = new FormatFitter(target.Capabilities);
         var items = questions.Select(BankItem.FromQuestion)
             .Select(item => target.Capabilities.IsForThisBank ? item : OptionShuffle.Shuffle(item))
-            .Select(item => item with { Pictures = Pictures(item, picture) })
-            .Select(fitting.Fit)
+            .Select(item => item with { Pictures = LoadPictures(item, picture) })
+            .Select(fitter.Fit)
             .OfType<Item>()
             .ToList();
         target.Write(items, output);
-        return new Export(target.Title, items.Count, [.. fitting.Losses]);
+        return new Export(target.Title, items.Count, [.. fitter.Losses]);
     }
 
-    private static ImmutableDictionary<string, byte[]> Pictures(Item item, Func<string, byte[]?> picture)
+    private static ImmutableDictionary<string, byte[]> LoadPictures(Item item, Func<string, byte[]?> picture)
     {
         var found =
             from address in PictureLinks.FindAll(item.File ?? "").Distinct(StringComparer.Ordinal)
@@ -59,9 +59,9 @@ public sealed record Export(string Format, int Written, ImmutableArray<Loss> Los
             .Select(loss => $"{Format}: {loss.Question} {loss.What} and was skipped.")
             .Concat(Losses.Where(loss => !loss.IsLeftOut)
                 .GroupBy(loss => loss.What, StringComparer.Ordinal)
-                .Select(group => Sentence(group.Key, [.. group.Select(loss => loss.Question)])));
+                .Select(group => DescribeLoss(group.Key, [.. group.Select(loss => loss.Question)])));
 
-    private string Sentence(string what, ImmutableArray<string> questions) => questions is [var only]
+    private string DescribeLoss(string what, ImmutableArray<string> questions) => questions is [var only]
         ? $"{Format} doesn't support {what}: {only} is affected."
         : $"{Format} doesn't support {what}: {questions.Length} questions are affected.";
 }

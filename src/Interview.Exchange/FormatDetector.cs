@@ -13,7 +13,8 @@ namespace Interview.Exchange;
 /// <summary>Detects a file's format from its extension or, if that's ambiguous, from its content.</summary>
 internal static partial class FormatDetector
 {
-    private const int SampleBytes = 256 << 10;
+    private const int SampleBytes = 256 * 1024;
+    private const string ColumnSeparators = "\t,;|";
 
     private const RegexOptions Options =
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
@@ -45,13 +46,26 @@ internal static partial class FormatDetector
     }
 
     /// <summary>Whether a text has Anki's settings, or has its markup and no header.</summary>
-    public static bool IsAnkiText(string text) => AnkiSettings.Parse(text) is var settings
-        && (settings.AreGiven || (settings.Separator is not null && AnkiMarkupRegex().IsMatch(text) && !IsTable(text)));
+    public static bool IsAnkiText(string text)
+    {
+        var settings = AnkiSettings.Parse(text);
+        if (settings.AreGiven)
+        {
+            return true;
+        }
+
+        return settings.Separator is not null && AnkiMarkupRegex().IsMatch(text) && !IsTable(text);
+    }
 
     /// <summary>Whether one of a text's first lines names the columns of a question table.</summary>
-    public static bool IsTable(string text) => CsvDialect.Beginning(text).Any(line => "\t,;|".Any(separator =>
-        ColumnNames.IsHeader(
-            new TableRow(1, [.. line.Split(separator, TableLimits.MaxColumns).Select(CsvDialect.NameOf)]))));
+    public static bool IsTable(string text) =>
+        CsvDialect.Beginning(text).Any(line => ColumnSeparators.Any(separator => IsHeader(line, separator)));
+
+    private static bool IsHeader(string line, char separator)
+    {
+        var names = line.Split(separator, TableLimits.MaxColumns).Select(CsvDialect.NameOf);
+        return ColumnNames.IsHeader(new TableRow(1, [.. names]));
+    }
 
     private static string DetectText(string text)
     {

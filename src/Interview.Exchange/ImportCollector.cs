@@ -53,7 +53,9 @@ internal sealed class ImportCollector(
     /// <returns>Whether the question was added.</returns>
     public bool Take(int line, string name, Func<Item> read, IEnumerable<SourceText> source)
     {
-        if (_attempts++ == MaxItems)
+        var earlierAttempts = _attempts;
+        _attempts++;
+        if (earlierAttempts == MaxItems)
         {
             throw new UnreadableException($"The file has more than {MaxItems} questions.", line);
         }
@@ -186,15 +188,21 @@ internal sealed class ImportCollector(
 
     private static Item Validate(Item item)
     {
-        var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
-        var why = item.Prompt.Length == 0 ? "It has no question text."
-            : isJudged && !item.Parts.Any(part => part.IsRight) ? "None of its answers is marked correct."
-            : item.Prompt.Contains(Gaps.Impossible, StringComparison.Ordinal)
-                ? "The answer for its gap is empty, or contains braces or a vertical bar."
-            : null;
-        if (why is not null)
+        if (item.Prompt.Length == 0)
         {
-            throw new UnreadableException(why, item.Line);
+            throw new UnreadableException("It has no question text.", item.Line);
+        }
+
+        var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
+        if (isJudged && !item.Parts.Any(part => part.IsRight))
+        {
+            throw new UnreadableException("None of its answers is marked correct.", item.Line);
+        }
+
+        if (item.Prompt.Contains(Gaps.Impossible, StringComparison.Ordinal))
+        {
+            throw new UnreadableException(
+                "The answer for its gap is empty, or contains braces or a vertical bar.", item.Line);
         }
 
         return item;

@@ -30,11 +30,7 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
 
             var format = ExchangeFormats.Find(Format ?? FormatDetector.Detect(fileName, bytes));
             format.Read(LimitedReader.AsStream(bytes), collector);
-            var problem = _files.Count == 0
-                ? collector.FirstSkipped ?? new Note(1,
-                    $"No question in the format {format.Family} was found in this file.")
-                : null;
-            return new Import([.. _files], [.. collector.Notes], problem)
+            return new Import([.. _files], [.. collector.Notes], FindProblem(collector, format))
             {
                 Pictures = collector.Album.GetPictures(_files.SelectMany(file => PictureLinks.FindAll(file.Text))),
                 Identified = _identified,
@@ -47,6 +43,17 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
         {
             return new Import([], [], new Note(Math.Max(1, e.Line), e.Message)) { Layout = collector.Layout };
         }
+    }
+
+    private Note? FindProblem(ImportCollector collector, IExchangeFormat format)
+    {
+        if (_files.Count > 0)
+        {
+            return null;
+        }
+
+        return collector.FirstSkipped
+            ?? new Note(1, $"No question in the format {format.Family} was found in this file.");
     }
 
     private string Add(Item item)

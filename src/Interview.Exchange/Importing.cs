@@ -74,8 +74,8 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
     /// <param name="there">The text of the existing questions, keyed by file name.</param>
     public Import Among(string module, IReadOnlyDictionary<string, string> there)
     {
-        var namesakes = new ReimportMatcher(there, Files.Select(file => file.Name), Identified);
-        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{namesakes.GetName(file)}"))] };
+        var matcher = new ReimportMatcher(there, Files.Select(file => file.Name), Identified);
+        return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{matcher.GetName(file)}"))] };
     }
 
     /// <summary>Returns a copy with rejected images replaced by alt text, and a warning for each.</summary>

@@ -35,11 +35,12 @@ public static class MarkdownFolder
                 .Select(entry => (Path: entry.Name.Replace('\\', '/').TrimStart('/'), entry.Bytes))
                 .Where(entry => IsMarkdown(entry.Path))
                 .ToList();
-            var top = Top([.. entries.Select(entry => entry.Path)], first);
-            foreach (var (path, bytes) in entries.Where(
-                entry => entry.Path.StartsWith(top, StringComparison.OrdinalIgnoreCase)))
+            var root = FindRoot([.. entries.Select(entry => entry.Path)], first);
+            var entriesInRoot = entries.Where(entry => entry.Path.StartsWith(root, StringComparison.OrdinalIgnoreCase));
+            foreach (var (path, bytes) in entriesInRoot)
             {
-                texts[path[top.Length..]] = Text(path[top.Length..], bytes);
+                var relativePath = path[root.Length..];
+                texts[relativePath] = ReadText(relativePath, bytes);
             }
 
             return (texts.ToImmutable(), null);
@@ -57,7 +58,7 @@ public static class MarkdownFolder
         && !path.Split('/').Any(part => part.StartsWith('.'));
 
     /// <summary>Returns the root folder's path with a trailing slash, or empty for the archive root.</summary>
-    private static string Top(ImmutableArray<string> paths, string first)
+    private static string FindRoot(ImmutableArray<string> paths, string first)
     {
         var found = paths
             .Where(path => $"/{path}".EndsWith($"/{first}", StringComparison.OrdinalIgnoreCase))
@@ -71,7 +72,7 @@ public static class MarkdownFolder
         };
     }
 
-    private static string Text(string path, byte[] bytes)
+    private static string ReadText(string path, byte[] bytes)
     {
         try
         {

@@ -40,8 +40,9 @@ internal static partial class QuestionSource
         }
 
         var item = BankItem.FromQuestion(question);
-        return [item.Kind, .. KindConverter.Kinds.Where(
-            kind => kind != item.Kind && Parse(Convert(question, item, kind)) is not null)];
+        var otherKinds = KindConverter.Kinds
+            .Where(kind => kind != item.Kind && Parse(Convert(question, item, kind)) is not null);
+        return [item.Kind, .. otherKinds];
     }
 
     /// <summary>Rewrites the question as one of <see cref="ListKinds"/>. Any other kind changes nothing.</summary>
@@ -66,7 +67,8 @@ internal static partial class QuestionSource
     /// <summary>Adds Markdown to the model answer or, if the question has a key, to the explanation.</summary>
     public static string AppendToAnswer(string source, string markdown)
     {
-        var heading = $"## {(GetField(source, "kind") == ItemKind.Open ? Sections.ModelAnswer : Sections.Why)}";
+        var title = GetField(source, "kind") == ItemKind.Open ? Sections.ModelAnswer : Sections.Why;
+        var heading = $"## {title}";
         var section = SectionHeading.Matches(source).FirstOrDefault(match => match.Value == heading);
         if (section is null)
         {
@@ -110,6 +112,14 @@ internal static partial class QuestionSource
         return hints.Length == 0 ? text : $"{text}\n## Hints\n\n{hints}\n";
     }
 
-    private static Question? Parse(string? source) => source is null ? null : QuestionReader.Read(
-        PlaceholderId, BankFile.FromText("", SetField(source, "id", PlaceholderId)), Registers.None).Question;
+    private static Question? Parse(string? source)
+    {
+        if (source is null)
+        {
+            return null;
+        }
+
+        var file = BankFile.FromText("", SetField(source, "id", PlaceholderId));
+        return QuestionReader.Read(PlaceholderId, file, Registers.None).Question;
+    }
 }

@@ -23,13 +23,9 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
     /// <exception cref="FormatException">A value is invalid.</exception>
     public static AiSettings? Read(Func<string, string?> getSetting)
     {
-        var allowsHttp = false;
-        if (getSetting("Interviewer:AllowHttp") is { Length: > 0 } text && !bool.TryParse(text, out allowsHttp))
-        {
-            throw new FormatException($"Interviewer:AllowHttp is \"{text}\"; it can be true or false.");
-        }
-
-        if (getSetting("Interviewer:Endpoint") is not { Length: > 0 } endpoint)
+        var allowsHttp = ParseAllowHttp(getSetting("Interviewer:AllowHttp"));
+        var endpoint = getSetting("Interviewer:Endpoint");
+        if (string.IsNullOrEmpty(endpoint))
         {
             return null;
         }
@@ -37,9 +33,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
         return new AiSettings(
             ParseEndpoint(endpoint, allowsHttp, "Interviewer:Endpoint"),
             ParseApiKey(getSetting("Interviewer:Key"), "Interviewer:Key"),
-            getSetting("Interviewer:Model") is { Length: > 0 } model
-                ? model
-                : throw new FormatException("Interviewer:Model is empty; set it to a model on the endpoint."),
+            ParseModel(getSetting("Interviewer:Model")),
             ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"),
             allowsHttp)
         {
@@ -50,9 +44,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
     /// <summary>Parses a server's URL. A remote server must use HTTPS unless the operator opts out.</summary>
     public static Uri ParseEndpoint(string text, bool allowsHttp, string setting)
     {
-        if (Uri.TryCreate(text, UriKind.Absolute, out var address)
-            && (address.Scheme == Uri.UriSchemeHttps
-                || (address.Scheme == Uri.UriSchemeHttp && (address.IsLoopback || allowsHttp))))
+        if (Uri.TryCreate(text, UriKind.Absolute, out var address) && HasAllowedScheme(address, allowsHttp))
         {
             return address;
         }
@@ -72,7 +64,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
             return null;
         }
 
-        if (!key.All(sign => sign is > ' ' and <= '~'))
+        if (!key.All(character => character is > ' ' and <= '~'))
         {
             throw new FormatException($"{setting} has a space, a line break, or a special character in it.");
         }
@@ -91,6 +83,41 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
 
         throw new FormatException(
             $"Interviewer:Timeout is \"{text}\"; it must be a number of seconds, at most {MaxTimeoutSeconds}.");
+    }
+
+    private static bool HasAllowedScheme(Uri address, bool allowsHttp)
+    {
+        if (address.Scheme == Uri.UriSchemeHttp)
+        {
+            return address.IsLoopback || allowsHttp;
+        }
+
+        return address.Scheme == Uri.UriSchemeHttps;
+    }
+
+    private static bool ParseAllowHttp(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            return false;
+        }
+
+        if (!bool.TryParse(text, out var allowsHttp))
+        {
+            throw new FormatException($"Interviewer:AllowHttp is \"{text}\"; it can be true or false.");
+        }
+
+        return allowsHttp;
+    }
+
+    private static string ParseModel(string? text)
+    {
+        if (string.IsNullOrEmpty(text))
+        {
+            throw new FormatException("Interviewer:Model is empty; set it to a model on the endpoint.");
+        }
+
+        return text;
     }
 
     private static string ParseReasoningEffort(string? text) => text switch

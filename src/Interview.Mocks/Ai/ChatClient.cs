@@ -7,7 +7,7 @@ namespace Interview.Mocks.Ai;
 /// <summary>Calls an OpenAI-compatible chat completions API, and remembers which options it accepts.</summary>
 internal sealed class ChatClient(AiSettings settings) : IDisposable
 {
-    private const int MaxResponseBytes = 4 << 20;
+    private const int MaxResponseBytes = 4 * 1024 * 1024;
 
     private readonly HttpClient _http = new(
         new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })

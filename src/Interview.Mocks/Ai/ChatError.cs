@@ -13,27 +13,7 @@ internal sealed class ChatError(int? status, string body)
 {
     public const string ContentFilterAdvice = "The provider's content filter blocked the prompt or the reply.";
 
-    public ChatErrorCause Cause => status switch
-    {
-        _ when IsOutOfCredit => ChatErrorCause.OutOfCredit,
-        _ when IsPlanLimitTooSmall => ChatErrorCause.PlanLimitTooSmall,
-        429 => ChatErrorCause.RateLimited,
-        401 => ChatErrorCause.InvalidKey,
-        _ when NamesKey => ChatErrorCause.InvalidKey,
-        _ when NamesContext => ChatErrorCause.ContextExceeded,
-        _ when NamesContentFilter => ChatErrorCause.ContentFiltered,
-        _ when NamesRegion => ChatErrorCause.UnsupportedRegion,
-        _ when NamesModel => ChatErrorCause.UnknownModel,
-        not (400 or 422) when NamesRateLimit => ChatErrorCause.RateLimited,
-        404 when Mentions("model") => ChatErrorCause.UnknownModel,
-        < 400 or 404 or 405 => ChatErrorCause.WrongEndpoint,
-
-        // LM Studio answers an unknown path with status 200.
-        null when Mentions("unexpected endpoint") => ChatErrorCause.WrongEndpoint,
-        403 => ChatErrorCause.AccessDenied,
-        413 => ChatErrorCause.RequestTooLarge,
-        _ => ChatErrorCause.Unknown,
-    };
+    public ChatErrorCause Cause => FindAccountCause() ?? FindNamedCause() ?? GetCauseByStatus();
 
     /// <summary>Whether the same prompt might succeed with other options.</summary>
     public bool IsInvalidRequest =>
@@ -89,4 +69,71 @@ internal sealed class ChatError(int? status, string body)
 
     public bool Mentions(params string[] terms) =>
         terms.Any(term => body.Contains(term, StringComparison.OrdinalIgnoreCase));
+
+    private ChatErrorCause? FindAccountCause()
+    {
+        if (IsOutOfCredit)
+        {
+            return ChatErrorCause.OutOfCredit;
+        }
+
+        if (IsPlanLimitTooSmall)
+        {
+            return ChatErrorCause.PlanLimitTooSmall;
+        }
+
+        if (status == 429)
+        {
+            return ChatErrorCause.RateLimited;
+        }
+
+        if (status == 401 || NamesKey)
+        {
+            return ChatErrorCause.InvalidKey;
+        }
+
+        return null;
+    }
+
+    private ChatErrorCause? FindNamedCause()
+    {
+        if (NamesContext)
+        {
+            return ChatErrorCause.ContextExceeded;
+        }
+
+        if (NamesContentFilter)
+        {
+            return ChatErrorCause.ContentFiltered;
+        }
+
+        if (NamesRegion)
+        {
+            return ChatErrorCause.UnsupportedRegion;
+        }
+
+        if (NamesModel)
+        {
+            return ChatErrorCause.UnknownModel;
+        }
+
+        if (status is not (400 or 422) && NamesRateLimit)
+        {
+            return ChatErrorCause.RateLimited;
+        }
+
+        return null;
+    }
+
+    private ChatErrorCause GetCauseByStatus() => status switch
+    {
+        404 when Mentions("model") => ChatErrorCause.UnknownModel,
+        < 400 or 404 or 405 => ChatErrorCause.WrongEndpoint,
+
+        // LM Studio answers an unknown path with status 200.
+        null when Mentions("unexpected endpoint") => ChatErrorCause.WrongEndpoint,
+        403 => ChatErrorCause.AccessDenied,
+        413 => ChatErrorCause.RequestTooLarge,
+        _ => ChatErrorCause.Unknown,
+    };
 }

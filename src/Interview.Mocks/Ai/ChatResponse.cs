@@ -31,8 +31,11 @@ internal sealed class ChatResponse
 
     public bool IsSuccess => Error is null;
 
-    public bool HasFewerPromptTokensThan(int count) =>
-        IsSuccess && _completion?.Usage?.PromptTokens is >= MinPromptTokens and var tokens && tokens < count;
+    public bool HasFewerPromptTokensThan(int count)
+    {
+        var tokens = _completion?.Usage?.PromptTokens;
+        return IsSuccess && tokens >= MinPromptTokens && tokens < count;
+    }
 
     public ChatResult ToResult()
     {

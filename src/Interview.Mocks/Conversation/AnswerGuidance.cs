@@ -13,19 +13,28 @@ internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStu
     /// <summary>Returns guidance for the interviewer's latest question, or null if the script has no answer.</summary>
     public static AnswerGuidance? Find(Round round)
     {
-        if (round.Lines.LastOrDefault(line => line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage })
-            is { Cue: { } cue } line && FindAnswer(round, cue) is { Length: > 0 } answer)
+        var question = round.Lines.LastOrDefault(ExpectsAnswer);
+        if (question?.Cue is not { } cue)
         {
-            return new AnswerGuidance(
-                line.Words, answer, cue.Move == CueKind.Dive ? round.Script.Dives[cue.Number].Easier : null);
+            return null;
         }
 
-        return null;
+        var answer = FindAnswer(round, cue);
+        if (string.IsNullOrEmpty(answer))
+        {
+            return null;
+        }
+
+        var easierQuestion = cue.Move == CueKind.Dive ? round.Script.Dives[cue.Number].Easier : null;
+        return new AnswerGuidance(question.Words, answer, easierQuestion);
     }
 
     /// <summary>States the range in which each estimate is right.</summary>
     public static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>
         $"{MockStageText.Capitalize(number.Of)}: {FormatRange(number.From, number.To)} {number.Unit}."));
+
+    private static bool ExpectsAnswer(TranscriptLine line) =>
+        line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage };
 
     private static string? FindAnswer(Round round, Cue cue)
     {
@@ -34,9 +43,7 @@ internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStu
         {
             CueKind.Stage => FindStageAnswer(round),
             CueKind.Point => round.Mock.FindPoint(MockPlace.Read(cue.About))?.Plain,
-            CueKind.Dive => prompt?.Levels.FirstOrDefault(
-                answer => answer.Level == LevelLabels.GetLabel(round.Session.Level))
-                ?.Answer.Plain ?? prompt?.Answer?.Plain,
+            CueKind.Dive => FindAnswerForLevel() ?? prompt?.Answer?.Plain,
             CueKind.Harder or CueKind.Cost =>
                 string.Join(' ', prompt?.Levels.Skip(1).Select(level => level.Answer.Plain) ?? []),
             CueKind.Change => "A change that removes the bottleneck which the run names.",
@@ -46,6 +53,9 @@ internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStu
             CueKind.Worry or CueKind.Remedy => "A real weak spot in this design, and a first step toward fixing it.",
             _ => null,
         };
+
+        string? FindAnswerForLevel() => prompt?.Levels
+            .FirstOrDefault(answer => answer.Level == LevelLabels.GetLabel(round.Session.Level))?.Answer.Plain;
     }
 
     private static string? FindStageAnswer(Round round) => round.Mock.Stages[round.Stage].Name switch

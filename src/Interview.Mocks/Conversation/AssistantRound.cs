@@ -58,14 +58,27 @@ internal static class AssistantRound
             return [];
         }
 
-        var stage = new NewMockEvent(MockRole.Interviewer, MockEventKind.Stage, $"{round.LastStage}");
-        NewMockEvent[] opening = round.Stage == round.LastStage ? [] : [stage];
-        return [.. opening, .. RoundHistory.Announce(round, number), RoundAgenda.Ask(round.LastStage, number)];
+        var events = new List<NewMockEvent>();
+        if (round.Stage != round.LastStage)
+        {
+            events.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Stage, $"{round.LastStage}"));
+        }
+
+        events.AddRange(RoundHistory.Announce(round, number));
+        events.Add(RoundAgenda.Ask(round.LastStage, number));
+        return [.. events];
     }
 
     /// <summary>Makes the notes and the drawing the result to copy.</summary>
-    public static NewMockEvent[] Share(Round round) =>
-        round.IsAssistantLed && round.Lines[^1].Cue?.Move != CueKind.Shared ? [new Cue(CueKind.Shared).Say()] : [];
+    public static NewMockEvent[] Share(Round round)
+    {
+        if (!round.IsAssistantLed || round.Lines[^1].Cue?.Move == CueKind.Shared)
+        {
+            return [];
+        }
+
+        return [new Cue(CueKind.Shared).Say()];
+    }
 
     /// <summary>Goes straight to the options, because the candidate explains in the assistant's chat.</summary>
     public static NewMockEvent[] TakeTurn(Round round) => round.Open?.Cue switch

@@ -13,6 +13,10 @@ namespace Interview.Mocks.Conversation;
 /// <param name="Lead">Whether the rules or the model decided the turn that this line starts.</param>
 internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = TurnSource.Rules)
 {
+    // CueKind lists the asides first and the questions last.
+    private const CueKind LastAside = CueKind.Over;
+    private const CueKind FirstQuestion = CueKind.Dive;
+
     public Cue(CueKind move, int about)
         : this(move, about.ToString(CultureInfo.InvariantCulture))
     {
@@ -29,29 +33,35 @@ internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = Tu
     public string[] Subjects => About.Split('+');
 
     /// <summary>Whether the line is a question that expects an answer.</summary>
-    public bool Asks => Move >= CueKind.Dive;
+    public bool Asks => Move >= FirstQuestion;
 
     /// <summary>Whether the line leaves a pending question open.</summary>
-    public bool IsAside => Move <= CueKind.Over;
+    public bool IsAside => Move <= LastAside;
 
     /// <summary>Reads the text of a <see cref="MockEventKind.Remarked"/>.</summary>
     public static (Cue Cue, string Words) Parse(string text)
     {
         var parts = text.Split(' ', 2);
-        var cue = parts[0].Split(':');
-        return (
-            new Cue(
-                Enum.TryParse<CueKind>(cue[0], out var move) ? move : CueKind.Talk,
-                Uri.UnescapeDataString(cue.ElementAtOrDefault(1) ?? ""),
-                Enum.TryParse<TurnSource>(cue.ElementAtOrDefault(2), out var lead) ? lead : TurnSource.Rules),
-            parts.ElementAtOrDefault(1) ?? "");
+        var fields = parts[0].Split(':');
+        var words = parts.ElementAtOrDefault(1) ?? "";
+
+        var move = Enum.TryParse<CueKind>(fields[0], out var kind) ? kind : CueKind.Talk;
+        var about = Uri.UnescapeDataString(fields.ElementAtOrDefault(1) ?? "");
+        var lead = Enum.TryParse<TurnSource>(fields.ElementAtOrDefault(2), out var source) ? source : TurnSource.Rules;
+        return (new Cue(move, about, lead), words);
     }
 
     /// <summary>Creates the interviewer's event for this cue, with optional text.</summary>
-    public NewMockEvent Say(string words = "") => new(
-        MockRole.Interviewer,
-        MockEventKind.Remarked,
-        $"{Move}:{Uri.EscapeDataString(About)}{(Lead == TurnSource.Rules ? "" : $":{Lead}")} {words}".TrimEnd());
+    public NewMockEvent Say(string words = "")
+    {
+        var header = $"{Move}:{Uri.EscapeDataString(About)}";
+        if (Lead != TurnSource.Rules)
+        {
+            header += $":{Lead}";
+        }
+
+        return new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, $"{header} {words}".TrimEnd());
+    }
 }
 
 /// <summary>Who decides an interviewer's turn. The member names are persisted.</summary>

@@ -50,7 +50,9 @@ internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, Immutable
     /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>
     public static NewMockEvent[] Choose(Round round, MockPlace place, string label)
     {
-        if (Find(round) is not { } choice || place != new MockPlace(round.LastStage, choice.Curveball)
+        var choice = Find(round);
+        if (choice is null
+            || place != new MockPlace(round.LastStage, choice.Curveball)
             || !choice.Options.Contains(label, StringComparer.Ordinal))
         {
             return [];
@@ -68,18 +70,26 @@ internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, Immutable
             ? new Cue(CueKind.Predicted, place.Number)
             : new Cue(CueKind.Predicted, $"{place.Number}+{option}");
         var remark = cue.Say(DescribePrediction(label, options[0]));
-        NewMockEvent[] transition = RoundHistory.FindVariant(round, place.Number) is null
-            ? []
-            : [new Cue(CueKind.Talk).Say("Now back to the original setup.")];
-        return [remark, .. transition, .. Curveballs.ShowRun(round, place.Number)];
+        if (RoundHistory.FindVariant(round, place.Number) is null)
+        {
+            return [remark, .. Curveballs.ShowRun(round, place.Number)];
+        }
+
+        var transition = new Cue(CueKind.Talk).Say("Now back to the original setup.");
+        return [remark, transition, .. Curveballs.ShowRun(round, place.Number)];
     }
 
-    public static string DescribePrediction(string label, string correct) => label switch
+    public static string DescribePrediction(string label, string correct)
     {
-        UnsureLabel => "Let's find out.",
-        _ when label == correct => $"You predicted “{label}”, and the run agrees.",
-        _ => $"You predicted “{label}”, but the answer is “{correct}”.",
-    };
+        if (label == UnsureLabel)
+        {
+            return "Let's find out.";
+        }
+
+        return label == correct
+            ? $"You predicted “{label}”, and the run agrees."
+            : $"You predicted “{label}”, but the answer is “{correct}”.";
+    }
 
     public static ImmutableArray<string> Shuffle(Guid seed, IEnumerable<string> labels) =>
         [.. labels.OrderBy(label => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed}{label}"))))];

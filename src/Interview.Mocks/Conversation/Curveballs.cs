@@ -37,10 +37,15 @@ internal static class Curveballs
         }
 
         var cue = new Cue(CueKind.Predict, number);
+        if (round.HasCue(cue))
+        {
+            return [];
+        }
+
         var lead = RoundHistory.FindVariant(round, number) is null
             ? "Before I run it:"
             : "This time, the setup is different.";
-        return round.HasCue(cue) ? [] : [cue.Say($"{lead} {prediction.Ask}")];
+        return [cue.Say($"{lead} {prediction.Ask}")];
     }
 
     /// <summary>Shows the run, and asks for a fix.</summary>
@@ -58,10 +63,7 @@ internal static class Curveballs
         { Move: CueKind.Run, Number: var number } => AskForFix(round, number, message),
         { Move: CueKind.Predict or CueKind.ChooseFix } =>
             [new Cue(CueKind.Talk).Say("I can only test one of the options, so choose the closest.")],
-        { Move: CueKind.Price, Number: var number } when round.Script.Curveballs[number].ModelPrice is { } price
-            && StatementResponder.IsStuck(message) =>
-            Conclude(round, new Cue(CueKind.GoOn), $"Here's the trade-off of the usual fix. {price}"),
-        { Move: CueKind.Price } => Conclude(round, new Cue(CueKind.Ack), "That's all for this one."),
+        { Move: CueKind.Price, Number: var number } => ReplyToTradeOff(round, number, message),
         _ => null,
     };
 
@@ -93,16 +95,20 @@ internal static class Curveballs
     /// <summary>The reply to a chosen fix, whose result is already in the conversation.</summary>
     public static NewMockEvent[] ReplyToFix(Round round, MockEvent chosen)
     {
-        if (FixChoice.Parse(round.Script, chosen) is not { } choice
-            || FixChoice.ListForCurveball(round, choice.Curveball).Count > 1)
+        var choice = FixChoice.Parse(round.Script, chosen);
+        if (choice is null || FixChoice.ListForCurveball(round, choice.Curveball).Count > 1)
         {
             return [new Cue(CueKind.Wait).Say()];
         }
 
         var working = round.Script.Curveballs[choice.Curveball].Options.FirstOrDefault(option => option.Holds);
-        return choice.Option is { Holds: true } || working is null
-            ? [AskAboutCost(round, choice.Curveball)]
-            : [new Cue(CueKind.Price, choice.Curveball).Say($"Here's my fix. {working.Text}. What does that cost us?")];
+        if (choice.Option is { Holds: true } || working is null)
+        {
+            return [AskAboutCost(round, choice.Curveball)];
+        }
+
+        var cue = new Cue(CueKind.Price, choice.Curveball);
+        return [cue.Say($"Here's my fix. {working.Text}. What does that cost us?")];
     }
 
     /// <summary>The remaining curveballs that the drawing invites, and then others that apply.</summary>
@@ -110,22 +116,45 @@ internal static class Curveballs
     {
         // What the interviewer's own question about the board brought up isn't part of the design yet.
         var design = round.Lines
-            .Where(line => line is { IsCandidates: true, RepliesTo.Cue.Move: not (CueKind.Board or CueKind.Then) }
-                or { IsCandidates: true, RepliesTo: null })
+            .Where(line => line.IsCandidates)
+            .Where(line => line.RepliesTo is null or { Cue.Move: not (CueKind.Board or CueKind.Then) })
             .Select(line => line.Stated)
             .Concat(round.Written)
             .Append(new Utterance(BoardGraph.Build(round).PartNames))
             .ToList();
-        var applicable = ListRemaining(round).Where(number => round.Script.Curveballs[number].Needs is var needs
-            && (needs.Written.IsEmpty || design.Exists(needs.AreAffirmedIn)));
-        return ListInvited(round).Select(invited => invited.Number).Union(applicable);
+        return ListInvited(round).Select(invited => invited.Number).Union(ListRemaining(round).Where(Applies));
+
+        bool Applies(int number)
+        {
+            var needs = round.Script.Curveballs[number].Needs;
+            return needs.Written.IsEmpty || design.Exists(needs.AreAffirmedIn);
+        }
     }
 
     private static IEnumerable<int> ListRemaining(Round round) => Enumerable.Range(0, round.Script.Curveballs.Length)
         .Where(number => !round.HasCue(new Cue(CueKind.Curveball, number)) && !RepeatsDive(round, number));
 
-    private static NewMockEvent[] Conclude(Round round, Cue cue, string words) =>
-        Close(round) is [var closing] ? [cue.Say(words), closing] : [cue.Say($"{words} {MoveOnHint}")];
+    private static NewMockEvent[] ReplyToTradeOff(Round round, int number, Utterance message)
+    {
+        var price = round.Script.Curveballs[number].ModelPrice;
+        if (price is not null && StatementResponder.IsStuck(message))
+        {
+            return Conclude(round, new Cue(CueKind.GoOn), $"Here's the trade-off of the usual fix. {price}");
+        }
+
+        return Conclude(round, new Cue(CueKind.Ack), "That's all for this one.");
+    }
+
+    private static NewMockEvent[] Conclude(Round round, Cue cue, string words)
+    {
+        var closing = Close(round);
+        if (closing.Length == 0)
+        {
+            return [cue.Say($"{words} {MoveOnHint}")];
+        }
+
+        return [cue.Say(words), .. closing];
+    }
 
     private static IEnumerable<(int Number, string Box)> ListInvited(Round round) =>
         from question in ConfirmedDesign.ListQuestions(round)
@@ -145,9 +174,12 @@ internal static class Curveballs
             return [cue.Say($"Suppose the next one happens on your path through “{box}”. {note}")];
         }
 
-        return !round.HasCue(cue) || !ListApplicable(round).Contains(number)
-            ? [cue.Say($"Suppose the following happens, even where your design differs. {note}")]
-            : [];
+        if (round.HasCue(cue) && ListApplicable(round).Contains(number))
+        {
+            return [];
+        }
+
+        return [cue.Say($"Suppose the following happens, even where your design differs. {note}")];
     }
 
     private static NewMockEvent[] AskForFix(Round round, int number, Utterance message)

@@ -31,7 +31,12 @@ internal static class DeepDives
             return [RoundAgenda.Ask(round.DiveStage, ListRemaining(round).First())];
         }
 
-        return round.GetLines(CueKind.Curveball).Any() ? [] : Curveballs.Throw(round);
+        if (round.GetLines(CueKind.Curveball).Any())
+        {
+            return [];
+        }
+
+        return Curveballs.Throw(round);
     }
 
     /// <summary>Asks a dive's harder question if that's still due, and otherwise starts what comes next.</summary>
@@ -44,9 +49,9 @@ internal static class DeepDives
     /// <summary>Replies to an answer with a follow-up question, or with an acknowledgment and the next dive.</summary>
     public static NewMockEvent[] ReplyTo(Round round, int dive, Utterance message)
     {
-        if (AskFollowUp(round, dive, message) is { } further)
+        if (AskFollowUp(round, dive, message) is { } followUp)
         {
-            return [further];
+            return [followUp];
         }
 
         return [new Cue(CueKind.GoOn).Say("OK."), .. StartNext(round)];
@@ -54,11 +59,10 @@ internal static class DeepDives
 
     /// <summary>Continues without an acknowledgment, when the interviewer has already said something else.</summary>
     public static NewMockEvent[] Continue(Round round, int dive, Utterance message) =>
-        AskFollowUp(round, dive, message) is { } further ? [further] : StartNext(round);
+        AskFollowUp(round, dive, message) is { } followUp ? [followUp] : StartNext(round);
 
     private static NewMockEvent? AskFollowUp(Round round, int dive, Utterance message)
     {
-        var level = round.Session.Level;
         if (IsOutOfTime(round))
         {
             return null;
@@ -66,15 +70,7 @@ internal static class DeepDives
 
         if (round.HasCue(new Cue(CueKind.Harder, dive)))
         {
-            var cost = round.PickLeastUsed(
-                "What does that cost, and who runs it?", "Who gets paged for that, and what's the bill?",
-                "What does it take to keep that running?");
-
-            // A short answer proposes nothing that could have a cost.
-            var hasProposal = message.Length >= MinFullAnswerWords;
-            return level == InterviewLevel.Staff && hasProposal
-                ? SayOnce(round, new Cue(CueKind.Cost, dive), cost)
-                : null;
+            return AskAboutCost(round, dive, message);
         }
 
         var isShort = round.Open?.Cue!.Move == CueKind.Dive && message.Length < MinFullAnswerWords
@@ -83,10 +79,31 @@ internal static class DeepDives
         return followUp ?? AskHarderQuestion(round, dive);
     }
 
-    private static NewMockEvent? AskHarderQuestion(Round round, int dive) =>
-        round.Session.Level == InterviewLevel.Mid || IsOutOfTime(round)
-            ? null
-            : SayOnce(round, new Cue(CueKind.Harder, dive), round.Script.Dives[dive].Harder);
+    private static NewMockEvent? AskAboutCost(Round round, int dive, Utterance message)
+    {
+        // A short answer proposes nothing that could have a cost.
+        var hasProposal = message.Length >= MinFullAnswerWords;
+        if (round.Session.Level != InterviewLevel.Staff || !hasProposal)
+        {
+            return null;
+        }
+
+        var question = round.PickLeastUsed(
+            "What does that cost, and who runs it?",
+            "Who gets paged for that, and what's the bill?",
+            "What does it take to keep that running?");
+        return SayOnce(round, new Cue(CueKind.Cost, dive), question);
+    }
+
+    private static NewMockEvent? AskHarderQuestion(Round round, int dive)
+    {
+        if (round.Session.Level == InterviewLevel.Mid || IsOutOfTime(round))
+        {
+            return null;
+        }
+
+        return SayOnce(round, new Cue(CueKind.Harder, dive), round.Script.Dives[dive].Harder);
+    }
 
     private static bool IsOutOfTime(Round round) => round.HasCue(new Cue(CueKind.Time, round.DiveStage));
 

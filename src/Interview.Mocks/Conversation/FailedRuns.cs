@@ -24,15 +24,21 @@ internal static class FailedRuns
         }
 
         var (cue, result) = Cue.Parse(run.Text);
-        var open = round.Open?.Cue!.Move;
-        if (!RecordedRun.IsFailure(cue))
+        var isFailure = RecordedRun.IsFailure(cue);
+        var openQuestion = round.Open?.Cue!.Move;
+        if (!isFailure && openQuestion == CueKind.Change)
         {
             // The new run answers the question.
-            return open == CueKind.Change ? [run, new Cue(CueKind.GoOn).Say()] : recorded;
+            return [run, new Cue(CueKind.GoOn).Say()];
         }
 
-        var canAsk = result.Length > 0 && open is null or CueKind.Change;
-        return canAsk ? [run, new Cue(CueKind.Change).Say(Question)] : recorded;
+        var canAsk = openQuestion is null or CueKind.Change;
+        if (isFailure && canAsk && result.Length > 0)
+        {
+            return [run, new Cue(CueKind.Change).Say(Question)];
+        }
+
+        return recorded;
     }
 
     /// <summary>Comes back to a run that failed while another question was open.</summary>
@@ -51,16 +57,23 @@ internal static class FailedRuns
         var reply = insists
             ? new Cue(CueKind.LetGo).Say("Then we'll leave it there.")
             : new Cue(CueKind.Ack).Say("OK. You can change the drawing, and run it again.");
-        return round.Stage == round.DiveStage ? [reply, .. DeepDives.StartNext(round)] : [reply];
+        if (round.Stage == round.DiveStage)
+        {
+            return [reply, .. DeepDives.StartNext(round)];
+        }
+
+        return [reply];
     }
 
     /// <summary>Whether the drawing has failed as it is now, and the interviewer hasn't asked about that.</summary>
-    private static bool IsQuestionDue(Round round) =>
-        round.GetLines(CueKind.DesignRun, CueKind.Change)
-            .LastOrDefault(line => line.Cue!.Move == CueKind.Change || line.Words.Length > 0)
-            is { Cue.Move: CueKind.DesignRun }
-        && RecordedRun.HasFailed(round)
-        && RecordedRun.IsCurrent(round);
+    private static bool IsQuestionDue(Round round)
+    {
+        var lastRunOrQuestion = round.GetLines(CueKind.DesignRun, CueKind.Change)
+            .LastOrDefault(line => line.Cue!.Move == CueKind.Change || line.Words.Length > 0);
+        return lastRunOrQuestion is { Cue.Move: CueKind.DesignRun }
+            && RecordedRun.HasFailed(round)
+            && RecordedRun.IsCurrent(round);
+    }
 
     private static string GetHeadline(Round round) => RecordedRun.List(round)[^1].Result.Split('\n')[0];
 }

@@ -25,9 +25,9 @@ internal sealed record FixChoice(int Curveball, FixOption? Option, string Origin
     {
         null => "I can't run your own fix, so I can't say whether it works.",
         { Holds: true } when Run is not null => "I ran it, and it holds.",
-        _ when Run is not null => "I ran it, and it fails.",
+        { Holds: false } when Run is not null => "I ran it, and it fails.",
         { Holds: true } => "That works, but I haven't run it.",
-        _ => "That doesn't fix it. I haven't run it.",
+        { Holds: false } => "That doesn't fix it. I haven't run it.",
     };
 
     public static NewMockEvent CreateEvent(MockPlace place, int option) =>
@@ -35,16 +35,28 @@ internal sealed record FixChoice(int Curveball, FixOption? Option, string Origin
 
     public static FixChoice? Parse(MockScript script, MockEvent mockEvent)
     {
-        if (mockEvent.Kind == MockEventKind.Repaired
-            && mockEvent.Text.Split(' ') is [var position, Tag, var option]
-            && MockPlace.Read(position) is { Number: var number }
-            && script.Curveballs.ElementAtOrDefault(number) is { } curveball
-            && int.TryParse(option, CultureInfo.InvariantCulture, out var index))
+        if (mockEvent.Kind != MockEventKind.Repaired)
         {
-            return new(number, curveball.Options.ElementAtOrDefault(index), curveball.Run);
+            return null;
         }
 
-        return null;
+        if (mockEvent.Text.Split(' ') is not [var position, Tag, var option])
+        {
+            return null;
+        }
+
+        if (MockPlace.Read(position) is not { } place)
+        {
+            return null;
+        }
+
+        var curveball = script.Curveballs.ElementAtOrDefault(place.Number);
+        if (curveball is null || !int.TryParse(option, CultureInfo.InvariantCulture, out var index))
+        {
+            return null;
+        }
+
+        return new(place.Number, curveball.Options.ElementAtOrDefault(index), curveball.Run);
     }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>

@@ -8,16 +8,16 @@ internal static class Hints
 {
     public static NewMockEvent[] Give(Round round, Cue cue)
     {
-        var smaller = round.Open?.Cue switch
+        var easierQuestion = round.Open?.Cue switch
         {
             { Move: CueKind.Dive } dive => DeepDives.AskEasierQuestion(round, dive.Number),
             { Move: CueKind.Board } board => BoardRules.AskFollowUp(board),
             null => SuggestQuestion(round),
             _ => null,
         };
-        if (smaller is not null)
+        if (easierQuestion is not null)
         {
-            return [cue.Say(), smaller];
+            return [cue.Say(), easierQuestion];
         }
 
         var method = DescribeMethod(round);
@@ -28,13 +28,30 @@ internal static class Hints
     /// <summary>
     /// Suggests a question to a candidate who doesn't know what to ask. Returns null if none is left.
     /// </summary>
-    public static NewMockEvent? SuggestQuestion(Round round) => (
-        from intent in round.Script.Intents
-        where round.Stage == 0 && intent.Prompt is not null
-            && !round.GetLines(CueKind.Answer, CueKind.Hint).Any(line => line.Cue!.Subjects.Contains(intent.Id))
-        orderby intent.Prompt
-        select new Cue(CueKind.Hint, intent.Id).Say(
-            $"You could ask: {round.Mock.Stages[0].Prompts[intent.Prompt!.Value].Question}")).FirstOrDefault();
+    public static NewMockEvent? SuggestQuestion(Round round)
+    {
+        if (round.Stage != 0)
+        {
+            return null;
+        }
+
+        var next = round.Script.Intents
+            .Where(intent => intent.Prompt is not null && !HasComeUp(round, intent.Id))
+            .MinBy(intent => intent.Prompt);
+        if (next is null)
+        {
+            return null;
+        }
+
+        var question = round.Mock.Stages[0].Prompts[next.Prompt!.Value].Question;
+        return new Cue(CueKind.Hint, next.Id).Say($"You could ask: {question}");
+    }
+
+    private static bool HasComeUp(Round round, string intentId) =>
+        round.GetLines(CueKind.Answer, CueKind.Hint).Any(line => line.Cue!.Subjects.Contains(intentId));
+
+    private static bool IsEstimating(Round round) =>
+        round.Open?.Cue!.Move == CueKind.Number || (round.Stage > 0 && round.Stage < round.DesignStage);
 
     private static string DescribeMethod(Round round) => round.Open?.Cue!.Move switch
     {
@@ -43,7 +60,7 @@ internal static class Hints
         CueKind.Run => "Find the first step in the run that goes wrong. What would have to be different there?",
         CueKind.ChooseFix => "Replay the same failure with each option in place, and see whether it can still happen.",
         CueKind.Price or CueKind.Cost => "Compare before and after. What's worse for users, or for the team on call?",
-        var move when move == CueKind.Number || (round.Stage > 0 && round.Stage < round.DesignStage) =>
+        _ when IsEstimating(round) =>
             "Start from the numbers in the task, and convert one unit at a time. Round as you go.",
         null when round.Stage == round.DesignStage =>
             "Start with the simplest case. Follow one write from start to finish, and then one read.",

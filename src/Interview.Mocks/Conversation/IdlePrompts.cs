@@ -28,37 +28,61 @@ internal static class IdlePrompts
     public static NewMockEvent[] GetDue(Round round, TimeSpan now, TimeSpan idle)
     {
         var sinceLine = now - round.Lines.Last(line => line.Cue is not { Move: CueKind.Wait, About: "" }).At;
-        var still = idle < sinceLine ? idle : sinceLine;
+        var silence = idle < sinceLine ? idle : sinceLine;
         var isThinking = sinceLine < ThinkingTime && RemarkResponder.FindKind(round.Lines[^1].Cue) == RemarkKind.Moment;
-        if (still < MinIdleTime || isThinking || round.GetLines(CueKind.Over).Any())
+        if (silence < MinIdleTime || isThinking || round.GetLines(CueKind.Over).Any())
         {
             return [];
         }
 
-        // One question at a time; only the deep dives always have one open.
-        var isFree =
-            round.Open is null || sinceLine >= ThinkingTime || (round.Dive is not null && still >= QuestionDelay);
-        if ((TimeReminders.AnnounceTimeUp(round, now) ?? (isFree ? TimeReminders.FindDue(round, now) : null))
-            is { } time)
+        if (TimeReminders.AnnounceTimeUp(round, now) is { } timeUp)
         {
-            return [time];
+            return [timeUp];
         }
 
-        var canBegin = round.Open is null && TimeReminders.GetRemainingTime(round, now) > TimeReminders.WrapUpDuration;
-        var offer = canBegin && still >= QuestionDelay ? RoundAgenda.OfferRun(round) : [];
-        return (canBegin ? StartNewTopic(round, now, still) : null) ?? (offer is [] ? Nudge(round, still) : offer);
+        // One question at a time; only the deep dives always have one open.
+        var isPausedInDive = round.Dive is not null && silence >= QuestionDelay;
+        var canInterrupt = round.Open is null || sinceLine >= ThinkingTime || isPausedInDive;
+        if (canInterrupt && TimeReminders.FindDue(round, now) is { } reminder)
+        {
+            return [reminder];
+        }
+
+        return BreakSilence(round, now, silence);
     }
 
-    private static NewMockEvent[]? StartNewTopic(Round round, TimeSpan now, TimeSpan still)
+    private static NewMockEvent[] BreakSilence(Round round, TimeSpan now, TimeSpan silence)
     {
-        if (still >= StageChangeDelay
+        var canBegin = round.Open is null && TimeReminders.GetRemainingTime(round, now) > TimeReminders.WrapUpDuration;
+        if (!canBegin)
+        {
+            return Nudge(round, silence);
+        }
+
+        if (StartNewTopic(round, now, silence) is { } newTopic)
+        {
+            return newTopic;
+        }
+
+        if (silence < QuestionDelay)
+        {
+            return Nudge(round, silence);
+        }
+
+        var offer = RoundAgenda.OfferRun(round);
+        return offer.Length > 0 ? offer : Nudge(round, silence);
+    }
+
+    private static NewMockEvent[]? StartNewTopic(Round round, TimeSpan now, TimeSpan silence)
+    {
+        if (silence >= StageChangeDelay
             && round.Stage == round.DiveStage
             && now >= TimeReminders.GetStageEnd(round, round.DiveStage))
         {
             return RoundAgenda.BeginStage(round, round.LastStage);
         }
 
-        if (still < QuestionDelay)
+        if (silence < QuestionDelay)
         {
             return null;
         }
@@ -68,24 +92,25 @@ internal static class IdlePrompts
             return [question];
         }
 
-        if (Curveballs.Close(round) is [_, ..] closing)
+        var closing = Curveballs.Close(round);
+        if (closing.Length > 0)
         {
             return closing;
         }
 
-        return AskAboutWork(round, now, still);
+        return AskAboutWork(round, now, silence);
     }
 
-    private static NewMockEvent[]? AskAboutWork(Round round, TimeSpan now, TimeSpan still)
+    private static NewMockEvent[]? AskAboutWork(Round round, TimeSpan now, TimeSpan silence)
     {
-        var isRested = round.GetLines(CueKind.Board, CueKind.EmptyBoard, CueKind.Curveball)
-            .All(line => now - line.At >= QuestionInterval);
-        if (StatementResponder.ChallengeEstimate(round, new Utterance(round.Estimates)) is { } doubt)
+        if (StatementResponder.ChallengeEstimate(round, new Utterance(round.Estimates)) is { } challenge)
         {
-            return doubt;
+            return challenge;
         }
 
-        if (!isRested || round.Stage < round.DesignStage)
+        var hasAskedRecently = round.GetLines(CueKind.Board, CueKind.EmptyBoard, CueKind.Curveball)
+            .Any(line => now - line.At < QuestionInterval);
+        if (hasAskedRecently || round.Stage < round.DesignStage)
         {
             return null;
         }
@@ -95,10 +120,10 @@ internal static class IdlePrompts
             return Curveballs.Throw(round);
         }
 
-        return AskAboutBoard(round, now, still) is { } remark ? [remark] : null;
+        return AskAboutBoard(round, now, silence) is { } remark ? [remark] : null;
     }
 
-    private static NewMockEvent? AskAboutBoard(Round round, TimeSpan now, TimeSpan still)
+    private static NewMockEvent? AskAboutBoard(Round round, TimeSpan now, TimeSpan silence)
     {
         var design = round.Lines.Where(line => line.Stage >= round.DesignStage).ToList();
         if (round.Board.Boxes.IsEmpty)
@@ -116,18 +141,22 @@ internal static class IdlePrompts
 
         var names = new Phrases(round.Board.Boxes.SelectMany(box => box.Name.Split(' ', '/')));
         var isExplained = design.Exists(line => line.IsCandidates && names.AreIn(line.Stated));
-        var isSilent = still >= UnexplainedBoardDelay || round.Lines[^1].Cue?.Move == CueKind.Quiet;
+        var isSilent = silence >= UnexplainedBoardDelay || round.Lines[^1].Cue?.Move == CueKind.Quiet;
         return isExplained || isSilent ? BoardRules.Ask(round) : null;
     }
 
     /// <summary>Prompts a silent candidate once per silence, without repeating a phrasing.</summary>
-    private static NewMockEvent[] Nudge(Round round, TimeSpan still)
+    private static NewMockEvent[] Nudge(Round round, TimeSpan silence)
     {
         var wasNudged = round.Lines.Reverse().TakeWhile(line => !line.IsCandidates)
             .Any(line => line.Cue!.Move == CueKind.Quiet);
         var words = Nudges.ElementAtOrDefault(round.GetLines(CueKind.Quiet).Count());
-        return still >= NudgeDelay && !wasNudged && words is not null && !round.GetLines(CueKind.Remedy).Any()
-            ? [new Cue(CueKind.Quiet).Say(words)]
-            : [];
+        var isDue = silence >= NudgeDelay && !wasNudged;
+        if (!isDue || words is null || round.GetLines(CueKind.Remedy).Any())
+        {
+            return [];
+        }
+
+        return [new Cue(CueKind.Quiet).Say(words)];
     }
 }

@@ -22,22 +22,22 @@ internal static class InterviewerPrompter
             return [GetClosingLine(round, "Time's up")];
         }
 
-        var time = TimeReminders.FindDue(round, now) is { } due && Cue.Parse(due.Text) is var (cue, words)
-            ? CreateLine(cue, "Keep an eye on the clock, and say", words)
-            : null;
-        var isOver =
+        var time = GetTimeLine(round, now);
+        var isStageOver =
             time?.Cue.Move == CueKind.Time || round.GetLines(CueKind.Time).Any(line => line.Stage == round.Stage);
-        IEnumerable<ScriptLine?> lines =
-            [
-                GetOpeningLine(round),
-                time,
-                GetMitigationLine(round),
-                GetFailedRunLine(round),
-                .. isOver ? [] : ListQuestionLines(round),
-                .. RoundAgenda.OfferRun(round).Select(offer => Cue.Parse(offer.Text))
-                    .Select(offer => CreateLine(offer.Cue, "When they've drawn it, say", offer.Words)),
-                GetTransitionLine(round),
-            ];
+        List<ScriptLine?> lines = [GetOpeningLine(round), time, GetMitigationLine(round), GetFailedRunLine(round)];
+        if (!isStageOver)
+        {
+            lines.AddRange(ListQuestionLines(round));
+        }
+
+        foreach (var offer in RoundAgenda.OfferRun(round))
+        {
+            var (cue, words) = Cue.Parse(offer.Text);
+            lines.Add(CreateLine(cue, "When they've drawn it, say", words));
+        }
+
+        lines.Add(GetTransitionLine(round));
         return [.. lines.OfType<ScriptLine>().Where(line => !line.IsOptional || !round.HasCue(line.Cue))];
     }
 
@@ -77,20 +77,49 @@ internal static class InterviewerPrompter
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);
 
+    private static ScriptLine? GetTimeLine(Round round, TimeSpan now)
+    {
+        var reminder = TimeReminders.FindDue(round, now);
+        if (reminder is null)
+        {
+            return null;
+        }
+
+        var (cue, words) = Cue.Parse(reminder.Text);
+        return CreateLine(cue, "Keep an eye on the clock, and say", words);
+    }
+
     /// <summary>Returns the line that states the task, which the candidate already has in writing.</summary>
-    private static ScriptLine? GetOpeningLine(Round round) =>
-        new Cue(CueKind.Talk, "task") is var cue && round.Stage == 0 && !round.HasCue(cue)
-            ? new(cue, "Give them the task", $"{round.Mock.Opening.Plain} Ask me what you need to know.", [cue.Say()])
-            : null;
+    private static ScriptLine? GetOpeningLine(Round round)
+    {
+        var cue = new Cue(CueKind.Talk, "task");
+        if (round.Stage != 0 || round.HasCue(cue))
+        {
+            return null;
+        }
 
-    private static ScriptLine? GetMitigationLine(
-        Round round) => round.Open is { Cue.Move: CueKind.Worry, Words: not "" }
-        ? CreateLine(new Cue(CueKind.Remedy), AfterAnswerLabel, "What would you do about it first?")
-        : null;
+        return new(cue, "Give them the task", $"{round.Mock.Opening.Plain} Ask me what you need to know.", [cue.Say()]);
+    }
 
-    private static ScriptLine? GetFailedRunLine(Round round) => RecordedRun.HasFailed(round)
-        ? CreateLine(new Cue(CueKind.Change), "Their drawing failed its run, so ask", FailedRuns.Question)
-        : null;
+    private static ScriptLine? GetMitigationLine(Round round)
+    {
+        if (round.Open is not { Cue.Move: CueKind.Worry, Words: not "" })
+        {
+            return null;
+        }
+
+        return CreateLine(new Cue(CueKind.Remedy), AfterAnswerLabel, "What would you do about it first?");
+    }
+
+    private static ScriptLine? GetFailedRunLine(Round round)
+    {
+        if (!RecordedRun.HasFailed(round))
+        {
+            return null;
+        }
+
+        return CreateLine(new Cue(CueKind.Change), "Their drawing failed its run, so ask", FailedRuns.Question);
+    }
 
     private static IEnumerable<ScriptLine?> ListQuestionLines(Round round)
     {
@@ -100,11 +129,18 @@ internal static class InterviewerPrompter
                 new Cue(CueKind.Point, $"{RuleFindings.GetPosition(point)}"),
                 "If they don't bring it up, ask",
                 point.Ask));
-        var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsMet);
-        return points.Concat(
-            round.Stage == round.DiveStage ? ListDiveLines(round, isCovered)
-            : round.Stage == round.LastStage ? ListCurveballLines(round)
-            : []);
+        if (round.Stage == round.DiveStage)
+        {
+            var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsMet);
+            return points.Concat(ListDiveLines(round, isCovered));
+        }
+
+        if (round.Stage == round.LastStage)
+        {
+            return points.Concat(ListCurveballLines(round));
+        }
+
+        return points;
 
         bool IsMet(RubricPoint point) => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)) == true;
     }
@@ -115,8 +151,11 @@ internal static class InterviewerPrompter
         {
             yield return CreateLine(
                 new Cue(CueKind.Harder, current), "They covered it all, so ask", round.Script.Dives[current].Harder);
-            var cost = round.Session.Level == InterviewLevel.Staff ? "What does that cost, and who runs it?" : null;
-            yield return CreateLine(new Cue(CueKind.Cost, current), AfterAnswerLabel, cost);
+            if (round.Session.Level == InterviewLevel.Staff)
+            {
+                yield return CreateLine(
+                    new Cue(CueKind.Cost, current), AfterAnswerLabel, "What does that cost, and who runs it?");
+            }
         }
 
         foreach (var dive in DeepDives.ListRemaining(round))
@@ -133,7 +172,7 @@ internal static class InterviewerPrompter
     {
         var prompts = round.Mock.Stages[^1].Prompts;
         var thrown = round.GetLines(CueKind.Curveball).ToList();
-        if (thrown is [.., { Words: not "", Cue.Number: var open }])
+        if (thrown.LastOrDefault() is { Words: not "", Cue.Number: var open })
         {
             var run = new Cue(CueKind.Run, open);
             var ask = "How would you fix it?";
@@ -168,9 +207,10 @@ internal static class InterviewerPrompter
 
         var next = round.Stage + 1;
         var name = round.Mock.Stages[next].Name;
-        var words = MockStageText.FindTask(name) ?? (next == round.LastStage
+        var defaultWords = next == round.LastStage
             ? "Let's see what happens when something goes wrong."
-            : "I have a few questions about the details.");
+            : "I have a few questions about the details.";
+        var words = MockStageText.FindTask(name) ?? defaultWords;
         return new(
             new Cue(CueKind.Stage, next),
             $"Next stage: {name}. When they're ready, say",

@@ -35,8 +35,14 @@ internal static class MockStageText
     /// <summary>Introduces a curveball, based on how many came before it.</summary>
     public static string FormatCurveball(int thrown, string title)
     {
-        var (before, after) = CurveballPhrasings[
-            thrown < CurveballPhrasings.Length ? thrown : 1 + ((thrown - 1) % (CurveballPhrasings.Length - 1))];
+        var index = thrown;
+        if (index >= CurveballPhrasings.Length)
+        {
+            // The first phrasing only suits the first curveball, so only the others repeat.
+            index = 1 + ((thrown - 1) % (CurveballPhrasings.Length - 1));
+        }
+
+        var (before, after) = CurveballPhrasings[index];
         return $"{before} {title.Trim('"')} {after}";
     }
 }

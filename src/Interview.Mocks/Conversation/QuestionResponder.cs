@@ -22,15 +22,16 @@ internal static partial class QuestionResponder
     /// <summary>The options that "Do you mean …?" just offered. Empty after any other line.</summary>
     public static ImmutableArray<Intent> ListSuggestions(Round round)
     {
-        if (round.Dialogue
-            .LastOrDefault(line => line.Cue?.Move
-                is not (null or CueKind.Time or CueKind.Quiet or CueKind.Wait or CueKind.Remark))?.Cue
-            is { Move: CueKind.Offer } offer)
+        var lastCue = round.Dialogue
+            .Select(line => line.Cue)
+            .OfType<Cue>()
+            .LastOrDefault(cue => cue.Move is not (CueKind.Time or CueKind.Quiet or CueKind.Wait or CueKind.Remark));
+        if (lastCue?.Move != CueKind.Offer)
         {
-            return [.. offer.Subjects.Select(round.Script.Find).OfType<Intent>()];
+            return [];
         }
 
-        return [];
+        return [.. lastCue.Subjects.Select(round.Script.Find).OfType<Intent>()];
     }
 
     /// <summary>The reply to a question, or null if the message isn't one.</summary>
@@ -48,36 +49,55 @@ internal static partial class QuestionResponder
             return null;
         }
 
-        return asked switch
+        if (round.Stage > 0 && asked.Answers.IsEmpty && MessagePatterns.AsksForDefinition(message))
         {
-            { Answers: [] } when round.Stage > 0 && MessagePatterns.AsksForDefinition(message) =>
-                [new Cue(CueKind.Remark).Say("I don't explain terms during the interview. Go with what you know.")],
-            { Answers: [{ Id: "hint" }] } when round.Stage > 0 =>
-                Hints.Give(round, new Cue(CueKind.Remark, nameof(RemarkKind.Hint))),
-            _ when round.Open is not null && (asked.Answers.IsEmpty || AsksForFeedback(round, asked)) =>
-                [DeclineAndWait(message)],
-            { Answers: [], Offers: [] } when asked.Questions > 1 && round.Script.Find("several") is { } several =>
-                [new Cue(CueKind.Pass).Say(several.Says)],
-            { Answers: [], Offers: [] } => [DeclineToAnswer(round)],
-            { Answers: [] } when offered.Contains(asked.Offers[0]) => [GiveAnswers(round, [asked.Offers[0]], message)],
-            { Answers: [] } => [Suggest(asked.Offers)],
-            { Offers: [] } => [GiveAnswers(round, asked.Answers, message)],
-            _ => [GiveAnswers(round, asked.Answers, message), Suggest(asked.Offers)],
-        };
+            return [new Cue(CueKind.Remark).Say("I don't explain terms during the interview. Go with what you know.")];
+        }
+
+        if (round.Stage > 0 && asked.Answers is [{ Id: "hint" }])
+        {
+            return Hints.Give(round, new Cue(CueKind.Remark, nameof(RemarkKind.Hint)));
+        }
+
+        if (round.Open is not null && (asked.Answers.IsEmpty || AsksForFeedback(round, asked)))
+        {
+            return [DeclineAndWait(message)];
+        }
+
+        return AnswerOrSuggest(round, message, asked, offered);
     }
 
     /// <summary>Gives the scripted answers.</summary>
     public static NewMockEvent GiveAnswers(Round round, ImmutableArray<Intent> intents, Utterance question)
     {
-        var distinct = intents.Where((intent, place) => !intents.Index().Any(other =>
-            other.Index != place && Covers(other.Item, intent)
-                && (other.Index < place || !Covers(intent, other.Item))));
-        var words = distinct.Select(intent => FormatAnswer(round, intent, question));
+        var words = intents
+            .Where((_, index) => !IsRedundant(intents, index))
+            .Select(intent => FormatAnswer(round, intent, question));
         return new Cue(CueKind.Answer, JoinIds(intents)).Say(string.Join(' ', words));
     }
 
     public static NewMockEvent DeclineToAnswer(Round round) =>
         new Cue(CueKind.Pass).Say(round.PickLeastUsed(round.Script.Replies.Unknown));
+
+    private static NewMockEvent[] AnswerOrSuggest(
+        Round round, Utterance message, Understanding asked, ImmutableArray<Intent> offered) => asked switch
+        {
+            { Answers: [], Offers: [] } => [DeclineUnknown(round, asked)],
+            { Answers: [] } when offered.Contains(asked.Offers[0]) => [GiveAnswers(round, [asked.Offers[0]], message)],
+            { Answers: [] } => [Suggest(asked.Offers)],
+            { Offers: [] } => [GiveAnswers(round, asked.Answers, message)],
+            _ => [GiveAnswers(round, asked.Answers, message), Suggest(asked.Offers)],
+        };
+
+    private static NewMockEvent DeclineUnknown(Round round, Understanding asked)
+    {
+        if (asked.Questions > 1 && round.Script.Find("several") is { } several)
+        {
+            return new Cue(CueKind.Pass).Say(several.Says);
+        }
+
+        return DeclineToAnswer(round);
+    }
 
     /// <summary>Keeps the open question open. Any statements in the message still count.</summary>
     private static NewMockEvent DeclineAndWait(Utterance message) =>
@@ -88,25 +108,40 @@ internal static partial class QuestionResponder
     /// <summary>What a message asks, or null if it should be treated as a statement.</summary>
     private static Understanding? Interpret(Round round, Utterance message)
     {
-        var before = round.Lines.LastOrDefault(line => line.IsQuestion)?.Words ?? "";
-        if (message.Sentences is not [.., var last]
-            || ((message.IsEmpty || Choice.IsMatch(message.Text)) && !last.IsQuestion))
+        if (message.Sentences is not [.., var last])
         {
             return null;
         }
 
-        if (round.Stage == 0 && round.Open is null)
+        var isEmptyOrChoice = message.IsEmpty || Choice.IsMatch(message.Text);
+        if (isEmptyOrChoice && !last.IsQuestion)
         {
-            var asked = round.Script.Understand(message.Text, before);
-            var isReply = round.Dialogue.Last(line => !line.IsCandidates).Words.EndsWith('?')
-                && message.Length > FollowUpWords;
-            var isUnderstood = !asked.Answers.IsEmpty
-                || (!asked.Offers.IsEmpty && message.Length <= MaxKeywordQueryWords);
-            var isAsked = message.Sentences.Any(utterance => utterance.IsQuestion) || QuestionPhrases.AreIn(message);
-            return isAsked || (isUnderstood && !isReply) ? asked : null;
+            return null;
         }
 
+        var previousQuestion = round.Lines.LastOrDefault(line => line.IsQuestion)?.Words ?? "";
+        if (round.Stage == 0 && round.Open is null)
+        {
+            return InterpretInClarify(round, message, previousQuestion);
+        }
+
+        return InterpretAfterClarify(round, message, previousQuestion);
+    }
+
+    private static Understanding? InterpretInClarify(Round round, Utterance message, string previousQuestion)
+    {
+        var asked = round.Script.Understand(message.Text, previousQuestion);
+        var isReply = round.Dialogue.Last(line => !line.IsCandidates).Words.EndsWith('?')
+            && message.Length > FollowUpWords;
+        var isUnderstood = !asked.Answers.IsEmpty || (!asked.Offers.IsEmpty && message.Length <= MaxKeywordQueryWords);
+        var isAsked = message.Sentences.Any(utterance => utterance.IsQuestion) || QuestionPhrases.AreIn(message);
+        return isAsked || (isUnderstood && !isReply) ? asked : null;
+    }
+
+    private static Understanding? InterpretAfterClarify(Round round, Utterance message, string previousQuestion)
+    {
         // Later, people ask themselves questions while they explain, and answer with a question mark when unsure.
+        var last = message.Sentences[^1];
         var questions = message.Sentences.Reverse().TakeWhile(MessagePatterns.IsDirectQuestion).Reverse().ToList();
         var isSure = round.Open is null && questions.Count > 0 && last.Text.EndsWith('?');
         if (!isSure && !questions.Exists(MessagePatterns.AsksInterviewer))
@@ -114,15 +149,16 @@ internal static partial class QuestionResponder
             return null;
         }
 
-        var later = round.Script.Understand(string.Join(' ', questions.Select(utterance => utterance.Text)), before);
+        var text = string.Join(' ', questions.Select(utterance => utterance.Text));
+        var asked = round.Script.Understand(text, previousQuestion);
         if (round.Open is not null && MessagePatterns.OnlyAsks(message))
         {
-            return later;
+            return asked;
         }
 
-        var isQuestion = last.Text.EndsWith('?') || !later.Answers.IsEmpty;
+        var isQuestion = last.Text.EndsWith('?') || !asked.Answers.IsEmpty;
         var endsAnswer = round.Open is not null && RemarkPatterns.Classify(last) == RemarkKind.Critique;
-        return isQuestion && !endsAnswer && !AsksForFeedback(round, later) ? later : null;
+        return isQuestion && !endsAnswer && !AsksForFeedback(round, asked) ? asked : null;
     }
 
     private static bool AsksForFeedback(Round round, Understanding asked) => asked.Answers.Any(
@@ -131,7 +167,12 @@ internal static partial class QuestionResponder
     /// <summary>The suggestions that a short reply picks: empty for "no", and null for any other message.</summary>
     private static ImmutableArray<Intent>? ParseChoice(Utterance message, ImmutableArray<Intent> offered)
     {
-        var choice = offered.IsEmpty ? Match.Empty : Choice.Match(message.Text);
+        if (offered.IsEmpty)
+        {
+            return null;
+        }
+
+        var choice = Choice.Match(message.Text);
         if (choice.Groups["none"].Success)
         {
             return [];
@@ -181,10 +222,20 @@ internal static partial class QuestionResponder
             replies.Again.Select(again => again.Replace("{answer}", intent.Says, StringComparison.Ordinal)));
     }
 
+    /// <summary>Whether another answer covers this one. Of two that cover each other, the first stays.</summary>
+    private static bool IsRedundant(ImmutableArray<Intent> intents, int index)
+    {
+        var intent = intents[index];
+        return intents.Take(index).Any(earlier => Covers(earlier, intent))
+            || intents.Skip(index + 1).Any(later => Covers(later, intent) && !Covers(intent, later));
+    }
+
     /// <summary>Determines whether another answer contains numbers, all of which the first answer includes.</summary>
-    private static bool Covers(
-        Intent first, Intent other) => StatedNumber.FindAll(other.Says) is { IsEmpty: false } numbers
-        && numbers.All(number => StatedNumber.FindAll(first.Says).Any(number.IsSame));
+    private static bool Covers(Intent first, Intent other)
+    {
+        var numbers = StatedNumber.FindAll(other.Says);
+        return !numbers.IsEmpty && numbers.All(number => StatedNumber.FindAll(first.Says).Any(number.IsSame));
+    }
 
     private static string JoinIds(ImmutableArray<Intent> intents) =>
         string.Join('+', intents.Select(intent => intent.Id));

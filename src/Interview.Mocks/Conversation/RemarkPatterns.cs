@@ -53,7 +53,12 @@ internal static partial class RemarkPatterns
             .Select(clause => string.Join(' ', Stems.SplitWords(clause)));
         var normalized = string.Join(',', clauses).Trim(',');
         var matches = Array.FindAll(Patterns, entry => entry.Pattern.IsMatch(normalized));
-        var rest = matches.Aggregate(normalized, (words, entry) => entry.Pattern.Replace(words, " "));
+        var rest = normalized;
+        foreach (var (_, pattern) in matches)
+        {
+            rest = pattern.Replace(rest, " ");
+        }
+
         if (!Stems.SplitWords(rest).All(SmallTalk.Contains))
         {
             return null;
@@ -67,10 +72,15 @@ internal static partial class RemarkPatterns
     {
         var words = Stems.SplitWords(text.Text);
         var others = words.Where(word => !SmallTalk.Contains(word)).Select(Stems.Stem).ToList();
-        return text is { Length: <= MessagePatterns.MaxRemarkWords, Sentences.Length: 1 }
-            && others.Count * 2 <= words.Length
-            && words.Any(word => word is "me" or "my" or "im" or "sorry" or "please")
-            && !lexicon.Terms.SelectMany(Stems.Extract).Any(others.Contains);
+        var isShort = text is { Length: <= MessagePatterns.MaxRemarkWords, Sentences.Length: 1 };
+        var isMostlySmallTalk = others.Count * 2 <= words.Length;
+        if (!isShort || !isMostlySmallTalk)
+        {
+            return false;
+        }
+
+        var isPersonal = words.Any(word => word is "me" or "my" or "im" or "sorry" or "please");
+        return isPersonal && !lexicon.Terms.SelectMany(Stems.Extract).Any(others.Contains);
     }
 
     /// <summary>In small talk that's about the two speakers, one word is enough to tell what's wanted.</summary>
@@ -82,16 +92,32 @@ internal static partial class RemarkPatterns
 
         var isPersonal = Has("me", "my", "im", "please", "sorry", "id like", "i need", "the question", "that thought")
             || (text.IsQuestion && Has("i", "you", "our", "can we", "are we"));
-        return isPersonal switch
+        if (!isPersonal)
         {
-            false => null,
-            _ when Has("help", "tip", "tips", "pointer", "pointers", "narrow", "direction") => RemarkKind.Hint,
-            _ when Has("again", "reword", "remind", "the question", "one more time") => RemarkKind.Repeat,
-            _ when Has("a second", "one second", "a minute", "pause", "hold", "let me", "to think", "my thoughts") =>
-                RemarkKind.Moment,
-            _ when text.IsQuestion && Has("time", "minutes", "clock", "interview") => RemarkKind.Time,
-            _ => null,
-        };
+            return null;
+        }
+
+        if (Has("help", "tip", "tips", "pointer", "pointers", "narrow", "direction"))
+        {
+            return RemarkKind.Hint;
+        }
+
+        if (Has("again", "reword", "remind", "the question", "one more time"))
+        {
+            return RemarkKind.Repeat;
+        }
+
+        if (Has("a second", "one second", "a minute", "pause", "hold", "let me", "to think", "my thoughts"))
+        {
+            return RemarkKind.Moment;
+        }
+
+        if (text.IsQuestion && Has("time", "minutes", "clock", "interview"))
+        {
+            return RemarkKind.Time;
+        }
+
+        return null;
     }
 
     [GeneratedRegex(

@@ -26,7 +26,7 @@ internal static class RemarkResponder
         }
 
         // What precedes a remark still counts, and "What do you think?" after an answer only ends that answer.
-        var ending = message.Sentences is [_, .., var last] ? RemarkPatterns.Classify(last) : null;
+        var ending = message.Sentences.Length > 1 ? RemarkPatterns.Classify(message.Sentences[^1]) : null;
         if (ending is null || (ending == RemarkKind.Critique && round.Open is not null))
         {
             return null;
@@ -38,16 +38,33 @@ internal static class RemarkResponder
     /// <summary>Asks once before it takes a doubtful message as the answer. Returns null for any other.</summary>
     public static NewMockEvent[]? ConfirmAnswer(Round round, Utterance message)
     {
-        var cue = new Cue(CueKind.Talk, $"confirm+{round.Open?.Number}");
-        var isDoubtful = round.Open is { Cue.Move: not (CueKind.Predict or CueKind.ChooseFix) }
-            && RemarkPatterns.MayBeRemark(message, round.Bank.Scripts.Lexicon)
-            && !StatementResponder.IsStuck(message) && !MessagePatterns.RefersBack(message);
-        return isDoubtful && !round.HasCue(cue) ? [cue.Say("Is that your answer? If not, take your time.")] : null;
+        if (round.Open is not { Cue.Move: not (CueKind.Predict or CueKind.ChooseFix) })
+        {
+            return null;
+        }
+
+        var cue = new Cue(CueKind.Talk, $"confirm+{round.Open.Number}");
+        var isDoubtful = RemarkPatterns.MayBeRemark(message, round.Bank.Scripts.Lexicon)
+            && !StatementResponder.IsStuck(message)
+            && !MessagePatterns.RefersBack(message);
+        if (!isDoubtful || round.HasCue(cue))
+        {
+            return null;
+        }
+
+        return [cue.Say("Is that your answer? If not, take your time.")];
     }
 
     /// <summary>The kind of remark that a line replies to, if any.</summary>
-    public static RemarkKind? FindKind(Cue? cue) =>
-        cue?.Move is CueKind.Remark or CueKind.Talk && Enum.TryParse<RemarkKind>(cue.About, out var kind) ? kind : null;
+    public static RemarkKind? FindKind(Cue? cue)
+    {
+        if (cue?.Move is not (CueKind.Remark or CueKind.Talk))
+        {
+            return null;
+        }
+
+        return Enum.TryParse<RemarkKind>(cue.About, out var kind) ? kind : null;
+    }
 
     /// <summary>The open question, or else the last question or task.</summary>
     public static string GetQuestion(Round round)
@@ -101,11 +118,29 @@ internal static class RemarkResponder
 
     private static NewMockEvent QuestionDesign(Round round)
     {
-        var aboutBoard = round.Board.Boxes.IsEmpty ? null : BoardRules.Ask(round) ?? AskAboutLoad(round);
-        var aboutPoint = round.Stage == round.DesignStage ? RoundAgenda.AskAboutOpenPoint(round, CueKind.Point) : null;
-        return aboutBoard ?? aboutPoint ?? new Cue(CueKind.Probe).Say(round.PickLeastUsed(
+        if (AskAboutBoard(round) is { } aboutBoard)
+        {
+            return aboutBoard;
+        }
+
+        if (round.Stage == round.DesignStage && RoundAgenda.AskAboutOpenPoint(round, CueKind.Point) is { } aboutPoint)
+        {
+            return aboutPoint;
+        }
+
+        return new Cue(CueKind.Probe).Say(round.PickLeastUsed(
             "Pick the machine that you can least afford to lose. What happens when it dies?",
             "A request times out halfway, and the client retries. What happens?"));
+    }
+
+    private static NewMockEvent? AskAboutBoard(Round round)
+    {
+        if (round.Board.Boxes.IsEmpty)
+        {
+            return null;
+        }
+
+        return BoardRules.Ask(round) ?? AskAboutLoad(round);
     }
 
     private static NewMockEvent? AskAboutLoad(Round round)
@@ -114,11 +149,25 @@ internal static class RemarkResponder
         return round.HasCue(cue) ? null : cue.Say("Which box in your drawing runs out of capacity first, and when?");
     }
 
-    private static string Explain(Round round, FixChoice fix) => (fix.Option?.Why ?? fix.Outcome)
-        + (round.FindTopic(fix.Curveball) is { } topic ? $" Afterward, read the guide “{topic.Title}”." : "");
+    private static string Explain(Round round, FixChoice fix)
+    {
+        var explanation = fix.Option?.Why ?? fix.Outcome;
+        if (round.FindTopic(fix.Curveball) is { } topic)
+        {
+            explanation += $" Afterward, read the guide “{topic.Title}”.";
+        }
 
-    private static FixChoice? FindLastFix(Round round) =>
-        round.GetLines(CueKind.Curveball, CueKind.Dive).LastOrDefault()?.Cue is { Move: CueKind.Curveball } cue
-            ? FixChoice.ListForCurveball(round, cue.Number).LastOrDefault()
-            : null;
+        return explanation;
+    }
+
+    private static FixChoice? FindLastFix(Round round)
+    {
+        var cue = round.GetLines(CueKind.Curveball, CueKind.Dive).LastOrDefault()?.Cue;
+        if (cue?.Move != CueKind.Curveball)
+        {
+            return null;
+        }
+
+        return FixChoice.ListForCurveball(round, cue.Number).LastOrDefault();
+    }
 }

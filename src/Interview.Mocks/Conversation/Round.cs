@@ -86,7 +86,18 @@ internal sealed class Round
     public Whiteboard Board => field ??= Whiteboard.Parse(GetDocumentText(MockDocument.Board));
 
     /// <summary>The drawing under the mock's workload, or null if this round has no runs.</summary>
-    public DrawnDesign? Design => HasDesignRuns ? field ??= new(Mock.Workload!, Bank.Capacities, Board) : null;
+    public DrawnDesign? Design
+    {
+        get
+        {
+            if (!HasDesignRuns)
+            {
+                return null;
+            }
+
+            return field ??= new(Mock.Workload!, Bank.Capacities, Board);
+        }
+    }
 
     public bool HasDesignRuns => Mock.Workload is not null && !Session.IsAssessed;
 
@@ -98,9 +109,19 @@ internal sealed class Round
         HasDesignRuns && Bank.Mocks.Any(mock => mock.Slug == Mock.Slug && mock.Workload is not null);
 
     /// <summary>The notes, the estimates, and the words on the board.</summary>
-    public ImmutableArray<Utterance> Written => field.IsDefault
-        ? field = [new(GetDocumentText(MockDocument.Notes)), new(Estimates), new(string.Join('\n', Board.Labels))]
-        : field;
+    public ImmutableArray<Utterance> Written
+    {
+        get
+        {
+            if (field.IsDefault)
+            {
+                var notes = GetDocumentText(MockDocument.Notes);
+                field = [new(notes), new(Estimates), new(string.Join('\n', Board.Labels))];
+            }
+
+            return field;
+        }
+    }
 
     /// <summary>The sizing sheet, with the results that its page has shown.</summary>
     public string Estimates =>
@@ -116,10 +137,16 @@ internal sealed class Round
     /// Creates a round from a session, or returns null if it has no mock. Omitted documents count as empty.
     /// </summary>
     public static Round? Of(
-        QuestionBank bank, MockSession session, IReadOnlyDictionary<MockDocument, DocumentText>? documents = null) =>
-        bank.FindMock(session) is { } mock
-            ? new Round(bank, mock, session, documents ?? ImmutableDictionary<MockDocument, DocumentText>.Empty)
-            : null;
+        QuestionBank bank, MockSession session, IReadOnlyDictionary<MockDocument, DocumentText>? documents = null)
+    {
+        var mock = bank.FindMock(session);
+        if (mock is null)
+        {
+            return null;
+        }
+
+        return new Round(bank, mock, session, documents ?? ImmutableDictionary<MockDocument, DocumentText>.Empty);
+    }
 
     public MockPrompt GetCurveball(int number) => Mock.Stages[LastStage].Prompts[number];
 

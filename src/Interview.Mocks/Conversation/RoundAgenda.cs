@@ -21,35 +21,60 @@ internal static class RoundAgenda
     /// </summary>
     public static NewMockEvent[] RequestStage(Round round, int stage)
     {
-        var canHold = round.Session.IsAlone && stage == round.Stage + 1 && round.Dive is null
-            && round.GetLines(CueKind.LastPoint).All(line => line.Stage != round.Stage);
-        return stage == round.Stage ? [] // pressed in two tabs
-            : canHold && StatementResponder.ChallengeEstimate(round, new Utterance(round.Estimates)) is { } doubt
-                ? doubt
-            : canHold && AskAboutOpenPoint(round, CueKind.LastPoint) is { } point ? [point]
-            : BeginStage(round, stage);
+        // The button was pressed in two tabs.
+        if (stage == round.Stage)
+        {
+            return [];
+        }
+
+        if (!CanDelayStage(round, stage))
+        {
+            return BeginStage(round, stage);
+        }
+
+        if (StatementResponder.ChallengeEstimate(round, new Utterance(round.Estimates)) is { } challenge)
+        {
+            return challenge;
+        }
+
+        if (AskAboutOpenPoint(round, CueKind.LastPoint) is { } question)
+        {
+            return [question];
+        }
+
+        return BeginStage(round, stage);
     }
 
     /// <summary>Begins a stage, with its first question if the interviewer leads it.</summary>
-    public static NewMockEvent[] BeginStage(Round round, int stage) =>
-    [
-        .. round.Session.IsAlone && stage == round.DiveStage ? OfferRun(round) : [],
-        new(MockRole.Interviewer, MockEventKind.Stage, $"{stage}"),
-        .. round.Session.IsAlone ? AskNextQuestion(round, stage) : [],
-    ];
+    public static NewMockEvent[] BeginStage(Round round, int stage)
+    {
+        var stageEvent = new NewMockEvent(MockRole.Interviewer, MockEventKind.Stage, $"{stage}");
+        if (!round.Session.IsAlone)
+        {
+            return [stageEvent];
+        }
+
+        if (stage == round.DiveStage)
+        {
+            return [.. OfferRun(round), stageEvent, .. AskNextQuestion(round, stage)];
+        }
+
+        return [stageEvent, .. AskNextQuestion(round, stage)];
+    }
 
     /// <summary>Offers the run once, as an aside that needs no answer. A partner can see what's drawn.</summary>
     public static NewMockEvent[] OfferRun(Round round)
     {
         var isDue = round.CanRunDesign && round.Stage == round.DesignStage
             && !round.GetLines(CueKind.RunOffer, CueKind.DesignRun).Any();
-        if (isDue && !(round.Session.IsAlone && round.Board.Arrows.IsEmpty))
+        if (!isDue || (round.Session.IsAlone && round.Board.Arrows.IsEmpty))
         {
-            return [new Cue(CueKind.RunOffer).Say("To see your drawing under load, press “Run my design” on the "
-                + "whiteboard, now or later. It earns and costs no points.")];
+            return [];
         }
 
-        return [];
+        var offer = "To see your drawing under load, press “Run my design” on the "
+            + "whiteboard, now or later. It earns and costs no points.";
+        return [new Cue(CueKind.RunOffer).Say(offer)];
     }
 
     /// <summary>Asks a stage's next prompt at the candidate's request. Empty if none is left.</summary>
@@ -75,19 +100,26 @@ internal static class RoundAgenda
     public static IEnumerable<RubricPoint> ListOpenPoints(Round round)
     {
         var asked = round.GetLines(CueKind.Point, CueKind.LastPoint).ToList();
-        var max = round.Session.Level switch
+        var maxQuestions = round.Session.Level switch
         {
             InterviewLevel.Mid => 2,
             InterviewLevel.Staff when round.Stage < round.DiveStage => 0,
             _ => 1,
         };
+        if (asked.Count(line => line.Stage == round.Stage && line.Dive == round.Dive) >= maxQuestions)
+        {
+            return [];
+        }
+
         return
             from point in round.Script.Points
-            where asked.Count(line => line.Stage == round.Stage && line.Dive == round.Dive) < max
-                && point.Stage == round.Stage && point.Dive == round.Dive && point.Ask is not null
-                && !asked.Exists(line => line.Cue!.About == $"{RuleFindings.GetPosition(point)}")
-                && RuleFindings.FindEvidence(round, point) is null
+            where point.Stage == round.Stage && point.Dive == round.Dive
+            where point.Ask is not null && !WasAsked(point)
+            where RuleFindings.FindEvidence(round, point) is null
             select point;
+
+        bool WasAsked(RubricPoint point) =>
+            asked.Exists(line => line.Cue!.About == $"{RuleFindings.GetPosition(point)}");
     }
 
     /// <summary>Asks about the first open point. Returns null if there is none.</summary>
@@ -97,14 +129,30 @@ internal static class RoundAgenda
         .FirstOrDefault();
 
     /// <summary>The point that a question asks about, or null.</summary>
-    public static RubricPoint? FindPoint(Round round, Cue? question) =>
-        question?.Move is CueKind.Point or CueKind.LastPoint
-            ? round.Script.Points.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == question.About)
-            : null;
+    public static RubricPoint? FindPoint(Round round, Cue? question)
+    {
+        if (question?.Move is not (CueKind.Point or CueKind.LastPoint))
+        {
+            return null;
+        }
+
+        return round.Script.Points.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == question.About);
+    }
 
     /// <summary>Introduces a question that the candidate may have answered in words that the rules missed.</summary>
     public static string AdmitMissing(Round round) => round.PickLeastUsed(
         "I may have missed this. ", "Tell me if you've covered this. ", "You may have said this already. ");
+
+    private static bool CanDelayStage(Round round, int stage)
+    {
+        if (!round.Session.IsAlone || stage != round.Stage + 1)
+        {
+            return false;
+        }
+
+        var wasDelayed = round.GetLines(CueKind.LastPoint).Any(line => line.Stage == round.Stage);
+        return round.Dive is null && !wasDelayed;
+    }
 
     private static string Introduce(Round round, CueKind move, RubricPoint point)
     {
@@ -118,6 +166,11 @@ internal static class RoundAgenda
         }
 
         var isStuck = round.Unanswered is [.., var last] && MessagePatterns.IsStuck(last.Stated);
-        return !isStuck && round.OwnWords.Any(text => !text.IsEmpty) ? delay + AdmitMissing(round) : delay;
+        if (isStuck || round.OwnWords.All(text => text.IsEmpty))
+        {
+            return delay;
+        }
+
+        return delay + AdmitMissing(round);
     }
 }

@@ -40,7 +40,8 @@ internal static class RoundHistory
                 "You've done this interview before, so I'll test you only on what's new to you.");
         }
 
-        if (CountRoundsWith(round, curveball) is > 0 and var count)
+        var count = CountRoundsWith(round, curveball);
+        if (count > 0)
         {
             var effect = count < round.Script.Curveballs[curveball].Predictions.Length
                 ? "I'll vary it, and only your prediction counts."
@@ -60,8 +61,14 @@ internal static class RoundHistory
     public static Prediction? FindPrediction(Round round, int curveball) =>
         FindVariant(round, curveball) ?? round.Script.Curveballs[curveball].Predictions.FirstOrDefault();
 
-    public static Prediction? FindVariant(Round round, int curveball) =>
-        GetTimesSeen(round, curveball) is > 0 and var seen
-            ? round.Script.Curveballs[curveball].Predictions.ElementAtOrDefault(seen)
-            : null;
+    public static Prediction? FindVariant(Round round, int curveball)
+    {
+        var timesSeen = GetTimesSeen(round, curveball);
+        if (timesSeen <= 0)
+        {
+            return null;
+        }
+
+        return round.Script.Curveballs[curveball].Predictions.ElementAtOrDefault(timesSeen);
+    }
 }

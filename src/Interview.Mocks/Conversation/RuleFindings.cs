@@ -20,7 +20,7 @@ internal sealed record RuleFindings(
     public static RuleFindings Collect(Round round)
     {
         ImmutableArray<CurveballAnswer> curveballs =
-            [.. round.ListAsked(CueKind.Curveball).Select(item => GetCurveballAnswer(round, item))];
+            [.. round.ListAsked(CueKind.Curveball).Select(number => GetCurveballAnswer(round, number))];
         var points = from point in round.Script.Points
                      let heard = FindEvidence(round, point) ?? FindInCurveballs(point, curveballs)
                      where heard is not null
@@ -34,19 +34,29 @@ internal sealed record RuleFindings(
     public static MatchedQuote? FindEvidence(Round round, RubricPoint point)
     {
         var asked = FindQuestionAbout(round, point);
+        var lines = round.Lines.Where(line => line.IsCandidates);
+        var documents = round.Written;
+
         var isCurveballOnly = round.IsLegacy && point.Stage == round.LastStage;
-        var own = round.Lines.Where(line => line.IsCandidates
-            && (!isCurveballOnly || line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price));
-        var spoken = from line in own
-                     where (line.Stated.Length >= MinWords || line.RepliesTo is not null)
-                         && IsHeard(line.Stated)
+        if (isCurveballOnly)
+        {
+            lines = lines.Where(line => line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price);
+            documents = [];
+        }
+
+        var spoken = from line in lines
+                     where line.Stated.Length >= MinWords || line.RepliesTo is not null
+                     where IsHeard(line.Stated)
                      select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, asked));
-        var written = from document in isCurveballOnly ? [] : round.Written
+        var written = from document in documents
                       from sentence in document.Sentences
                       where sentence.Length >= MinWords && IsHeard(sentence)
-                      select new MatchedQuote(Line: null, sentence.Text, asked is not null);
-        return spoken.Concat(written).Concat(FindInEstimates(round, point, asked)).Concat(FindInQuestions(round, point))
-            .MinBy(heard => heard.IsHelped);
+                      select new MatchedQuote(Line: null, sentence.Text, IsHelped: asked is not null);
+        return spoken
+            .Concat(written)
+            .Concat(FindInEstimates(round, point, asked))
+            .Concat(FindInQuestions(round, point))
+            .MinBy(quote => quote.IsHelped);
 
         bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Detects(point, text);
     }
@@ -57,18 +67,22 @@ internal sealed record RuleFindings(
         var curveball = round.Script.Curveballs[number];
         var holdsLine = round.GetLines(CueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
         var fixes = new Phrases(curveball.LegacyFixes.SelectMany(fix => fix.Heard.Written));
-        var own = round.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
-        return new CurveballAnswer(
-            number,
-            FindFirstMatch(curveball.Cause, ListReplies(CueKind.Curveball)),
-            FindFirstMatch(
-                fixes,
-                ListReplies(CueKind.Curveball, CueKind.Run).Concat(own).Where(line => fixes.AreAffirmedIn(line.Stated)))
-                ?? own.TakeLast(1).Select(line => new MatchedQuote(line, line.Words, IsHelped: false)).FirstOrDefault(),
-            FindFirstMatch(
-                curveball.Price,
-                ListReplies(CueKind.Curveball).Where(line => fixes.AreAffirmedIn(line.Stated))
-                    .Concat(ListReplies(CueKind.Run, CueKind.Price))));
+        var beforeHolds = round.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
+
+        var cause = FindFirstMatch(curveball.Cause, ListReplies(CueKind.Curveball));
+
+        var fixLines = ListReplies(CueKind.Curveball, CueKind.Run).Concat(beforeHolds).Where(StatesFix);
+        var fixQuote = FindFirstMatch(fixes, fixLines);
+        if (fixQuote is null && beforeHolds.Count > 0)
+        {
+            fixQuote = new MatchedQuote(beforeHolds[^1], beforeHolds[^1].Words, IsHelped: false);
+        }
+
+        var priceLines = ListReplies(CueKind.Curveball).Where(StatesFix)
+            .Concat(ListReplies(CueKind.Run, CueKind.Price));
+        return new CurveballAnswer(number, cause, fixQuote, FindFirstMatch(curveball.Price, priceLines));
+
+        bool StatesFix(TranscriptLine line) => fixes.AreAffirmedIn(line.Stated);
 
         IEnumerable<TranscriptLine> ListReplies(params CueKind[] moves) => round.Lines.Where(line =>
             line is { IsCandidates: true, RepliesTo.Cue: { } cue } && moves.Contains(cue.Move) && cue.Number == number);
@@ -98,12 +112,7 @@ internal sealed record RuleFindings(
     /// <summary>Matches once all of a point's numbers have been stated. The last one completes it.</summary>
     private static IEnumerable<MatchedQuote> FindInEstimates(Round round, RubricPoint point, TranscriptLine? asked)
     {
-        var sentences = round.Lines.Where(line => line.IsCandidates)
-            .SelectMany(
-                line => line.Stated.Sentences.Select(utterance => (Line: (TranscriptLine?)line, Sentence: utterance)))
-            .Concat(
-                round.Written.SelectMany(document => document.Sentences)
-                    .Select(utterance => (Line: (TranscriptLine?)null, Sentence: utterance)));
+        var sentences = ListSentences(round);
         var found = point.Numbers
             .Select(number => round.IsLegacy
                 ? sentences.FirstOrDefault(entry => LegacyEstimateChecker.Matches(entry.Sentence, number))
@@ -113,7 +122,25 @@ internal sealed record RuleFindings(
         {
             var line = found.Select(entry => entry.Line).MaxBy(transcriptLine => transcriptLine?.Number);
             var quote = string.Join(' ', found.Select(entry => entry.Sentence.Text).Distinct(StringComparer.Ordinal));
-            yield return new MatchedQuote(line, quote, line is null ? asked is not null : IsHelped(line, asked));
+            var isHelped = line is null ? asked is not null : IsHelped(line, asked);
+            yield return new MatchedQuote(line, quote, isHelped);
+        }
+    }
+
+    /// <summary>The candidate's spoken sentences, and then the written ones, which have no line.</summary>
+    private static IEnumerable<(TranscriptLine? Line, Utterance Sentence)> ListSentences(Round round)
+    {
+        foreach (var line in round.Lines.Where(line => line.IsCandidates))
+        {
+            foreach (var sentence in line.Stated.Sentences)
+            {
+                yield return (line, sentence);
+            }
+        }
+
+        foreach (var sentence in round.Written.SelectMany(document => document.Sentences))
+        {
+            yield return (null, sentence);
         }
     }
 
@@ -143,14 +170,16 @@ internal sealed record RuleFindings(
         from asked in round.GetLines(CueKind.Flag).DistinctBy(line => line.Cue!.Number)
         let flag = round.Script.Flags.ElementAtOrDefault(asked.Cue!.Number)
         let statement = round.Lines.LastOrDefault(line => line.IsCandidates && line.Number < asked.Number)
-        where flag is not null && statement is not null
-            && !round.Lines.Any(line => line.IsCandidates
-                && line.RepliesTo?.Cue is { Move: CueKind.Flag } cue && cue.About == asked.Cue!.About
-                && flag.Unless.AreIn(line.Stated))
+        where flag is not null && statement is not null && !WasRetracted(round, flag, asked.Cue!)
         select new OpenFlag(
             asked.Cue!.Number,
             flag,
             new MatchedQuote(statement, ExtractQuote(flag.Heard, statement.Stated), IsHelped: false));
+
+    private static bool WasRetracted(Round round, RedFlag flag, Cue challenge) => round.Lines
+        .Where(line => line.IsCandidates)
+        .Where(line => line.RepliesTo?.Cue is { Move: CueKind.Flag } cue && cue.About == challenge.About)
+        .Any(line => flag.Unless.AreIn(line.Stated));
 
     /// <summary>The sentence that contains a phrase, or all sentences if it spans several.</summary>
     private static string ExtractQuote(Phrases phrases, Utterance message) =>

@@ -9,6 +9,8 @@ namespace Interview.Mocks.Conversation;
 /// </summary>
 internal static class ScriptedInterviewer
 {
+    private const int MaxLinesPerMessage = 3;
+
     /// <summary>
     /// What the interviewer says now: a reply if the candidate is waiting for one, otherwise whatever is due.
     /// </summary>
@@ -25,13 +27,21 @@ internal static class ScriptedInterviewer
             return AssistantRound.TakeTurn(round);
         }
 
-        var times = MockTimes.Compute(round.Session, now);
-        return round.Unanswered switch
+        var unanswered = round.Unanswered;
+        if (unanswered.IsEmpty)
         {
-            [] => times.IsRunning ? IdlePrompts.GetDue(round, times.Total, idle) : [],
-            [.., { Event.Kind: MockEventKind.Repaired } fix] => Curveballs.ReplyToFix(round, fix.Event),
-            var lines => Reply(round, new Utterance(string.Join('\n', lines.TakeLast(3).Select(line => line.Words)))),
-        };
+            var times = MockTimes.Compute(round.Session, now);
+            return times.IsRunning ? IdlePrompts.GetDue(round, times.Total, idle) : [];
+        }
+
+        var lastEvent = unanswered[^1].Event;
+        if (lastEvent.Kind == MockEventKind.Repaired)
+        {
+            return Curveballs.ReplyToFix(round, lastEvent);
+        }
+
+        var text = string.Join('\n', unanswered.TakeLast(MaxLinesPerMessage).Select(line => line.Words));
+        return Reply(round, new Utterance(text));
     }
 
     /// <summary>Records a message. In a solo round, one that names an open option also chooses it.</summary>
@@ -58,17 +68,27 @@ internal static class ScriptedInterviewer
     }
 
     /// <summary>Handles the candidate's choice of a "Do you mean …?" option, or of none.</summary>
-    public static NewMockEvent[] ReplyToChoice(Round round, string? id) =>
-        QuestionResponder.ListSuggestions(round) switch
+    public static NewMockEvent[] ReplyToChoice(Round round, string? id)
+    {
+        var offered = QuestionResponder.ListSuggestions(round);
+        if (offered.IsEmpty)
         {
-            [] => [], // pressed in two tabs
-            var offered when offered.FirstOrDefault(intent => intent.Id == id) is { } intent =>
-            [
-                new(MockRole.Candidate, MockEventKind.Said, $"I mean {intent.Means}."),
-                QuestionResponder.GiveAnswers(round, [intent], new Utterance($"I mean {intent.Means}, please.")),
-            ],
-            _ => [new(MockRole.Candidate, MockEventKind.Said, "Neither."), QuestionResponder.DeclineToAnswer(round)],
-        };
+            // The button was pressed in two tabs.
+            return [];
+        }
+
+        var chosen = offered.FirstOrDefault(intent => intent.Id == id);
+        if (chosen is null)
+        {
+            return [new(MockRole.Candidate, MockEventKind.Said, "Neither."), QuestionResponder.DeclineToAnswer(round)];
+        }
+
+        return
+        [
+            new(MockRole.Candidate, MockEventKind.Said, $"I mean {chosen.Means}."),
+            QuestionResponder.GiveAnswers(round, [chosen], new Utterance($"I mean {chosen.Means}, please.")),
+        ];
+    }
 
     private static NewMockEvent[] Reply(Round round, Utterance message) =>
         RemarkResponder.ReplyTo(round, new Utterance(round.Unanswered[^1].Words))

@@ -54,24 +54,50 @@ internal static class StatementResponder
     }
 
     /// <summary>Asks about the first estimate that's far off, once per estimate.</summary>
-    public static NewMockEvent[]? ChallengeEstimate(Round round, Utterance message) => (
-        from off in round.Stage == 0 ? [] : EstimateOutliers.Find(message, round.Script)
-        let cue = new Cue(CueKind.Number, off.Subject)
-        where !round.HasCue(cue)
-        select new[] { cue.Say($"How did you get {off.Text}?") }).FirstOrDefault();
+    public static NewMockEvent[]? ChallengeEstimate(Round round, Utterance message)
+    {
+        if (round.Stage == 0)
+        {
+            return null;
+        }
 
-    public static NewMockEvent[]? ChallengeRedFlag(Round round, Utterance message) => (
-        from flag in round.Script.Flags.Index()
-        let cue = new Cue(CueKind.Flag, flag.Index)
-        where round.Stage > 0 && round.Listener.Detects(flag.Item.Heard, message) && !flag.Item.Unless.AreIn(message)
-            && !round.HasCue(cue)
-        select new[] { cue.Say(flag.Item.Ask) }).FirstOrDefault();
+        foreach (var outlier in EstimateOutliers.Find(message, round.Script))
+        {
+            var cue = new Cue(CueKind.Number, outlier.Subject);
+            if (!round.HasCue(cue))
+            {
+                return [cue.Say($"How did you get {outlier.Text}?")];
+            }
+        }
+
+        return null;
+    }
+
+    public static NewMockEvent[]? ChallengeRedFlag(Round round, Utterance message)
+    {
+        if (round.Stage <= 0)
+        {
+            return null;
+        }
+
+        foreach (var (number, flag) in round.Script.Flags.Index())
+        {
+            var cue = new Cue(CueKind.Flag, number);
+            var isRaised = round.Listener.Detects(flag.Heard, message) && !flag.Unless.AreIn(message);
+            if (isRaised && !round.HasCue(cue))
+            {
+                return [cue.Say(flag.Ask)];
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Asks something easier the first time, and changes the subject the second time.</summary>
     private static NewMockEvent[] HelpWhenStuck(Round round)
     {
         var open = round.Open?.Cue;
-        var smaller = open?.Move switch
+        var easierQuestion = open?.Move switch
         {
             CueKind.Board => BoardRules.AskFollowUp(open),
             CueKind.Harder or CueKind.Cost => null,
@@ -80,7 +106,7 @@ internal static class StatementResponder
                 Hints.SuggestQuestion(round) ?? RoundAgenda.AskAboutOpenPoint(round, CueKind.Point),
             _ => null,
         };
-        return smaller is not null ? [smaller] : SkipQuestion(round);
+        return easierQuestion is not null ? [easierQuestion] : SkipQuestion(round);
     }
 
     private static NewMockEvent[] SkipQuestion(Round round)
@@ -166,13 +192,9 @@ internal static class StatementResponder
         var open = round.Open?.Cue;
         if (open is not null && Insists(round, open, message))
         {
-            var words =
-                round.PickLeastUsed("Let's keep that in mind.", "We may come back to that.", "I'll make a note of it.");
-            var next = round.Dive is { } dive ? DeepDives.Continue(round, dive, message) : [];
-            return [new Cue(CueKind.LetGo).Say(words), .. next];
+            return LetGo(round, message);
         }
 
-        var isPrompted = open is not null || round.Lines.Last(line => !line.IsCandidates).Cue!.Move == CueKind.Quiet;
         return open?.Move switch
         {
             CueKind.LastPoint => [Acknowledge(round), .. MoveOn(round)],
@@ -180,17 +202,51 @@ internal static class StatementResponder
             CueKind.Worry => [new Cue(CueKind.Remedy).Say("What would you do about it first?")],
             CueKind.Board when !BoardRules.IsResolved(round, open, message)
                 && BoardRules.AskFollowUp(open, RoundAgenda.AdmitMissing(round)) is { } followUp => [followUp],
-            _ when round.Dive is { } dive => DeepDives.ReplyTo(round, dive, message),
-            null when ApprovalPhrases.AreIn(message) => [new Cue(CueKind.Probe).Say(round.PickLeastUsed(
-                "What could go wrong with it?", "You tell me. Where would it break?", "How would you find out?"))],
-            _ => [isPrompted || message.Length > AckWordThreshold ? Acknowledge(round) : new Cue(CueKind.Wait).Say()],
+            _ => ReplyByDefault(round, message),
         };
+    }
+
+    private static NewMockEvent[] LetGo(Round round, Utterance message)
+    {
+        var words =
+            round.PickLeastUsed("Let's keep that in mind.", "We may come back to that.", "I'll make a note of it.");
+        var reply = new Cue(CueKind.LetGo).Say(words);
+        if (round.Dive is { } dive)
+        {
+            return [reply, .. DeepDives.Continue(round, dive, message)];
+        }
+
+        return [reply];
+    }
+
+    private static NewMockEvent[] ReplyByDefault(Round round, Utterance message)
+    {
+        if (round.Dive is { } dive)
+        {
+            return DeepDives.ReplyTo(round, dive, message);
+        }
+
+        var hasOpenQuestion = round.Open is not null;
+        if (!hasOpenQuestion && ApprovalPhrases.AreIn(message))
+        {
+            var question = round.PickLeastUsed(
+                "What could go wrong with it?", "You tell me. Where would it break?", "How would you find out?");
+            return [new Cue(CueKind.Probe).Say(question)];
+        }
+
+        var isPrompted = hasOpenQuestion || round.Lines.Last(line => !line.IsCandidates).Cue!.Move == CueKind.Quiet;
+        if (isPrompted || message.Length > AckWordThreshold)
+        {
+            return [Acknowledge(round)];
+        }
+
+        return [new Cue(CueKind.Wait).Say()];
     }
 
     private static bool Insists(Round round, Cue open, Utterance message) => open.Move switch
     {
         CueKind.Flag => round.Script.Flags.ElementAtOrDefault(open.Number)?.Unless.AreIn(message) == false,
-        CueKind.Number => EstimateOutliers.Find(message, round.Script).Any(off => off.Subject == open.About),
+        CueKind.Number => EstimateOutliers.Find(message, round.Script).Any(outlier => outlier.Subject == open.About),
         _ => false,
     };
 }

@@ -9,6 +9,9 @@ internal static class TimeReminders
 {
     private const string Late = "late";
 
+    /// <summary>Before this share of the round has passed, the interviewer still calls it halfway.</summary>
+    private const double MaxHalfwayShare = 0.6;
+
     private static readonly string[] Numbers =
         ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
 
@@ -25,15 +28,27 @@ internal static class TimeReminders
     }
 
     /// <summary>When a stage should be over, by the round's clock.</summary>
-    public static TimeSpan GetStageEnd(Round round, int stage) => round.Mock.Stages.Take(stage + 1)
-        .Aggregate(
-            TimeSpan.Zero, (sum, mockStage) => sum + StageDurations.GetPlanned(round.Mock, round.Session, mockStage));
+    public static TimeSpan GetStageEnd(Round round, int stage)
+    {
+        var end = TimeSpan.Zero;
+        foreach (var mockStage in round.Mock.Stages.Take(stage + 1))
+        {
+            end += StageDurations.GetPlanned(round.Mock, round.Session, mockStage);
+        }
+
+        return end;
+    }
 
     /// <summary>Announces that the round is over, whatever is in progress. Returns null before then.</summary>
-    public static NewMockEvent? AnnounceTimeUp(Round round, TimeSpan now) =>
-        GetRemainingTime(round, now) <= TimeSpan.Zero
-            ? new Cue(CueKind.Over).Say("That's our time. Thanks, I enjoyed this.")
-            : null;
+    public static NewMockEvent? AnnounceTimeUp(Round round, TimeSpan now)
+    {
+        if (GetRemainingTime(round, now) > TimeSpan.Zero)
+        {
+            return null;
+        }
+
+        return new Cue(CueKind.Over).Say("That's our time. Thanks, I enjoyed this.");
+    }
 
     /// <summary>The reminder that's due, or null.</summary>
     public static NewMockEvent? FindDue(Round round, TimeSpan now)
@@ -57,9 +72,9 @@ internal static class TimeReminders
 
         var isBehind =
             round.Stage < round.DesignStage && now >= GetStageEnd(round, round.DesignStage) && spent > WrapUpDuration;
-        var missing = round.Mock.IsDesign ? "design" : "answer";
         if (isBehind)
         {
+            var missing = round.Mock.IsDesign ? "design" : "answer";
             return SayOnce(
                 round,
                 new Cue(CueKind.Time, Late),
@@ -71,10 +86,10 @@ internal static class TimeReminders
 
     private static string? FormatReminder(Round round, string stage, TimeSpan now) => stage switch
     {
-        MockPlan.Clarify => $"We're at {FormatMinutes(now)}. "
-            + (round.Mock.IsDesign ? "Let's put some numbers on it." : "Let's hear your answer."),
+        MockPlan.Clarify when round.Mock.IsDesign => $"We're at {FormatMinutes(now)}. Let's put some numbers on it.",
+        MockPlan.Clarify => $"We're at {FormatMinutes(now)}. Let's hear your answer.",
         MockPlan.Sizing => $"{FormatMinutes(now)}. I'd like to see a drawing now.",
-        MockPlan.HighLevelDesign or MockPlan.Answer when now.TotalMinutes / round.Session.Minutes < 0.6 =>
+        MockPlan.HighLevelDesign or MockPlan.Answer when now.TotalMinutes / round.Session.Minutes < MaxHalfwayShare =>
             "We're halfway. Let's go deeper on one part.",
         MockPlan.HighLevelDesign or MockPlan.Answer => $"We're at {FormatMinutes(now)}. Let's go deeper on one part.",
         MockPlan.DeepDive or MockPlan.FollowUps when !round.GetLines(CueKind.Curveball).Any() =>
@@ -85,9 +100,15 @@ internal static class TimeReminders
     private static NewMockEvent? SayOnce(Round round, Cue cue, string? words) =>
         words is null || round.HasCue(cue) ? null : cue.Say(MockStageText.Capitalize(words));
 
-    private static string FormatMinutes(TimeSpan time) => Math.Max(1, (int)Math.Round(time.TotalMinutes)) switch
+    private static string FormatMinutes(TimeSpan time)
     {
-        1 => "one minute",
-        var count => $"{Numbers.ElementAtOrDefault(count) ?? count.ToString(CultureInfo.InvariantCulture)} minutes",
-    };
+        var minutes = (int)Math.Round(time.TotalMinutes);
+        if (minutes <= 1)
+        {
+            return "one minute";
+        }
+
+        var number = Numbers.ElementAtOrDefault(minutes) ?? minutes.ToString(CultureInfo.InvariantCulture);
+        return $"{number} minutes";
+    }
 }

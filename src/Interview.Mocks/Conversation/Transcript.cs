@@ -20,18 +20,26 @@ internal sealed class Transcript
         _script = script;
         _session = session;
         var clock = TimeSpan.Zero;
-        var since = (DateTimeOffset?)null;
+        DateTimeOffset? runningSince = null;
         var stage = 0;
         foreach (var mockEvent in session.Events)
         {
-            clock += mockEvent.At - (since ?? mockEvent.At);
-            var runs = mockEvent.Kind is MockEventKind.Started or MockEventKind.Resumed
-                || (since is not null && mockEvent.Kind is not (MockEventKind.Paused or MockEventKind.Ended));
-            since = runs ? mockEvent.At : null;
-            stage = Math.Min(mockEvent.Stage ?? stage, mock.Stages.Length - 1);
-            if (DescribeEvent(mockEvent, stage) is var (cue, words))
+            if (runningSince is not null)
             {
-                Add(new TranscriptLine(mockEvent, clock, stage, words, cue));
+                clock += mockEvent.At - runningSince.Value;
+            }
+
+            var isRunning = mockEvent.Kind switch
+            {
+                MockEventKind.Started or MockEventKind.Resumed => true,
+                MockEventKind.Paused or MockEventKind.Ended => false,
+                _ => runningSince is not null,
+            };
+            runningSince = isRunning ? mockEvent.At : null;
+            stage = Math.Min(mockEvent.Stage ?? stage, mock.Stages.Length - 1);
+            if (DescribeEvent(mockEvent, stage) is { } description)
+            {
+                Add(new TranscriptLine(mockEvent, clock, stage, description.Words, description.Cue));
             }
         }
     }
@@ -43,6 +51,17 @@ internal sealed class Transcript
 
     /// <summary>The zero-based index of the current deep dive, if any.</summary>
     public int? Dive { get; private set; }
+
+    private static (Cue, string) DescribeRemark(string text)
+    {
+        var (cue, words) = Cue.Parse(text);
+        if (cue.Move == CueKind.DesignRun && words.Length > 0)
+        {
+            return (cue, $"I ran your design. {RecordedRun.Parse(text).Result}");
+        }
+
+        return (cue, words);
+    }
 
     private void Add(TranscriptLine line)
     {
@@ -78,20 +97,30 @@ internal sealed class Transcript
         MockEventKind.Started =>
             (new Cue(CueKind.Open), $"{MockStageText.GetGreeting(_session)} {_mock.Opening.Plain}".Trim()),
         MockEventKind.Stage => (new Cue(CueKind.Stage, stage), MockStageText.FindTask(_mock.Stages[stage].Name) ?? ""),
-        MockEventKind.Said => (mockEvent.By == MockRole.Candidate ? null : new Cue(CueKind.Talk), mockEvent.Text),
-        MockEventKind.Remarked => Cue.Parse(mockEvent.Text) switch
-        {
-            ({ Move: CueKind.DesignRun } cue, not "") =>
-                (cue, $"I ran your design. {RecordedRun.Parse(mockEvent.Text).Result}"),
-            var remark => remark,
-        },
+        MockEventKind.Said when mockEvent.By == MockRole.Candidate => (null, mockEvent.Text),
+        MockEventKind.Said => (new Cue(CueKind.Talk), mockEvent.Text),
+        MockEventKind.Remarked => DescribeRemark(mockEvent.Text),
         MockEventKind.Predicted => (null, mockEvent.Text.Split(' ', 2)[^1]),
         MockEventKind.Repaired => (null, ""),
-        MockEventKind.Asked or MockEventKind.Answered when MockPlace.Read(mockEvent.Text) is { } place
-            && _mock.FindPrompt(place) is { } prompt =>
-            mockEvent.Kind == MockEventKind.Asked ? DescribeQuestion(place, prompt) : DescribeAnswer(place, prompt),
+        MockEventKind.Asked or MockEventKind.Answered => DescribePrompt(mockEvent),
         _ => null,
     };
+
+    private (Cue?, string)? DescribePrompt(MockEvent mockEvent)
+    {
+        if (MockPlace.Read(mockEvent.Text) is not { } place)
+        {
+            return null;
+        }
+
+        var prompt = _mock.FindPrompt(place);
+        if (prompt is null)
+        {
+            return null;
+        }
+
+        return mockEvent.Kind == MockEventKind.Asked ? DescribeQuestion(place, prompt) : DescribeAnswer(place, prompt);
+    }
 
     private (Cue, string) DescribeQuestion(MockPlace place, MockPrompt prompt)
     {

@@ -36,8 +36,7 @@ internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, s
         _ => Words,
     });
 
-    private static string GetTextAroundQuestions(
-        Utterance message)
+    private static string GetTextAroundQuestions(Utterance message)
     {
         if (!message.Sentences.Any(sentence => sentence.IsQuestion))
         {

@@ -36,12 +36,20 @@ internal static class TypedOption
         var isNumber = words.TrueForAll(word => char.IsDigit(word[0]));
         if (isNumber && choice.Options.Count(label => !StatedNumber.FindAll(label).IsEmpty) > 1)
         {
-            return message.Numbers is [var number]
-                ? FindOnly(choice, label => StatedNumber.FindAll(label) is [var own] && own.IsSame(number))
-                : null;
+            return FindByNumber(choice, message);
         }
 
         return choice.Options.ElementAtOrDefault(FindPosition(words));
+    }
+
+    private static string? FindByNumber(CurveballChoice choice, Utterance message)
+    {
+        if (message.Numbers is not [var number])
+        {
+            return null;
+        }
+
+        return FindOnly(choice, label => StatedNumber.FindAll(label) is [var labeled] && labeled.IsSame(number));
     }
 
     /// <summary>Reads "3", "option 3", or "the third one" as an index. Returns -1 for anything else.</summary>
@@ -49,10 +57,12 @@ internal static class TypedOption
     {
         [var ordinal, "1" or "option"] when Ordinals.Contains(ordinal) => Ordinals.IndexOf(ordinal),
         [var ordinal] when Ordinals.Contains(ordinal) => Ordinals.IndexOf(ordinal),
-        ["option" or "number", [>= '1' and <= '9' and var digit]] => digit - '1',
-        [[>= '1' and <= '9' and var digit]] => digit - '1',
+        ["option" or "number", var digit] => ParseDigitAsIndex(digit),
+        [var digit] => ParseDigitAsIndex(digit),
         _ => -1,
     };
+
+    private static int ParseDigitAsIndex(string word) => word is [>= '1' and <= '9'] ? word[0] - '1' : -1;
 
     private static string? FindOnly(CurveballChoice choice, Func<string, bool> matches) =>
         choice.Options.Where(matches).ToList() is [var only] ? only : null;
@@ -61,6 +71,12 @@ internal static class TypedOption
     [
         .. Stems.SplitWords(text.Replace(",", "", StringComparison.Ordinal))
             .Where(word => !Fillers.Contains(word))
-            .Select(word => Numbers.IndexOf(word) is >= 0 and var number ? $"{number}" : word),
+            .Select(ReplaceNumberWord),
     ];
+
+    private static string ReplaceNumberWord(string word)
+    {
+        var number = Numbers.IndexOf(word);
+        return number >= 0 ? $"{number}" : word;
+    }
 }

@@ -7,19 +7,40 @@ namespace Interview.Mocks.Designs;
 internal static class ConfirmedDesign
 {
     /// <summary>The boxes whose kinds are confirmed.</summary>
-    public static IEnumerable<DesignBox> ListBoxes(Round round) => round.Design?.Model.Design.Boxes
-        .Zip(ListAnswered(round, SetupStep.Kinds)).Where(pair => pair.Second).Select(pair => pair.First) ?? [];
+    public static IEnumerable<DesignBox> ListBoxes(Round round)
+    {
+        if (round.Design is null)
+        {
+            return [];
+        }
+
+        return round.Design.Model.Design.Boxes
+            .Zip(ListAnswered(round, SetupStep.Kinds), (box, isAnswered) => (Box: box, IsAnswered: isAnswered))
+            .Where(pair => pair.IsAnswered)
+            .Select(pair => pair.Box);
+    }
 
     /// <summary>The scenarios that the confirmed paths invite. A new box off those paths doesn't matter.</summary>
-    public static IEnumerable<(string Scenario, DesignBox Box)> ListQuestions(Round round) =>
-        round.Design is { } design && !ListAnswered(round, SetupStep.Paths).Contains(false)
-            ? design.Model.Questions.Where(question => ListBoxes(round).Contains(question.Box))
-            : [];
+    public static IEnumerable<(string Scenario, DesignBox Box)> ListQuestions(Round round)
+    {
+        if (round.Design is null || ListAnswered(round, SetupStep.Paths).Contains(false))
+        {
+            return [];
+        }
+
+        return round.Design.Model.Questions.Where(question => ListBoxes(round).Contains(question.Box));
+    }
 
     /// <summary>The worked design's boxes of a kind that isn't drawn. An "other" box could be any of them.</summary>
     public static IEnumerable<DesignBox> ListMissingBoxes(Round round)
     {
-        if (round.Design is not { NextStep: > SetupStep.Kinds, Model.Design.Boxes: [_, ..] drawn })
+        if (round.Design is null || round.Design.NextStep == SetupStep.Kinds)
+        {
+            return [];
+        }
+
+        var drawn = round.Design.Model.Design.Boxes;
+        if (drawn.Count == 0)
         {
             return [];
         }
@@ -32,9 +53,16 @@ internal static class ConfirmedDesign
     /// <summary>Names the missing kinds and flows, but not parts: a box of another kind may do a part's job.</summary>
     public static IEnumerable<string> ListGaps(Round round)
     {
-        var paths = round.Design is { NextStep: > SetupStep.Paths } design ? design.Model.Paths : [];
-        return ListMissingBoxes(round).Select(box => box.Kind).Distinct().Select(DesignText.GetName)
-            .Concat(paths.Where(path => path.Home is null).Select(path => $"a path for “{path.Flow.Name}”"));
+        var missingKinds = ListMissingBoxes(round).Select(box => box.Kind).Distinct().Select(DesignText.GetName);
+        if (round.Design is null || round.Design.NextStep is SetupStep.Kinds or SetupStep.Paths)
+        {
+            return missingKinds;
+        }
+
+        var missingPaths = round.Design.Model.Paths
+            .Where(path => path.Home is null)
+            .Select(path => $"a path for “{path.Flow.Name}”");
+        return missingKinds.Concat(missingPaths);
     }
 
     private static IEnumerable<bool> ListAnswered(Round round, SetupStep step) => round.Design!.Proposals

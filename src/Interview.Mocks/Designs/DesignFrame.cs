@@ -23,10 +23,13 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     };
 
     /// <summary>The query that selects a box, and moves the sliders to its size.</summary>
-    public static string Select(DesignBox? box) => $"selected={Uri.EscapeDataString(box?.Id ?? "")}&"
-        + (box?.Kind == BoxKind.Service
+    public static string Select(DesignBox? box)
+    {
+        var size = box?.Kind == BoxKind.Service
             ? $"shards=0&copies=0&machines={box.Copies ?? 0}"
-            : $"shards={box?.Shards ?? 0}&copies={box?.Copies ?? 0}&machines=0");
+            : $"shards={box?.Shards ?? 0}&copies={box?.Copies ?? 0}&machines=0";
+        return $"selected={Uri.EscapeDataString(box?.Id ?? "")}&{size}";
+    }
 
     public WidgetFrame Create(string query)
     {
@@ -60,7 +63,8 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
 
     private static string FormatSize(DesignBox box) => box switch
     {
-        { Kind: BoxKind.Service } => box.Copies is { } count ? Prose.FormatCount(count, "machine") : "autoscaled",
+        { Kind: BoxKind.Service, Copies: { } count } => Prose.FormatCount(count, "machine"),
+        { Kind: BoxKind.Service } => "autoscaled",
         { Shards: { } shards, Copies: { } copies } =>
             $"{Prose.FormatCount(shards, LoadText.GetSizeUnit(box))} × {Prose.FormatCount(copies, "copy", "copies")}",
         { Shards: { } shards } => Prose.FormatCount(shards, LoadText.GetSizeUnit(box)),
@@ -68,15 +72,29 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     };
 
     /// <summary>Gives the end of the range that settles the matter, or both ends if neither does.</summary>
-    private static string FormatLoad(BoxResult result) => (result.Best.Utilization, result.Worst.Utilization) switch
+    private static string FormatLoad(BoxResult result)
     {
-        ( > 1 and var best, _) => $"at least {LoadText.FormatPercent(best)}",
-        _ when result.Box is { Shards: null } or { Copies: null } => result.Best.Need == result.Worst.Need
-            ? $"needs {Prose.FormatNumber(result.Best.Need)}"
-            : $"needs {Prose.FormatNumber(result.Best.Need)} to {Prose.FormatNumber(result.Worst.Need)}",
-        (_, <= 1 and var worst) => $"at most {LoadText.FormatPercent(Math.Max(0.01, worst))}",
-        var (best, worst) => $"{Math.Round(100 * best)} to {LoadText.FormatPercent(worst)}",
-    };
+        var best = result.Best.Utilization;
+        var worst = result.Worst.Utilization;
+        if (best > 1)
+        {
+            return $"at least {LoadText.FormatPercent(best)}";
+        }
+
+        if (result.Box.Shards is null || result.Box.Copies is null)
+        {
+            return result.Best.Need == result.Worst.Need
+                ? $"needs {Prose.FormatNumber(result.Best.Need)}"
+                : $"needs {Prose.FormatNumber(result.Best.Need)} to {Prose.FormatNumber(result.Worst.Need)}";
+        }
+
+        if (worst <= 1)
+        {
+            return $"at most {LoadText.FormatPercent(Math.Max(0.01, worst))}";
+        }
+
+        return $"{Math.Round(100 * best)} to {LoadText.FormatPercent(worst)}";
+    }
 
     /// <summary>A missed deadline is found on the paths, and shown with the peak.</summary>
     private static DesignCheck GetCheck(DesignFinding finding) =>
@@ -118,15 +136,21 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
 
     private string DescribeCapacity()
     {
-        if (_run.Boxes.FirstOrDefault(result => result.Box == selected) is { } result
-            && (result.Best.Utilization > 1 ? result.Best : result.Worst).Tightest.Terms
-                .MaxBy(term => term.Utilization) is { } main)
+        var result = _run.Boxes.FirstOrDefault(result => result.Box == selected);
+        if (result is null)
         {
-            return $"I assume that one {DesignText.GetName(result.Box.Kind)} machine takes "
-                + $"{LoadText.FormatRange(main.Unit, model.FindCapacity(result.Box.Kind, main.Unit)!)}.";
+            return "";
         }
 
-        return "";
+        var load = result.Best.Utilization > 1 ? result.Best : result.Worst;
+        if (load.Tightest.Terms.MaxBy(term => term.Utilization) is not { } mainTerm)
+        {
+            return "";
+        }
+
+        var capacity = model.FindCapacity(result.Box.Kind, mainTerm.Unit)!;
+        return $"I assume that one {DesignText.GetName(result.Box.Kind)} machine takes "
+            + $"{LoadText.FormatRange(mainTerm.Unit, capacity)}.";
     }
 
     private SceneBox DrawBox(DesignBox box)

@@ -24,7 +24,7 @@ internal static class DesignLayout
     {
         var boxes = ListBoxes(model);
         var arrows = model.Design.Arrows.Select(arrow => (From: IndexOf(arrow.From), To: IndexOf(arrow.To)))
-            .Where(arrow => arrow is ( >= 0, >= 0) && arrow.From != arrow.To)
+            .Where(arrow => arrow.From >= 0 && arrow.To >= 0 && arrow.From != arrow.To)
             .Distinct()
             .ToList();
         var diagram = new MockDiagram(
@@ -43,12 +43,15 @@ internal static class DesignLayout
 
     private static IEnumerable<int[]> Place(MockDiagram diagram, DiagramViewport screen)
     {
-        if (diagram is { Parts.Length: 0 or > MaxArrowsToUntangle } or { Arrows.Length: > MaxArrowsToUntangle })
+        var isTooLarge = diagram.Parts.Length > MaxArrowsToUntangle || diagram.Arrows.Length > MaxArrowsToUntangle;
+        if (diagram.Parts.Length == 0 || isTooLarge)
         {
             return diagram.Parts.Select((_, index) => new[] { index % screen.Columns, index / screen.Columns });
         }
 
-        return Enumerable.Range(0, Attempts).Select(seed => GridPlacer.Place(diagram, screen, seed))
-            .MinBy(placement => placement.Cost).Cells.Select(cell => new[] { cell.X, cell.Y });
+        var best = Enumerable.Range(0, Attempts)
+            .Select(seed => GridPlacer.Place(diagram, screen, seed))
+            .MinBy(placement => placement.Cost);
+        return best.Cells.Select(cell => new[] { cell.X, cell.Y });
     }
 }

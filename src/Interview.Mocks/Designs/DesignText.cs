@@ -24,15 +24,14 @@ internal static class DesignText
 
         var run = model.Run(conditions);
         var busiest = run.Boxes.Where(box => box.Worst.Utilization > 0).MaxBy(box => box.Worst.Utilization);
-        var bottleneck = busiest is null
-            ? NeedText.DescribeLargestNeed(run)
-            : $"{LoadText.FormatLimit(busiest.Box, busiest.Worst)}\n"
-                + $"That's {busiest.Box.Name}, the busiest box that I judged, at worst. "
-                + $"At best{(busiest.Best.IsBatched ? ", with batches" : "")}, "
-                + $"it's {LoadText.FormatPercent(busiest.Best.Utilization)}.";
+        var bottleneck = busiest is null ? NeedText.DescribeLargestNeed(run) : DescribeBottleneck(busiest);
+        if (findings.Count > 0)
+        {
+            return (DescribeOpenPoint(model, findings[0], conditions), bottleneck);
+        }
+
         return busiest switch
         {
-            _ when findings is [var open, ..] => (DescribeOpenPoint(model, open, conditions), bottleneck),
             null => ("There's nothing here that I can put a number on.", bottleneck),
             { Worst.Utilization: > 1 } => (NeedText.DescribeDoubt(busiest), bottleneck),
             _ => ($"No fault found. {busiest.Box.Name} would fill up first.", bottleneck),
@@ -106,10 +105,16 @@ internal static class DesignText
     public static IEnumerable<string> ListUnjudged(DesignModel model) =>
         model.Findings.Where(finding => !finding.IsFault).Select(Describe).Concat(DescribeUnusedBoxes(model));
 
-    public static IEnumerable<string> DescribeUnusedBoxes(DesignModel model) =>
-        model.UnusedBoxes.Select(box => box.Name).ToList() is [_, ..] names
-            ? [$"{Prose.FormatList(names, "is", "are")} on no path, and not judged."]
-            : [];
+    public static IEnumerable<string> DescribeUnusedBoxes(DesignModel model)
+    {
+        var names = model.UnusedBoxes.Select(box => box.Name).ToList();
+        if (names.Count == 0)
+        {
+            return [];
+        }
+
+        return [$"{Prose.FormatList(names, "is", "are")} on no path, and not judged."];
+    }
 
     /// <summary>Words one of <see cref="DesignModel.Questions"/>.</summary>
     public static string Ask(string scenario, string box) => scenario switch
@@ -135,6 +140,14 @@ internal static class DesignText
         BoxKind.Objects => "object storage",
         _ => $"{kind}".ToLowerInvariant(),
     };
+
+    private static string DescribeBottleneck(BoxResult busiest)
+    {
+        var atBest = busiest.Best.IsBatched ? "At best, with batches" : "At best";
+        return $"{LoadText.FormatLimit(busiest.Box, busiest.Worst)}\n"
+            + $"That's {busiest.Box.Name}, the busiest box that I judged, at worst. "
+            + $"{atBest}, it's {LoadText.FormatPercent(busiest.Best.Utilization)}.";
+    }
 
     /// <summary>Leads with the size that an overloaded box needs, unless only a failure overloads it.</summary>
     private static string DescribeFault(DesignModel model, DesignFinding fault)
@@ -187,6 +200,7 @@ internal static class DesignText
         var conditions = fault.Conditions;
         var load = model.Run(conditions).Boxes.FirstOrDefault(result => result.Box == fault.Box)?.Best;
         var note = model.Paths.FirstOrDefault(path => path.Home == fault.Box && path.Flow.Note is not null)?.Flow.Note;
+        var noteAtPeak = conditions.Traffic == 1 ? note : "";
         return fault.Rule switch
         {
             DesignRule.OnlyCopy => "1 copy − 1 down = 0\nThat machine had the only copy.",
@@ -199,7 +213,7 @@ internal static class DesignText
                 $"{LoadText.FormatLimit(fault.Box!, load!)}\nA key lives on one shard, so more won't help.",
             DesignRule.Space =>
                 $"{LoadText.FormatLimit(fault.Box!, load!)}\nEach copy holds its whole shard, so copies don't help.",
-            _ => $"{LoadText.FormatLimit(fault.Box!, load!)}\n{(conditions.Traffic == 1 ? note : "")}".TrimEnd(),
+            _ => $"{LoadText.FormatLimit(fault.Box!, load!)}\n{noteAtPeak}".TrimEnd(),
         };
     }
 }

@@ -37,10 +37,13 @@ internal sealed class DesignWidget(
         var frame = CreateFrame("");
         var words = workload.Options.DistinctBy(option => option.Id, StringComparer.Ordinal)
             .ToDictionary(option => $"choice={option.Id}", option => option.Name, StringComparer.Ordinal);
-        WidgetControl[] choice = choicePrompt is null
-            ? []
-            : [CreateChoice("choice", choicePrompt, [.. workload.Options.Select(option => option.Id)])];
-        return new WidgetModel(frame, url, [Controls[0], .. choice, .. Controls[1..]])
+        var controls = Controls.ToList();
+        if (choicePrompt is not null)
+        {
+            controls.Insert(1, CreateChoice("choice", choicePrompt, [.. workload.Options.Select(option => option.Id)]));
+        }
+
+        return new WidgetModel(frame, url, [.. controls])
         {
             Query = frame.Query,
             Words = new SettingWords(words),
@@ -63,7 +66,8 @@ internal sealed class DesignWidget(
             ? (double)Math.Clamp(number, MinTraffic, MaxTraffic)
             : 1;
         var down = values["down"].FirstOrDefault(value => value is "machine" or "zone" or "nothing", "nothing");
-        var conditions = new Conditions(traffic, down == "machine" ? selected?.Id : null, down == "zone");
+        var machineDown = down == "machine" ? selected?.Id : null;
+        var conditions = new Conditions(traffic, machineDown, down == "zone");
         var sizes = boxes.SelectMany(box => new KeyValuePair<string, string?>[]
         {
             new($"shards.{box.Id}", box.Kind == BoxKind.Service ? null : $"{box.Shards ?? 0}"),
@@ -85,9 +89,16 @@ internal sealed class DesignWidget(
             IsSizedByDrawing = box.IsSizedByDrawing && shards == box.Shards,
         };
 
-        int? Read(string name, string slider, int? drawn) =>
-            values[slider].Where(_ => values["selected"].FirstOrDefault() == box.Id)
-                .Concat(values[$"{name}.{box.Id}"]).Select(DrawnDesign.ParseCount).FirstOrDefault(drawn);
+        int? Read(string name, string slider, int? drawn)
+        {
+            var isSelected = values["selected"].FirstOrDefault() == box.Id;
+            if (isSelected && values[slider].Any())
+            {
+                return DrawnDesign.ParseCount(values[slider].First());
+            }
+
+            return values[$"{name}.{box.Id}"].Select(DrawnDesign.ParseCount).FirstOrDefault(drawn);
+        }
     }
 
     private static WidgetControl CreateSlider(string name, string label, string note, double[] stops, int hue)

@@ -73,13 +73,23 @@ internal sealed class DrawnDesign
     }
 
     /// <summary>A sentence on why the drawing can't run, or null if it can.</summary>
-    public string? Obstacle => Model switch
+    public string? Obstacle
     {
-        { Design.Boxes: [] } => "The board is empty. Draw a few boxes, and connect them with arrows.",
-        _ when _paths.Values.Any(path => path.Count > MaxStops) =>
-            $"A path can have up to {MaxStops} boxes. Remove some from it, or group them.",
-        _ => null,
-    };
+        get
+        {
+            if (Model.Design.Boxes.Count == 0)
+            {
+                return "The board is empty. Draw a few boxes, and connect them with arrows.";
+            }
+
+            if (_paths.Values.Any(path => path.Count > MaxStops))
+            {
+                return $"A path can have up to {MaxStops} boxes. Remove some from it, or group them.";
+            }
+
+            return null;
+        }
+    }
 
     /// <summary>The boxes on a path that have machines to count.</summary>
     public IEnumerable<DesignBox> SizedBoxes =>
@@ -125,8 +135,10 @@ internal sealed class DrawnDesign
 
     private DesignBox ReadBox(DesignBox box)
     {
-        _proposals.Add(new(SetupStep.Kinds, $"proposed-kind.{box.Id}", FormatKind(box)));
-        var answer = IsAnswered(_proposals[^1]) ? GetField($"kind.{box.Id}") ?? "" : FormatKind(box);
+        var proposal = new Proposal(SetupStep.Kinds, $"proposed-kind.{box.Id}", FormatKind(box));
+        _proposals.Add(proposal);
+
+        var answer = IsAnswered(proposal) ? GetField($"kind.{box.Id}") ?? "" : FormatKind(box);
         var kind = Enum.TryParse<BoxKind>(answer, out var named) && Enum.IsDefined(named) ? named : box.Kind;
         var onDisk = kind is BoxKind.Cache or BoxKind.Queue ? GetField($"disk.{box.Id}") : null;
         return box with
@@ -153,15 +165,22 @@ internal sealed class DrawnDesign
 
     private string? ReadHome(Design design, Flow flow, string? proposed)
     {
-        _proposals.Add(new(SetupStep.Paths, $"proposed-home.{flow.Id}", proposed ?? ""));
+        var proposal = new Proposal(SetupStep.Paths, $"proposed-home.{flow.Id}", proposed ?? "");
+        _proposals.Add(proposal);
+
         var answer = GetField($"home.{flow.Id}");
-        if (answer == "" && IsAnswered(_proposals[^1]))
+        if (answer == "" && IsAnswered(proposal))
         {
             return null;
         }
 
-        var followsWrites = flow.Reads is not null && answer == GetField(_proposals[^1].Field);
-        return !followsWrites && design.Find(answer) is { } chosen ? chosen.SameAs ?? chosen.Id : proposed;
+        var followsWrites = flow.Reads is not null && answer == GetField(proposal.Field);
+        if (followsWrites || design.Find(answer) is not { } chosen)
+        {
+            return proposed;
+        }
+
+        return chosen.SameAs ?? chosen.Id;
     }
 
     /// <summary>Takes today's proposal, and repeats the changes that the candidate made to the one they saw.</summary>
@@ -169,12 +188,13 @@ internal sealed class DrawnDesign
     {
         var home = ReadHome(design, flow, proposer.ProposeHome());
         var path = home is null ? [] : proposer.ProposePath(home);
-        _proposals.Add(new(SetupStep.Paths, $"proposed-path.{flow.Id}", string.Join(' ', path)));
+        var proposal = new Proposal(SetupStep.Paths, $"proposed-path.{flow.Id}", string.Join(' ', path));
+        _proposals.Add(proposal);
 
-        var seen = GetIds(_proposals[^1].Field).SkipLast(1).ToHashSet(StringComparer.Ordinal);
-        var kept = GetIds($"path.{flow.Id}").ToHashSet(StringComparer.Ordinal);
-        path.RemoveAll(id => id != home && seen.Contains(id) && !kept.Contains(id));
-        foreach (var box in design.Boxes.Where(box => kept.Contains(box.Id) && !seen.Contains(box.Id)))
+        var seen = GetIds(proposal.Field).SkipLast(1).ToHashSet(StringComparer.Ordinal);
+        var chosenIds = GetIds($"path.{flow.Id}").ToHashSet(StringComparer.Ordinal);
+        path.RemoveAll(id => id != home && seen.Contains(id) && !chosenIds.Contains(id));
+        foreach (var box in design.Boxes.Where(box => chosenIds.Contains(box.Id) && !seen.Contains(box.Id)))
         {
             if (path.Count is > 0 and <= MaxStops && !path.Contains(box.Id))
             {

@@ -22,14 +22,26 @@ internal static partial class KindProposer
             .ToList();
         boxes = boxes.ConvertAll(box => IsConsumer(box, boxes, board) ? box with { Kind = BoxKind.Service } : box);
         var fleets = boxes.Where(box => box.HasMachines && Numbering.IsMatch(box.Name)).ToLookup(GetFleet);
-        return boxes.ConvertAll(box => box with
-        {
-            SameAs = FindPrimary(box.Id) ?? fleets[GetFleet(box)].Take(1).FirstOrDefault(first => first != box)?.Id,
-        });
+        return boxes.ConvertAll(box => box with { SameAs = FindPrimary(box.Id) ?? FindFirstOfFleet(box) });
 
-        string? FindPrimary(string id) => board.Arrows
-            .FirstOrDefault(arrow => arrow.To.Id == id && kinds[id] == BoardNodeKind.Replica
-                && kinds[arrow.From.Id] is BoardNodeKind.Database or BoardNodeKind.Cache)?.From.Id;
+        string? FindPrimary(string id)
+        {
+            if (kinds[id] != BoardNodeKind.Replica)
+            {
+                return null;
+            }
+
+            return board.Arrows
+                .Where(arrow => arrow.To.Id == id)
+                .Select(arrow => arrow.From.Id)
+                .FirstOrDefault(caller => kinds[caller] is BoardNodeKind.Database or BoardNodeKind.Cache);
+        }
+
+        string? FindFirstOfFleet(DesignBox box)
+        {
+            var first = fleets[GetFleet(box)].FirstOrDefault();
+            return first == box ? null : first?.Id;
+        }
     }
 
     /// <summary>
@@ -82,18 +94,40 @@ internal static partial class KindProposer
     private static BoxKind GetKind(BoardLabel label, BoardNodeKind kind, bool calls, bool isCalled) => kind switch
     {
         BoardNodeKind.Client => BoxKind.Client,
-        BoardNodeKind.Balancer => ConnectionWords.IsMatch(label.Name) ? BoxKind.Service : BoxKind.Balancer,
+        BoardNodeKind.Balancer when ConnectionWords.IsMatch(label.Name) => BoxKind.Service,
+        BoardNodeKind.Balancer => BoxKind.Balancer,
         BoardNodeKind.Service => BoxKind.Service,
         BoardNodeKind.Cache => BoxKind.Cache,
         BoardNodeKind.Queue => BoxKind.Queue,
         BoardNodeKind.Files => BoxKind.Objects,
         BoardNodeKind.Cdn => BoxKind.Cdn,
-        _ when QueueWords.IsMatch(label.Name) => BoxKind.Queue,
-        _ when SeriesWords.IsMatch(label.Name) => BoxKind.Series,
-        BoardNodeKind.Database or BoardNodeKind.Replica or BoardNodeKind.Index => BoxKind.Database,
-        BoardNodeKind.Unknown when calls => isCalled ? BoxKind.Service : BoxKind.Client,
-        _ => BoxKind.Other,
+        _ => InferKind(label, kind, calls, isCalled),
     };
+
+    private static BoxKind InferKind(BoardLabel label, BoardNodeKind kind, bool calls, bool isCalled)
+    {
+        if (QueueWords.IsMatch(label.Name))
+        {
+            return BoxKind.Queue;
+        }
+
+        if (SeriesWords.IsMatch(label.Name))
+        {
+            return BoxKind.Series;
+        }
+
+        if (kind is BoardNodeKind.Database or BoardNodeKind.Replica or BoardNodeKind.Index)
+        {
+            return BoxKind.Database;
+        }
+
+        if (kind == BoardNodeKind.Unknown && calls)
+        {
+            return isCalled ? BoxKind.Service : BoxKind.Client;
+        }
+
+        return BoxKind.Other;
+    }
 
     [GeneratedRegex(@"(?<=\w{2})[ #-]*\d+\b| [A-CN]$", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Numbering { get; }

@@ -47,12 +47,13 @@ internal static class LoadText
     public static string FormatLimit(DesignBox box, BoxLoad load)
     {
         var limit = load.Tightest;
+        var batched = load.IsBatched ? " batched" : "";
         var terms = limit.Terms.Where(term => term.Utilization >= MinTermShare * limit.Utilization).Select(term =>
         {
             var isPerShard = box.Kind != BoxKind.Service && term.Unit != LoadUnit.Read;
-            return $"{FormatAmount(term.Unit, term.Load)}{(load.IsBatched ? " batched" : "")}{GetSuffix(term.Unit)} ÷ "
-                + $"({Prose.FormatCount(term.Machines, isPerShard ? GetSizeUnit(box) : "machine")} × "
-                + $"{FormatAmount(term.Unit, term.Capacity)})";
+            var machines = Prose.FormatCount(term.Machines, isPerShard ? GetSizeUnit(box) : "machine");
+            var demand = $"{FormatAmount(term.Unit, term.Load)}{batched}{GetSuffix(term.Unit)}";
+            return $"{demand} ÷ ({machines} × {FormatAmount(term.Unit, term.Capacity)})";
         });
         var result = limit.Utilization switch
         {

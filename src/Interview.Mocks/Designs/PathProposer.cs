@@ -32,15 +32,19 @@ internal sealed class PathProposer(MockWorkload workload, Design design, Flow fl
         }
 
         var candidates = design.Boxes
-            .Where(box => box.SameAs is null && RoutedFlow.IsUsualHome(flow, box) && (box.IsDurable || !flow.IsDurable))
+            .Where(box => box.SameAs is null && RoutedFlow.IsUsualHome(flow, box))
+            .Where(box => box.IsDurable || !flow.IsDurable)
             .ToList();
-        return (
+        var acceptsAnyLabel = design.Paths.Count == 0 || candidates.Count == 1;
+        var ranked =
             from box in candidates
             let matches = Hints.HomeWords.Count(word => Mentions(box, [word]))
-            let isFed = _callers[box.Id].Any(caller => Mentions(_boxes[caller], Hints.Words))
-            where matches > 0 || isFed || design.Paths.Count == 0 || candidates.Count == 1
-            orderby matches descending, isFed descending, _callers.Contains(box.Id) descending
-            select box.Id).FirstOrDefault();
+            let hasMatchingCaller = _callers[box.Id].Any(caller => Mentions(_boxes[caller], Hints.Words))
+            let hasCaller = _callers.Contains(box.Id)
+            where matches > 0 || hasMatchingCaller || acceptsAnyLabel
+            orderby matches descending, hasMatchingCaller descending, hasCaller descending
+            select box.Id;
+        return ranked.FirstOrDefault();
     }
 
     /// <summary>Finds the cheapest way to the home, favoring forward arrows and matching labels.</summary>
@@ -77,18 +81,25 @@ internal sealed class PathProposer(MockWorkload workload, Design design, Flow fl
             return [.. path.Take(1).Where(id => _boxes[id].Kind == BoxKind.Client), cdn, home];
         }
 
-        if (flow is not { Backlog: null, Deadline: null } && FindOffPath(path, BoxKind.Queue) is { } queue)
+        var expectsQueue = flow.Backlog is not null || flow.Deadline is not null;
+        if (expectsQueue && FindOffPath(path, BoxKind.Queue) is { } queue)
         {
             // The workers behind the queue often have no arrow to the store.
             var consumer = path.FindIndex(id => id == home || _callees[queue].Contains(id, StringComparer.Ordinal));
             path.Insert(consumer, queue);
         }
 
-        if (path is [.., var reader, _] && flow.HitRate is not null && _boxes[home].Kind != BoxKind.Cache)
+        if (path.Count >= 2 && flow.HitRate is not null && _boxes[home].Kind != BoxKind.Cache)
         {
-            var caches = ListSteps(reader).OrderBy(step => step.Cost).Select(step => step.Id)
-                .Where(id => _boxes[id].Kind == BoxKind.Cache && !path.Contains(id));
-            path.InsertRange(path.Count - 1, [.. caches.Take(1)]);
+            var reader = path[^2];
+            var cache = ListSteps(reader)
+                .OrderBy(step => step.Cost)
+                .Select(step => step.Id)
+                .FirstOrDefault(id => _boxes[id].Kind == BoxKind.Cache && !path.Contains(id));
+            if (cache is not null)
+            {
+                path.Insert(path.Count - 1, cache);
+            }
         }
 
         return path;
@@ -108,15 +119,35 @@ internal sealed class PathProposer(MockWorkload workload, Design design, Flow fl
         return design.Boxes.Where(box => box.Kind == kind && box.SameAs is null).MinBy(box => GetCost(box.Id))?.Id;
     }
 
-    private bool CanStart(DesignBox box, bool hasClient) => flow.After is { } earlier
-        ? box.HasMachines && design.Paths.GetValueOrDefault(earlier, []).Contains(box.Id, StringComparer.Ordinal)
-        : box.Kind == BoxKind.Client || (!_callers.Contains(box.Id) && (!hasClient || Mentions(box, Hints.Words)));
+    private bool CanStart(DesignBox box, bool hasClient)
+    {
+        if (flow.After is { } earlierFlow)
+        {
+            var earlierPath = design.Paths.GetValueOrDefault(earlierFlow, []);
+            return box.HasMachines && earlierPath.Contains(box.Id, StringComparer.Ordinal);
+        }
 
-    private IEnumerable<(string Id, double Cost)> ListSteps(string from) => _callees[from]
-        .Select(id => (Id: id, Cost: GetCost(id) + (SkipsQueue(from, id) ? SkippedQueueCost : 0)))
-        .Concat(_callers[from].Where(_ => flow.Connections == 0)
-            .Select(id => (Id: id, Cost: GetCost(id) + BackwardArrowCost)))
-        .Where(step => CanPass(_boxes[step.Id]));
+        if (box.Kind == BoxKind.Client)
+        {
+            return true;
+        }
+
+        var hasCaller = _callers.Contains(box.Id);
+        return !hasCaller && (!hasClient || Mentions(box, Hints.Words));
+    }
+
+    private IEnumerable<(string Id, double Cost)> ListSteps(string from)
+    {
+        var steps = _callees[from]
+            .Select(id => (Id: id, Cost: GetCost(id) + (SkipsQueue(from, id) ? SkippedQueueCost : 0)));
+        if (flow.Connections == 0)
+        {
+            var backwardSteps = _callers[from].Select(id => (Id: id, Cost: GetCost(id) + BackwardArrowCost));
+            steps = steps.Concat(backwardSteps);
+        }
+
+        return steps.Where(step => CanPass(_boxes[step.Id]));
+    }
 
     /// <summary>A read doesn't go through a queue, which only carries the writes.</summary>
     private bool CanPass(DesignBox box) => box.Kind switch

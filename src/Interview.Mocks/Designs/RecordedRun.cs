@@ -46,11 +46,16 @@ internal sealed record RecordedRun(string Result, string Unjudged)
 
         var (sentence, detail) = DesignText.Summarize(model);
         var unjudged = string.Join('\n', DesignText.ListUnjudged(model));
-        var kept = string.Concat(unjudged.EnumerateRunes().Take(MaxUnjudgedLength));
-        var run = new RecordedRun($"{sentence}\n{detail}", kept == unjudged ? kept : $"{kept}… and more.");
+        var run = new RecordedRun($"{sentence}\n{detail}", Truncate(unjudged));
         var words = run == List(round).LastOrDefault() ? "" : run.Result + Separator + run.Unjudged;
         var subject = model.FirstFault is null ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
         return [new Cue(CueKind.DesignRun, subject).Say(words)];
+    }
+
+    private static string Truncate(string unjudged)
+    {
+        var truncated = string.Concat(unjudged.EnumerateRunes().Take(MaxUnjudgedLength));
+        return truncated == unjudged ? unjudged : $"{truncated}… and more.";
     }
 
     private static string Hash(Whiteboard board) =>

@@ -30,9 +30,19 @@ internal sealed record Estimate(
     public bool IsNearRate { get; init; }
 
     /// <summary>The number and its unit, for quoting.</summary>
-    public string Text => Number.Written + (Unit.Text.Length > 0 || IsBare
-        ? Unit.Text
-        : $" {Suffix.Text.Trim(' ', '-').Split(' ')[0]}");
+    public string Text
+    {
+        get
+        {
+            if (Unit.Text.Length > 0 || IsBare)
+            {
+                return Number.Written + Unit.Text;
+            }
+
+            var noun = Suffix.Text.Trim(' ', '-').Split(' ')[0];
+            return $"{Number.Written} {noun}";
+        }
+    }
 
     /// <summary>
     /// Determines whether the nearest words that name one of the script's quantities name the expected one.
@@ -64,11 +74,16 @@ internal sealed record Estimate(
         // The sizing sheet shows every rate per second, even the data for a day.
         var value = Number.Value * Unit.Factor / target.Factor;
         var isDaily = expected.Near.Written.Any(phrase => EstimateUnit.FindPeriod(phrase) == EstimateUnit.Day);
+        if (!isDaily)
+        {
+            return value;
+        }
+
         return Unit.Period switch
         {
-            EstimateUnit.Second when isDaily => value * EstimateUnit.SecondsPerDay,
-            not (null or EstimateUnit.Day) when isDaily => null,
-            _ => value,
+            EstimateUnit.Second => value * EstimateUnit.SecondsPerDay,
+            null or EstimateUnit.Day => value,
+            _ => null,
         };
     }
 
@@ -82,13 +97,26 @@ internal sealed record Estimate(
         var canOmitUnit = !IsOperand && (IsBare || Names(Suffix, expected));
         if (period is null)
         {
-            return new Phrases(expected.Unit).AreIn(Suffix)
-                || (canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected)));
+            if (new Phrases(expected.Unit).AreIn(Suffix))
+            {
+                return true;
+            }
+
+            return canOmitUnit && (isAnswer || IsNearRate || Names(Clause, expected));
         }
 
-        return canOmitUnit && (isAnswer || (IsNearRate && period == EstimateUnit.Second));
+        var impliesPerSecond = IsNearRate && period == EstimateUnit.Second;
+        return canOmitUnit && (isAnswer || impliesPerSecond);
     }
 
-    private static bool Names(Utterance words, ExpectedNumber expected) => expected.Near.AreIn(words)
-        || new Phrases(expected.Near.Written.IsEmpty ? expected.Of.Split(' ')[0] : expected.Of).AreIn(words);
+    private static bool Names(Utterance words, ExpectedNumber expected)
+    {
+        if (expected.Near.AreIn(words))
+        {
+            return true;
+        }
+
+        var name = expected.Near.Written.IsEmpty ? expected.Of.Split(' ')[0] : expected.Of;
+        return new Phrases(name).AreIn(words);
+    }
 }

@@ -44,6 +44,7 @@ internal static class EstimateChecker
             return null;
         }
 
+        // Named attempts sort last, so they win over unnamed ones.
         return ListAttempts(round, expected)
             .Where(attempt => attempt.IsNamed || attempt.Estimate.Unit.Period == EstimateUnit.Second)
             .OrderBy(attempt => attempt.IsNamed)

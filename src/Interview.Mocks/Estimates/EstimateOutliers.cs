@@ -50,9 +50,17 @@ internal static partial class EstimateOutliers
     /// A range mostly runs from the mean to the peak, so ten times the mean may still be right. A value far above an
     /// exact range counts something else, such as the 62 characters of an alphabet.
     /// </summary>
-    private static bool IsFarOff(double value, ExpectedNumber expected) => expected.IsExact
-        ? !EstimateChecker.Matches(value, expected) && value <= expected.To * 2
-        : value * FarOffFactor < expected.From || value > Math.Max(expected.From * FarOffFactor, expected.To * 2);
+    private static bool IsFarOff(double value, ExpectedNumber expected)
+    {
+        if (expected.IsExact)
+        {
+            return !EstimateChecker.Matches(value, expected) && value <= expected.To * 2;
+        }
+
+        var isFarBelow = value * FarOffFactor < expected.From;
+        var isFarAbove = value > Math.Max(expected.From * FarOffFactor, expected.To * 2);
+        return isFarBelow || isFarAbove;
+    }
 
     private static IEnumerable<(string, string)> FindExcessServers(Utterance sentence, MockScript script) =>
         from number in sentence.Numbers

@@ -51,7 +51,8 @@ internal static partial class EstimateReader
     private static Estimate ApplyLabelUnit(Estimate estimate)
     {
         var unit = estimate.Unit;
-        if (estimate.IsOperand || unit.Period is not null || (!estimate.IsBare && unit.Dimension == Dimension.Count))
+        var countsNoun = !estimate.IsBare && unit.Dimension == Dimension.Count;
+        if (estimate.IsOperand || unit.Period is not null || countsNoun)
         {
             return estimate;
         }

@@ -13,6 +13,11 @@ internal sealed partial record EstimateUnit(Dimension Dimension, double Factor, 
     public const string Day = "day";
     public const int SecondsPerDay = 86_400;
 
+    private const int BitsPerByte = 8;
+
+    /// <summary>The prefixes from kilo to peta, each 1,000 times the one before it.</summary>
+    private const string SizePrefixes = "kmgtp";
+
     private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace;
 
@@ -30,8 +35,8 @@ internal sealed partial record EstimateUnit(Dimension Dimension, double Factor, 
         var unit = new EstimateUnit(Dimension.Count, 1, GetPeriod(rate), rate.Success ? rate.Value : measure.Value);
         if (measure.Groups["prefix"] is { Success: true } prefix)
         {
-            var power = prefix.Length == 0 ? 0 : "kmgtp".IndexOf(prefix.Value, StringComparison.OrdinalIgnoreCase) + 1;
-            var bytes = Math.Pow(1000, power) / (measure.Groups["bits"].Success ? 8 : 1);
+            var multiplier = GetMultiplier(prefix.Value);
+            var bytes = measure.Groups["bits"].Success ? multiplier / BitsPerByte : multiplier;
             return unit with { Dimension = Dimension.Size, Factor = bytes };
         }
 
@@ -54,6 +59,16 @@ internal sealed partial record EstimateUnit(Dimension Dimension, double Factor, 
         "h" or "hr" => "hou",
         var period => period[..3],
     };
+
+    private static double GetMultiplier(string prefix)
+    {
+        if (prefix.Length == 0)
+        {
+            return 1;
+        }
+
+        return Math.Pow(1000, SizePrefixes.IndexOf(prefix, StringComparison.OrdinalIgnoreCase) + 1);
+    }
 
     private static double GetSeconds(string unit) => unit.ToLowerInvariant() switch
     {

@@ -15,52 +15,55 @@ internal static partial class LegacyEstimateChecker
     public static bool Matches(Utterance sentence, ExpectedNumber expected) =>
         sentence.Numbers.SelectMany(number => number.Readings).Any(number => Matches(number, sentence, expected));
 
-    private static bool Matches(StatedNumber number, Utterance sentence, ExpectedNumber expected) =>
-        ConvertToUnit(number, expected.Unit) is { } measured
-            ? Matches(measured.Value, expected)
-            : ParseSizeUnit(expected.Unit) is null && expected.Near.AreIn(sentence) && Matches(number.Value, expected);
+    private static bool Matches(StatedNumber number, Utterance sentence, ExpectedNumber expected)
+    {
+        if (ParseSizeUnit(expected.Unit) is { } wanted)
+        {
+            return ParseSizeUnit(number.After) is { } size
+                && size.IsBits == wanted.IsBits
+                && Matches(number.Value * size.Factor / wanted.Factor, expected);
+        }
+
+        var isIdentified = StartsWithUnit(number.After, expected.Unit) || expected.Near.AreIn(sentence);
+        return isIdentified && Matches(number.Value, expected);
+    }
 
     private static bool Matches(double value, ExpectedNumber expected) => expected.IsExact
         ? value >= expected.From && value <= expected.To
         : value * RoundingFactor >= expected.From && value <= expected.To * RoundingFactor;
 
-    /// <summary>
-    /// A number in the given unit, and the text that names the unit. Null if a different unit follows it.
-    /// </summary>
-    private static (double Value, string Unit)? ConvertToUnit(StatedNumber number, string unit)
+    /// <summary>Whether the text after a number names a unit other than a size.</summary>
+    private static bool StartsWithUnit(string text, string unit)
     {
-        if (ParseSizeUnit(unit) is { } wanted)
+        if (unit.EndsWith(PerSecond, StringComparison.Ordinal) || unit is "second" or "a day" or "an hour")
         {
-            return ParseSizeUnit(number.After) is { } size && size.IsBits == wanted.IsBits
-                ? (number.Value * size.Factor / wanted.Factor, Size.Match(number.After).Value)
-                : null;
+            // The first letter tells the periods apart, and also matches an abbreviation such as "/s".
+            var period = unit.Split(' ')[^1];
+            var rate = Rate.Match(text);
+            return rate.Success && period[0] == char.ToLowerInvariant(rate.Groups["per"].Value[0]);
+        }
+
+        if (!char.IsAsciiLetter(unit[0]))
+        {
+            return text.TrimStart().StartsWith(unit, StringComparison.Ordinal);
         }
 
         var noun = new Phrases(unit);
-        var words = (unit.EndsWith(PerSecond, StringComparison.Ordinal) ? "second" : unit) switch
-        {
-            "second" or "a day" or "an hour" => Rate.Match(number.After) is { Success: true } rate
-                && unit.Split(' ')[^1][0] == char.ToLowerInvariant(rate.Groups["per"].Value[0]) ? rate.Value : null,
-            _ when !char.IsAsciiLetter(unit[0]) =>
-                number.After.TrimStart().StartsWith(unit, StringComparison.Ordinal) ? $" {unit}" : null,
-            _ => FirstWords.Match(number.After).Groups["word"].Captures
-                .Where(word => noun.AreIn(new Utterance(word.Value)))
-                .Select(word => number.After[..(word.Index + word.Length)])
-                .FirstOrDefault(),
-        };
-        return words is null ? null : (number.Value, words);
+        return FirstWords.Match(text).Groups["word"].Captures.Any(word => noun.AreIn(new Utterance(word.Value)));
     }
 
-    private static (double Factor, bool IsBits)? ParseSizeUnit(
-        string words)
+    /// <summary>Reads a size's unit. The factor is relative to kilobytes or kilobits.</summary>
+    private static (double Factor, bool IsBits)? ParseSizeUnit(string words)
     {
-        if (Size.Match(words) is not { Success: true } size)
+        var size = Size.Match(words);
+        if (!size.Success)
         {
             return null;
         }
 
-        return (Math.Pow(1000, "kmgtp".IndexOf(char.ToLowerInvariant(size.Groups["prefix"].Value[0]))),
-            size.Groups["bits"].Success);
+        var prefix = char.ToLowerInvariant(size.Groups["prefix"].Value[0]);
+        var factor = Math.Pow(1000, "kmgtp".IndexOf(prefix));
+        return (factor, size.Groups["bits"].Success);
     }
 
     [GeneratedRegex(

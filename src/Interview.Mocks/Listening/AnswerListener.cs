@@ -42,7 +42,8 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
                      where StageIds.GetQuestionId(mock, stage.Item) == question.Id
                          && stage.Item.Rubric.Select(point => point.Plain).SequenceEqual(rubric, StringComparer.Ordinal)
                      select (mock, stage.Index);
-        if (stages.FirstOrDefault() is ({ } source, var index))
+        var (source, index) = stages.FirstOrDefault();
+        if (source is not null)
         {
             return Suggest(source, index);
         }
@@ -103,11 +104,13 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
     private IEnumerable<string> ExpandTerm(string term)
     {
         var words = Stems.SplitWords(term);
-        if (words is not [.. var leading, var last])
+        if (words.Length == 0)
         {
             return [];
         }
 
+        var leading = words[..^1];
+        var last = words[^1];
         return Words.Where(word => word.StartsWith(last, StringComparison.Ordinal))
             .Append(last)
             .Select(word => string.Join(' ', [.. leading, word]));

@@ -40,8 +40,9 @@ internal static partial class KeywordLists
 
         var links = ItemSeparator.Split(text.Text).Where(item => Stems.Word.IsMatch(item)).Select(CountLinks).ToList();
         var bareItems = links.Count(count => count == 0);
-        return links.Sum() * MaxWordsPerLink < text.Length
-            || (bareItems >= MinBareItems && bareItems >= links.Count * MinBareShare);
+        var hasFewLinks = links.Sum() * MaxWordsPerLink < text.Length;
+        var isMostlyBare = bareItems >= MinBareItems && bareItems >= links.Count * MinBareShare;
+        return hasFewLinks || isMostlyBare;
     }
 
     private static int CountLinks(string item) => LinkingSymbol.Count(item)

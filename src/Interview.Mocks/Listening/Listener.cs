@@ -48,9 +48,7 @@ internal sealed class Listener
         }
 
         var tokens = GetSentences(text).SelectMany(sentence => sentence.Tokens).ToList();
-        return new PhraseMatcher(phrases, _normalizer).FindInOrder(tokens).Any(match => match.IsNegative
-            ? match.Tokens[0].Stance == Stance.Affirmed
-            : match.Tokens.TrueForAll(token => token.Stance == Stance.Affirmed));
+        return new PhraseMatcher(phrases, _normalizer).FindInOrder(tokens).Any(IsAffirmed);
     }
 
     /// <summary>Sorts passages by how close they are to a point, the closest first.</summary>
@@ -78,6 +76,10 @@ internal sealed class Listener
     /// <summary>Whether a sentence is a question, or reports one: "I'd ask how many replicas there are".</summary>
     public static bool IsAsking(Utterance sentence) =>
         sentence.IsQuestion || sentence.Stems.Take(4).Contains("ask", StringComparer.Ordinal);
+
+    private static bool IsAffirmed(PhraseMatch match) => match.IsNegative
+        ? match.Tokens[0].Stance == Stance.Affirmed
+        : match.Tokens.TrueForAll(token => token.Stance == Stance.Affirmed);
 
     private double Score(RubricPoint point, Utterance text)
     {
@@ -117,11 +119,13 @@ internal sealed class Listener
     private List<Sentence> ReadSentences(Utterance text)
     {
         var isList = IsKeywordList(text);
-        var sentences = PassageSplitter.SplitSentences(text)
-            .Where(sentence => sentence.Length < KeywordLists.MinWords ? !isList : !IsKeywordList(sentence))
-            .ToList();
+        var sentences = PassageSplitter.SplitSentences(text).Where(sentence => !IsInKeywordList(sentence)).ToList();
         var tagged = new StanceTagger(_normalizer).Tag(sentences);
         return [.. sentences.Zip(tagged, (sentence, tokens) => new Sentence(sentence, tokens))];
+
+        // A sentence that's too short to judge goes by the whole text.
+        bool IsInKeywordList(Utterance sentence) =>
+            sentence.Length < KeywordLists.MinWords ? isList : IsKeywordList(sentence);
     }
 
     private sealed record Sentence(Utterance Text, List<Token> Tokens);

@@ -12,12 +12,19 @@ internal static partial class PassageSplitter
     /// <summary>
     /// Splits text into sentences. Very long ones are cut up, because dictation may lack punctuation.
     /// </summary>
-    public static IEnumerable<Utterance> SplitSentences(Utterance text) => text.Sentences.SelectMany(sentence =>
-        sentence.Length > MaxSentenceWords
-            ? TwentyWords.Matches(sentence.Text).Select(piece => new Utterance(piece.Value))
-            : [sentence]);
+    public static IEnumerable<Utterance> SplitSentences(Utterance text) => text.Sentences.SelectMany(SplitIfTooLong);
 
     public static IEnumerable<Utterance> SplitPassages(Utterance text) => text.Text.Split('\n').SelectMany(SplitLine);
+
+    private static IEnumerable<Utterance> SplitIfTooLong(Utterance sentence)
+    {
+        if (sentence.Length <= MaxSentenceWords)
+        {
+            return [sentence];
+        }
+
+        return TwentyWords.Matches(sentence.Text).Select(piece => new Utterance(piece.Value));
+    }
 
     private static List<Utterance> SplitLine(string line)
     {

@@ -96,8 +96,16 @@ internal sealed partial class PointMatcher
     private static HashSet<string> SelectStems(List<Token> tokens, Stance stance) =>
         tokens.Where(token => token.Stance == stance).Select(token => token.Stem).ToHashSet(StringComparer.Ordinal);
 
-    private double ScoreWithoutPhrase(List<Token> sentence) => ScoreWords(sentence.Where(HasExpectedStance))
-        + (_phrases.FindInAnyOrder(sentence).Any(IsAffirmed) ? LoosePhraseScore : 0);
+    private double ScoreWithoutPhrase(List<Token> sentence)
+    {
+        var score = ScoreWords(sentence.Where(HasExpectedStance));
+        if (_phrases.FindInAnyOrder(sentence).Any(IsAffirmed))
+        {
+            score += LoosePhraseScore;
+        }
+
+        return score;
+    }
 
     private double ScorePhrase(PhraseMatch match)
     {
@@ -117,8 +125,8 @@ internal sealed partial class PointMatcher
         }
 
         // An analysis may turn its subject down: "no 301, because browsers cache it".
-        return match.Tokens.Skip(_isAnalysis ? match.Tokens.Count - 1 : 0)
-            .All(token => token.Stance == Stance.Affirmed || HasExpectedStance(token));
+        var tokens = _isAnalysis ? match.Tokens.TakeLast(1) : match.Tokens;
+        return tokens.All(token => token.Stance == Stance.Affirmed || HasExpectedStance(token));
     }
 
     private bool HasExpectedStance(Token token) => token.Stance switch

@@ -27,7 +27,8 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
             {
                 if (RejectsAntecedent(clause))
                 {
-                    Reject(tokens.Exists(token => token.IsContent) ? tokens : tagged.LastOrDefault([]));
+                    var antecedent = tokens.Exists(token => token.IsContent) ? tokens : tagged.LastOrDefault([]);
+                    Reject(antecedent);
                 }
 
                 tokens.AddRange(TagClause(clause));

@@ -22,11 +22,14 @@ internal sealed partial class WordNormalizer
 
     public string[] Normalize(string text)
     {
-        var spaced = CamelCaseWord.Replace(
-            text, word => Stems.Extract(word.Value).All(_knownStems.Contains)
-                ? word.Value
-                : CaseBoundary.Replace(word.Value, " "));
+        var spaced = CamelCaseWord.Replace(text, word => SplitCamelCaseIfUnknown(word.Value));
         return _lexicon.ReplaceSynonyms(Array.ConvertAll(Stems.SplitWords(spaced), GetStem));
+    }
+
+    private string SplitCamelCaseIfUnknown(string word)
+    {
+        var isKnown = Stems.Extract(word).All(_knownStems.Contains);
+        return isKnown ? word : CaseBoundary.Replace(word, " ");
     }
 
     private string GetStem(string word)
@@ -42,7 +45,8 @@ internal sealed partial class WordNormalizer
             return known;
         }
 
-        return Stems.Stem(_spelling.CorrectTypos(BritishIse.Replace(BritishOur.Replace(word, "or"), "iz")));
+        var american = BritishIse.Replace(BritishOur.Replace(word, "or"), "iz");
+        return Stems.Stem(_spelling.CorrectTypos(american));
     }
 
     [GeneratedRegex(

@@ -20,9 +20,17 @@ internal sealed class AiReviewParser(Round round)
     ];
 
     /// <summary>Returns null if the text has no usable review.</summary>
-    public ModelReview? Parse(string text) => ReplyJsonReader.ReadAll<Reply>(text.Length <= MaxLength ? text : "")
-        .Select(Validate)
-        .FirstOrDefault(review => review is not { Marks.IsEmpty: true, Dives.IsEmpty: true, Critique.IsEmpty: true });
+    public ModelReview? Parse(string text)
+    {
+        if (text.Length > MaxLength)
+        {
+            return null;
+        }
+
+        return ReplyJsonReader.ReadAll<Reply>(text)
+            .Select(Validate)
+            .FirstOrDefault(review => !review.Marks.IsEmpty || !review.Dives.IsEmpty || !review.Critique.IsEmpty);
+    }
 
     /// <summary>Keeps a reply of any shape. Returns null if it's blank, or only a copy of what we asked.</summary>
     public ModelReview? ParsePasted(string text)
@@ -80,11 +88,12 @@ internal sealed class AiReviewParser(Round round)
         var points = Verify(reply.Points, 'p', round.Script.Points.Length);
         var flags = Verify(reply.Flags, 'f', round.Script.Flags.Length);
         var dives = Verify(reply.Dives, 'd', round.Script.Dives.Length);
-        var marks = points.Where(mark => mark.Proof is not null)
+        var pointMarks = points.Where(mark => mark.Proof is not null)
             .DistinctBy(mark => mark.Proof!.Quote, StringComparer.OrdinalIgnoreCase)
-            .Select(ToPointMark)
-            .Concat(flags.Where(mark => mark.Proof is not null)
-                .Select(mark => KeyValuePair.Create(RoundGrader.FormatFlagId(mark.Index), mark.Proof!)));
+            .Select(ToPointMark);
+        var flagMarks = flags.Where(mark => mark.Proof is not null)
+            .Select(mark => KeyValuePair.Create(RoundGrader.FormatFlagId(mark.Index), mark.Proof!));
+        var marks = pointMarks.Concat(flagMarks);
         var picks = from mark in dives
                     where mark.Level == "NONE" || (mark.Proof is not null && Levels.Contains(mark.Level))
                     select new DivePick(mark.Index, Levels.IndexOf(mark.Level)) { Proof = mark.Proof };
@@ -131,10 +140,17 @@ internal sealed class AiReviewParser(Round round)
             return quote.Length > 0 ? new(Line: null, quote, IsHelped: false, EvidenceSource.Model) : null;
         }
 
-        if (CandidatePassage.CountWords(quote) >= CandidatePassage.MinWords
-            && _sources.Find(source => source.Verifier.Contains(quote)) is (var line, not null))
+        if (CandidatePassage.CountWords(quote) < CandidatePassage.MinWords)
         {
-            return new GradeEvidence(line?.Number, quote, IsHelped: false, EvidenceSource.Model);
+            return null;
+        }
+
+        foreach (var (line, verifier) in _sources)
+        {
+            if (verifier.Contains(quote))
+            {
+                return new GradeEvidence(line?.Number, quote, IsHelped: false, EvidenceSource.Model);
+            }
         }
 
         return null;

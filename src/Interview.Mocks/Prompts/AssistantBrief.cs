@@ -92,9 +92,16 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
            select $"- {MockStageText.Capitalize(intent.Means)}: {intent.Says}",
     ];
 
-    private IEnumerable<string> DescribeEstimates() => round.Script.Numbers.IsEmpty
-        ? []
-        : [$"Answers: {AnswerGuidance.DescribeEstimates(round)} If one of mine is far off, ask once how I got it."];
+    private IEnumerable<string> DescribeEstimates()
+    {
+        if (round.Script.Numbers.IsEmpty)
+        {
+            return [];
+        }
+
+        var answers = AnswerGuidance.DescribeEstimates(round);
+        return [$"Answers: {answers} If one of mine is far off, ask once how I got it."];
+    }
 
     private string DescribeBoard()
     {

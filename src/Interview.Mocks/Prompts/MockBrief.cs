@@ -56,8 +56,18 @@ internal static class MockBrief
     public static string FormatId(char kind, int place) => $"{kind}{place + 1}";
 
     /// <summary>The script index for an ID of the given kind, or null if there is none.</summary>
-    public static int? FindIndex(char kind, string id, int count) =>
-        Enumerable.Range(0, count).Cast<int?>().FirstOrDefault(place => FormatId(kind, place!.Value) == id);
+    public static int? FindIndex(char kind, string id, int count)
+    {
+        for (var index = 0; index < count; index++)
+        {
+            if (FormatId(kind, index) == id)
+            {
+                return index;
+            }
+        }
+
+        return null;
+    }
 
     public static bool HasId(MockScript script, string id) =>
         script.Find(id) is not null || FindCue(script, id) is not null

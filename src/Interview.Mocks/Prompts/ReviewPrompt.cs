@@ -60,14 +60,32 @@ internal static class ReviewPrompt
         .Prompts[dive].Levels.Select(level => $"- {level.Level}: {level.Answer.Plain}")
         .Prepend($"{MockBrief.FormatId('d', dive)}: {round.Script.Dives[dive].Ask}");
 
-    private static IEnumerable<string> DescribeTests(Round round, RoundReview review) =>
-    [
-        .. from test in review.Tests
-           where round.Session.IsAlone
-           select $"- {test.Kind} {(test.IsPassed ? "passed" : "not passed")}{(test.IsRepeat ? " (a repeat)" : "")}: "
-               + $"{test.Subject} {test.Detail}",
-        .. RecordedRun.List(round).TakeLast(1).Select(run => $"- The drawing's last run under load: {run.Result}"),
-    ];
+    private static List<string> DescribeTests(Round round, RoundReview review)
+    {
+        var lines = new List<string>();
+        if (round.Session.IsAlone)
+        {
+            lines.AddRange(review.Tests.Select(DescribeTest));
+        }
+
+        if (RecordedRun.List(round).LastOrDefault() is { } run)
+        {
+            lines.Add($"- The drawing's last run under load: {run.Result}");
+        }
+
+        return lines;
+    }
+
+    private static string DescribeTest(TestedAnswer test)
+    {
+        var outcome = test.IsPassed ? "passed" : "not passed";
+        if (test.IsRepeat)
+        {
+            outcome += " (a repeat)";
+        }
+
+        return $"- {test.Kind} {outcome}: {test.Subject} {test.Detail}";
+    }
 
     private static IEnumerable<string> DescribeLines(Round round)
     {
@@ -80,7 +98,8 @@ internal static class ReviewPrompt
                    ? $"(chose from a list: {fix.Text})"
                    : Truncate(line.Words, maxLength).ReplaceLineEndings(" ")
                where words.Length > 0
-               select $"{(line.IsCandidates ? "Candidate" : "Interviewer")}: {words}";
+               let speaker = line.IsCandidates ? "Candidate" : "Interviewer"
+               select $"{speaker}: {words}";
     }
 
     private static IEnumerable<string> QuoteDocument(string text) => Truncate(text, MaxDocumentLength)

@@ -18,18 +18,34 @@ internal sealed record TurnDecision(string Do, string Text, string[] Used)
     /// </summary>
     public static TurnDecision? Parse(string answer)
     {
+        var written = ReadJson(answer);
+        if (written is null)
+        {
+            return null;
+        }
+
+        var move = written.Do?.Trim().ToLowerInvariant();
+        if (move is not (Say or Ask or Acknowledge or Wait))
+        {
+            return null;
+        }
+
+        var used = written.Used ?? [];
+        return new TurnDecision(move, Normalize(written.Text ?? ""), [.. used.Select(id => id ?? "")]);
+    }
+
+    private static Written? ReadJson(string answer)
+    {
         var start = answer.IndexOf('{', StringComparison.Ordinal);
         var end = answer.LastIndexOf('}') + 1;
+        if (start < 0 || end <= start)
+        {
+            return null;
+        }
+
         try
         {
-            if (start >= 0 && end > start
-                && JsonSerializer.Deserialize<Written>(answer[start..end], JsonSerializerOptions.Web) is { } read
-                && read.Do?.Trim().ToLowerInvariant() is (Say or Ask or Acknowledge or Wait) and var move)
-            {
-                return new TurnDecision(move, Normalize(read.Text ?? ""), [.. (read.Used ?? []).Select(id => id ?? "")]);
-            }
-
-            return null;
+            return JsonSerializer.Deserialize<Written>(answer[start..end], JsonSerializerOptions.Web);
         }
         catch (JsonException)
         {

@@ -82,26 +82,38 @@ internal static class TurnPrompt
     public static ChatRequest BuildWarmUp(Round round) => Build(round, new TurnProposal(round, []), TimeSpan.Zero);
 
     /// <summary>Servers cache a prompt's prefix, so whatever changes comes after the growing conversation.</summary>
-    private static string BuildUserMessage(
-        Round round, TurnProposal proposal, TimeSpan now) => JsonSerializer.Serialize(
-        new
+    private static string BuildUserMessage(Round round, TurnProposal proposal, TimeSpan now)
+    {
+        var message = new
         {
             Level = LevelLabels.GetLabel(round.Session.Level),
             Conversation = ListRecentLines(round),
             Stage = round.Mock.Stages[round.Stage].Name,
             Minute = (int)now.TotalMinutes,
             Of = round.Session.Minutes,
-            Open = RoundAgenda.ListOpenPoints(round)
-                .Select(point => MockBrief.FormatId('p', round.Script.Points.IndexOf(point)))
-                .Concat(round.Dive is { } dive ? [MockBrief.FormatId('d', dive)] : []),
+            Open = ListOpenIds(round),
             Asked = round.Open?.Words,
             Board = DescribeBoard(round),
             Notes = Truncate(round.GetDocumentText(MockDocument.Notes)),
             Estimates = Truncate(round.Estimates),
             Now = proposal.Occasion,
             Rules = proposal.AsDecision,
-        },
-        MockBrief.Json);
+        };
+        return JsonSerializer.Serialize(message, MockBrief.Json);
+    }
+
+    private static IEnumerable<string> ListOpenIds(Round round)
+    {
+        foreach (var point in RoundAgenda.ListOpenPoints(round))
+        {
+            yield return MockBrief.FormatId('p', round.Script.Points.IndexOf(point));
+        }
+
+        if (round.Dive is { } dive)
+        {
+            yield return MockBrief.FormatId('d', dive);
+        }
+    }
 
     /// <summary>The arrows, such as "API → Redis: GET code", and any unconnected items.</summary>
     private static IEnumerable<string> DescribeBoard(Round round) =>
@@ -115,19 +127,27 @@ internal static class TurnPrompt
     /// <summary>The latest lines that fit into a prompt, with their numbers.</summary>
     public static IEnumerable<object> ListRecentLines(Round round)
     {
-        var letters = 0;
-        return round.Lines.Where(line => line.Words.Length > 0)
-            .Reverse()
-            .TakeWhile(line => (letters += line.Words.Length) <= MaxConversationLength)
-            .Select(line => new
+        var recent = new List<object>();
+        var length = 0;
+        foreach (var line in round.Lines.Where(line => line.Words.Length > 0).Reverse())
+        {
+            length += line.Words.Length;
+            if (length > MaxConversationLength)
+            {
+                break;
+            }
+
+            recent.Add(new
             {
                 Line = line.Number,
                 Minute = (int)line.At.TotalMinutes,
                 Who = line.IsCandidates ? "candidate" : "you",
                 line.Words,
-            })
-            .Reverse()
-            .ToList();
+            });
+        }
+
+        recent.Reverse();
+        return recent;
     }
 
     private static string Truncate(string document) => document[..Math.Min(document.Length, MaxDocumentLength)];

@@ -10,6 +10,8 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
     /// <summary>How many of its own questions a model can ask in one dive before the rules move on.</summary>
     private const int MaxProbes = 3;
 
+    private const int MaxFactsPerAnswer = 3;
+
     private readonly (Cue Cue, string Words)[] _remarks =
         [.. events.Where(mockEvent => mockEvent.Kind == MockEventKind.Remarked)
             .Select(mockEvent => Cue.Parse(mockEvent.Text))];
@@ -17,18 +19,7 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
     /// <summary>
     /// The reason to consult the model: "said", "board", or "quiet". Null if the rules alone decide the turn.
     /// </summary>
-    public string? Occasion => FirstCue?.Move switch
-    {
-        null or CueKind.RunOffer or CueKind.Suppose or CueKind.Repeated => null,
-        _ when RemarkResponder.FindKind(FirstCue) is not null => null,
-        _ when round.Open?.Cue!.Move is CueKind.Predict or CueKind.ChooseFix => null,
-        CueKind.Answer when _remarks.Length == 1 => null, // a clear question: its answer is known, and comes at once
-        _ when round.Unanswered is [.., var last] => last.Words.Length > 0 ? "said" : null,
-        _ when round.Lines[^1].Cue is { Move: CueKind.Wait, Lead: TurnSource.Model, About.Length: > 0 } => null,
-        CueKind.Board => "board",
-        CueKind.Quiet => "quiet",
-        _ => null,
-    };
+    public string? Occasion => IsDecidedByRules() ? null : FindOccasion();
 
     /// <summary>The text of the proposal's first remark.</summary>
     public string Words => _remarks.FirstOrDefault().Words ?? "";
@@ -54,19 +45,84 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
         round.Open is not null && FirstCue?.Move is CueKind.Remark or CueKind.Pass or CueKind.Answer;
 
     /// <summary>The events that result from a validated decision.</summary>
-    public NewMockEvent[] Apply(TurnDecision decision) => decision switch
+    public NewMockEvent[] Apply(TurnDecision decision)
     {
-        _ when KeepsQuestionOpen
-            && (decision.Do != TurnDecision.Say || MockBrief.ListFacts(round.Script, decision.Used).IsEmpty) => events,
-        { Do: TurnDecision.Wait } => [new Cue(CueKind.Wait, round.Unanswered.IsEmpty ? $"{FirstCue!.Move}" : "").Say()],
-        { Do: TurnDecision.Acknowledge, Text: TurnValidator.WaitReply } => [GiveMoment()],
-        { Do: TurnDecision.Say } when !round.Unanswered.IsEmpty => [BuildAnswer(decision)],
-        _ when decision.Text == Words || IsCurveball => events,
-        { Do: TurnDecision.Ask } when round.GetLines(CueKind.Probe).Count(line => line.Dive == round.Dive) < MaxProbes
-            || round.Dive is null => [GetCue(decision).Say(decision.Text)],
-        { Do: TurnDecision.Acknowledge } when !round.Unanswered.IsEmpty => Acknowledge(decision.Text),
-        _ => events,
-    };
+        if (KeepsQuestionOpen && !PicksFacts(decision))
+        {
+            return events;
+        }
+
+        var isReply = !round.Unanswered.IsEmpty;
+        if (decision.Do == TurnDecision.Wait)
+        {
+            var about = isReply ? "" : $"{FirstCue!.Move}";
+            return [new Cue(CueKind.Wait, about).Say()];
+        }
+
+        if (decision is { Do: TurnDecision.Acknowledge, Text: TurnValidator.WaitReply })
+        {
+            return [GiveMoment()];
+        }
+
+        if (decision.Do == TurnDecision.Say && isReply)
+        {
+            return [BuildAnswer(decision)];
+        }
+
+        if (decision.Text == Words || IsCurveball)
+        {
+            return events;
+        }
+
+        return decision.Do switch
+        {
+            TurnDecision.Ask when CanProbe() => [GetCue(decision).Say(decision.Text)],
+            TurnDecision.Acknowledge when isReply => Acknowledge(decision.Text),
+            _ => events,
+        };
+    }
+
+    private bool IsDecidedByRules()
+    {
+        if (FirstCue?.Move is null or CueKind.RunOffer or CueKind.Suppose or CueKind.Repeated)
+        {
+            return true;
+        }
+
+        var repliesToRemark = RemarkResponder.FindKind(FirstCue) is not null;
+        var isChoosing = round.Open?.Cue!.Move is CueKind.Predict or CueKind.ChooseFix;
+
+        // The answer to a clear question is known, and comes at once.
+        var answersClearQuestion = FirstCue.Move == CueKind.Answer && _remarks.Length == 1;
+        return repliesToRemark || isChoosing || answersClearQuestion;
+    }
+
+    private string? FindOccasion()
+    {
+        if (round.Unanswered is [.., var last])
+        {
+            return last.Words.Length > 0 ? "said" : null;
+        }
+
+        var hasModelWaited = round.Lines[^1].Cue is { Move: CueKind.Wait, Lead: TurnSource.Model, About.Length: > 0 };
+        if (hasModelWaited)
+        {
+            return null;
+        }
+
+        return FirstCue?.Move switch
+        {
+            CueKind.Board => "board",
+            CueKind.Quiet => "quiet",
+            _ => null,
+        };
+    }
+
+    private bool PicksFacts(TurnDecision decision) =>
+        decision.Do == TurnDecision.Say && !MockBrief.ListFacts(round.Script, decision.Used).IsEmpty;
+
+    private bool CanProbe() =>
+        round.Dive is null || round.GetLines(CueKind.Probe).Count(line => line.Dive == round.Dive) < MaxProbes;
 
     /// <summary>A longer message may hold part of an answer, so it isn't marked as a remark.</summary>
     private NewMockEvent GiveMoment()
@@ -76,10 +132,17 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
         return cue.Say(TurnValidator.WaitReply);
     }
 
-    private NewMockEvent BuildAnswer(
-        TurnDecision decision) => MockBrief.ListFacts(round.Script, decision.Used) is [_, ..] facts
-        ? QuestionResponder.GiveAnswers(round, [.. facts.Take(3)], new Utterance(round.Unanswered[^1].Words))
-        : new Cue(CueKind.Pass).Say(decision.Text);
+    private NewMockEvent BuildAnswer(TurnDecision decision)
+    {
+        var facts = MockBrief.ListFacts(round.Script, decision.Used);
+        if (facts.IsEmpty)
+        {
+            return new Cue(CueKind.Pass).Say(decision.Text);
+        }
+
+        var question = new Utterance(round.Unanswered[^1].Words);
+        return QuestionResponder.GiveAnswers(round, [.. facts.Take(MaxFactsPerAnswer)], question);
+    }
 
     /// <summary>Attributes a question to the point, flag, or rule that it represents.</summary>
     private Cue GetCue(TurnDecision decision)

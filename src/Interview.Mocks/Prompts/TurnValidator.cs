@@ -23,37 +23,102 @@ internal static partial class TurnValidator
     /// <summary>The validation error, for the log, or null if there is none.</summary>
     public static string? FindError(TurnDecision decision, Round round, TurnProposal proposal)
     {
-        var text = new Utterance(decision.Text);
-        var scripted = FindScriptedLine(text, round, proposal);
-        var ownWords = scripted is null ? decision.Text : decision.Text.Replace(scripted, "", StringComparison.Ordinal);
-        return decision switch
+        if (!decision.Used.All(id => MockBrief.HasId(round.Script, id)))
         {
-            _ when !decision.Used.All(id => MockBrief.HasId(round.Script, id)) =>
-                "names an id that the mock doesn't have",
-            { Do: TurnDecision.Wait } => null,
-            { Do: TurnDecision.Say } when !MockBrief.ListFacts(round.Script, decision.Used).IsEmpty => null,
-            { Do: TurnDecision.Acknowledge } =>
-                decision.Text is WaitReply or MoveOnReply
-                    || StatementResponder.Acks.Contains(decision.Text)
-                    || decision.Text == proposal.Words
-                    ? null
-                    : "isn't a known acknowledgment",
-            _ when text.Length == 0 => "has no words",
-            _ when decision.Text != proposal.Words
-                && round.Lines.Any(line => !line.IsCandidates && line.Words == decision.Text) =>
-                "repeats a line",
-            _ when ClaimDetector.HasPraise(ownWords) => "praises the candidate",
-            _ when ClaimDetector.HasRunClaim(ownWords) => "claims a test result",
-            _ when scripted is not null => null,
-            _ when decision.Text.Length > MaxLength || Markup.IsMatch(decision.Text) => "isn't short, plain text",
-            { Do: TurnDecision.Say } when !StatedNumber.FindAll(decision.Text).IsEmpty
-                || !(IsQuestion(text) || text is { Sentences.Length: 1, Length: <= ShortSentence }) =>
-                    "makes up a fact",
-            { Do: TurnDecision.Ask } when !IsQuestion(text) => "isn't one short question",
-            _ when InventsNumber(text, round) => "makes up a number",
-            _ when RevealsAnswer(text, round) => "gives an answer away",
-            _ => null,
+            return "names an id that the mock doesn't have";
+        }
+
+        return decision.Do switch
+        {
+            TurnDecision.Wait => null,
+            TurnDecision.Say when !MockBrief.ListFacts(round.Script, decision.Used).IsEmpty => null,
+            TurnDecision.Acknowledge when IsKnownAcknowledgment(decision.Text, proposal) => null,
+            TurnDecision.Acknowledge => "isn't a known acknowledgment",
+            _ => FindErrorInText(decision, round, proposal),
         };
+    }
+
+    private static bool IsKnownAcknowledgment(string text, TurnProposal proposal) =>
+        text is WaitReply or MoveOnReply || StatementResponder.Acks.Contains(text) || text == proposal.Words;
+
+    private static string? FindErrorInText(TurnDecision decision, Round round, TurnProposal proposal)
+    {
+        var text = new Utterance(decision.Text);
+        if (text.Length == 0)
+        {
+            return "has no words";
+        }
+
+        var wasSaid = round.Lines.Any(line => !line.IsCandidates && line.Words == decision.Text);
+        if (wasSaid && decision.Text != proposal.Words)
+        {
+            return "repeats a line";
+        }
+
+        var scripted = FindScriptedLine(text, round, proposal);
+        if (scripted is not null)
+        {
+            var ownWords = decision.Text.Replace(scripted, "", StringComparison.Ordinal);
+            return FindClaim(ownWords);
+        }
+
+        return FindClaim(decision.Text) ?? FindErrorInUnscriptedText(decision, text, round);
+    }
+
+    private static string? FindClaim(string words)
+    {
+        if (ClaimDetector.HasPraise(words))
+        {
+            return "praises the candidate";
+        }
+
+        if (ClaimDetector.HasRunClaim(words))
+        {
+            return "claims a test result";
+        }
+
+        return null;
+    }
+
+    private static string? FindErrorInUnscriptedText(TurnDecision decision, Utterance text, Round round)
+    {
+        if (decision.Text.Length > MaxLength || Markup.IsMatch(decision.Text))
+        {
+            return "isn't short, plain text";
+        }
+
+        if (decision.Do == TurnDecision.Say && MayStateFact(decision, text))
+        {
+            return "makes up a fact";
+        }
+
+        if (decision.Do == TurnDecision.Ask && !IsQuestion(text))
+        {
+            return "isn't one short question";
+        }
+
+        if (InventsNumber(text, round))
+        {
+            return "makes up a number";
+        }
+
+        if (RevealsAnswer(text, round))
+        {
+            return "gives an answer away";
+        }
+
+        return null;
+    }
+
+    private static bool MayStateFact(TurnDecision decision, Utterance text)
+    {
+        if (!StatedNumber.FindAll(decision.Text).IsEmpty)
+        {
+            return true;
+        }
+
+        var isOneShortSentence = text is { Sentences.Length: 1, Length: <= ShortSentence };
+        return !IsQuestion(text) && !isOneShortSentence;
     }
 
     private static string? FindScriptedLine(Utterance text, Round round, TurnProposal proposal)
@@ -71,14 +136,23 @@ internal static partial class TurnValidator
     ];
 
     /// <summary>The sentences after an opening such as "No problem."</summary>
-    private static ImmutableArray<Utterance> SkipOpening(Utterance text) =>
-        text.Sentences is [{ Length: <= MaxOpeningWords }, _, ..] ? text.Sentences[1..] : text.Sentences;
+    private static ImmutableArray<Utterance> SkipOpening(Utterance text)
+    {
+        var hasOpening = text.Sentences.Length > 1 && text.Sentences[0].Length <= MaxOpeningWords;
+        return hasOpening ? text.Sentences[1..] : text.Sentences;
+    }
 
     /// <summary>One question mark, at the end. Before it, there's room for a friendly word and a situation.</summary>
-    private static bool IsQuestion(Utterance text) =>
-        text.Text.IndexOf('?', StringComparison.Ordinal) == text.Text.Length - 1
-        && SkipOpening(text) is { Length: <= MaxSentences } body
-        && body.Sum(sentence => sentence.Length) <= MaxWords;
+    private static bool IsQuestion(Utterance text)
+    {
+        if (text.Text.IndexOf('?', StringComparison.Ordinal) != text.Text.Length - 1)
+        {
+            return false;
+        }
+
+        var body = SkipOpening(text);
+        return body.Length <= MaxSentences && body.Sum(sentence => sentence.Length) <= MaxWords;
+    }
 
     private static bool InventsNumber(Utterance text, Round round)
     {

@@ -32,7 +32,7 @@ public sealed class MockGrades
                 && MockPlace.Read(place) is { } point)
             {
                 bool? isMet = word switch { Met => true, Missed => false, _ => null };
-                marks._latest[(mark.By, point)] = (isMet, evidence is [var quotation] ? quotation : "");
+                marks._latest[(mark.By, point)] = (isMet, evidence.FirstOrDefault(""));
             }
         }
 
@@ -53,7 +53,7 @@ public sealed class MockGrades
     /// <param name="only">The index of the stage to count, or null for all stages.</param>
     public Tally ComputeScore(MockInterview mock, int? only = null) => Sum(
         from stage in mock.Stages.Index()
-        where stage.Index == (only ?? stage.Index)
+        where only is null || stage.Index == only
         from number in Enumerable.Range(0, stage.Item.Rubric.Length)
         let point = new MockPlace(stage.Index, number)
         select GetEffectiveGrade(GetGrade(MockRole.Candidate, point), GetGrade(MockRole.Interviewer, point)));

@@ -15,18 +15,19 @@ public sealed record ReportVerdict(string Headline, string Basis)
     public static ReportVerdict Compute(MockReport report)
     {
         var marked = report.Marked;
-        var open = report.PointCount - marked.Count;
+        var ungraded = report.PointCount - marked.Count;
         if (marked.Count == 0)
         {
             return new ReportVerdict("Not graded yet", "");
         }
 
-        var headline = $"{FormatScore(marked)} {(open == 0 ? "points" : "graded points")}";
-        var unmarked = open switch
+        var unit = ungraded == 0 ? "points" : "graded points";
+        var headline = $"{FormatScore(marked)} {unit}";
+        var unmarked = ungraded switch
         {
             0 => "",
             1 => "1 point isn't graded yet.",
-            _ => $"{open} points aren't graded yet.",
+            _ => $"{ungraded} points aren't graded yet.",
         };
         return new ReportVerdict(headline, $"{DescribeBestAndWorst(report)} {unmarked}".Trim());
     }
@@ -37,15 +38,18 @@ public sealed record ReportVerdict(string Headline, string Basis)
     /// <summary>Compares the fully graded stages.</summary>
     private static string DescribeBestAndWorst(MockReport report)
     {
-        var whole = report.Stages.Where(stage => stage.Marked.Count == stage.Points.Length).ToList();
-        var shares = whole.ConvertAll(stage => stage.Marked.Share ?? 0);
-        return shares.Count > 1 && shares.Max() > shares.Min()
-            ? $"{DescribeStages("Strongest", shares.Max())} {DescribeStages("Weakest", shares.Min())}".Trim()
-            : "";
+        var fullyGraded = report.Stages.Where(stage => stage.Marked.Count == stage.Points.Length).ToList();
+        var shares = fullyGraded.ConvertAll(stage => stage.Marked.Share ?? 0);
+        if (shares.Count < 2 || shares.Max() <= shares.Min())
+        {
+            return "";
+        }
+
+        return $"{DescribeStages("Strongest", shares.Max())} {DescribeStages("Weakest", shares.Min())}".Trim();
 
         string DescribeStages(string word, double share)
         {
-            var names = whole.Where(stage => stage.Marked.Share == share)
+            var names = fullyGraded.Where(stage => stage.Marked.Share == share)
                 .Select(stage => $"{Titles.ToMidSentence(stage.Stage.Name)} ({FormatScore(stage.Marked)})")
                 .ToList();
             return names.Count <= MaxNamedStages ? $"{word}: {string.Join(" and ", names)}." : "";

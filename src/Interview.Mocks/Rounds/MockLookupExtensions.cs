@@ -8,9 +8,9 @@ internal static class MockLookupExtensions
 {
     /// <summary>The question at a position, or null.</summary>
     public static MockPrompt? FindPrompt(this MockInterview mock, MockPlace? place) =>
-        mock.Stages.ElementAtOrDefault(place?.Stage ?? -1)?.Prompts.ElementAtOrDefault(place!.Number);
+        place is null ? null : mock.Stages.ElementAtOrDefault(place.Stage)?.Prompts.ElementAtOrDefault(place.Number);
 
     /// <summary>The rubric point at a position, or null.</summary>
     public static RichText? FindPoint(this MockInterview mock, MockPlace? place) =>
-        mock.Stages.ElementAtOrDefault(place?.Stage ?? -1)?.Rubric.ElementAtOrDefault(place!.Number);
+        place is null ? null : mock.Stages.ElementAtOrDefault(place.Stage)?.Rubric.ElementAtOrDefault(place.Number);
 }

@@ -10,14 +10,20 @@ public sealed record MockPlace(int Stage, int Number)
     /// <summary>Parses a position such as <c>3.1</c>, or returns null if the text is invalid.</summary>
     public static MockPlace? Read(string text)
     {
-        if (text.Split('.') is [var stage, var number]
-            && ParseNumber(stage) is { } first
-            && ParseNumber(number) is { } second)
+        var parts = text.Split('.');
+        if (parts.Length != 2)
         {
-            return new MockPlace(first, second);
+            return null;
         }
 
-        return null;
+        var stage = ParseNumber(parts[0]);
+        var number = ParseNumber(parts[1]);
+        if (stage is null || number is null)
+        {
+            return null;
+        }
+
+        return new MockPlace(stage.Value, number.Value);
     }
 
     /// <inheritdoc/>

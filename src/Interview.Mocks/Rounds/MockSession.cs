@@ -72,21 +72,20 @@ public sealed record MockSession(
     public bool KnowsTask => IsStarted || Role == MockRole.Interviewer;
 
     /// <summary>Whether the clock is paused.</summary>
-    public bool IsPaused => Events.LastOrDefault(
-        mockEvent => mockEvent.Kind is MockEventKind.Paused or MockEventKind.Resumed)
-        is { Kind: MockEventKind.Paused };
+    public bool IsPaused => FindLast(MockEventKind.Paused, MockEventKind.Resumed)?.Kind == MockEventKind.Paused;
 
     /// <summary>The stage that the interview is in, from 0.</summary>
     public int Stage => Events.LastOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Stage)?.Stage ?? 0;
 
     /// <summary>The ID of the follow-up interview with swapped roles, if any.</summary>
-    public Guid? NextRound => Events.LastOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Swapped) is { } swapped
-        ? Guid.Parse(swapped.Text)
-        : null;
+    public Guid? NextRound => FindLast(MockEventKind.Swapped) is { } swapped ? Guid.Parse(swapped.Text) : null;
 
     /// <summary>Determines whether an event of the given kind exists for a scripted question.</summary>
     public bool Has(MockEventKind kind, MockPlace place) =>
         Events.Any(mockEvent => mockEvent.Kind == kind && mockEvent.Text == $"{place}");
 
     private bool Has(MockEventKind kind) => Events.Any(mockEvent => mockEvent.Kind == kind);
+
+    private MockEvent? FindLast(params MockEventKind[] kinds) =>
+        Events.LastOrDefault(mockEvent => kinds.Contains(mockEvent.Kind));
 }

@@ -8,7 +8,7 @@ namespace Interview.Mocks.Rounds;
 public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, bool IsRunning)
 {
     /// <summary>The total time across all stages.</summary>
-    public TimeSpan Total => Stages.Values.Aggregate(TimeSpan.Zero, (sum, time) => sum + time);
+    public TimeSpan Total => TimeSpan.FromTicks(Stages.Values.Sum(time => time.Ticks));
 
     /// <summary>Computes the stage durations from a session's events.</summary>
     /// <param name="now">The time until which a running clock counts.</param>
@@ -16,7 +16,7 @@ public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, 
     {
         var stages = ImmutableSortedDictionary.CreateBuilder<int, TimeSpan>();
         var stage = 0;
-        DateTimeOffset? since = null;
+        DateTimeOffset? runningSince = null;
         foreach (var mockEvent in session.Events)
         {
             if (mockEvent.Kind is not (MockEventKind.Started or MockEventKind.Resumed or MockEventKind.Paused
@@ -26,21 +26,21 @@ public sealed record MockTimes(ImmutableSortedDictionary<int, TimeSpan> Stages, 
             }
 
             AddElapsedTime(mockEvent.At);
-            since = mockEvent.Kind switch
+            runningSince = mockEvent.Kind switch
             {
                 MockEventKind.Paused or MockEventKind.Ended => null,
-                MockEventKind.Stage => since is null ? null : mockEvent.At,
+                MockEventKind.Stage when runningSince is null => null,
                 _ => mockEvent.At,
             };
             stage = mockEvent.Stage ?? stage;
         }
 
         AddElapsedTime(now);
-        return new MockTimes(stages.ToImmutable(), since is not null);
+        return new MockTimes(stages.ToImmutable(), runningSince is not null);
 
         void AddElapsedTime(DateTimeOffset until)
         {
-            if (since is { } start)
+            if (runningSince is { } start)
             {
                 stages[stage] = stages.GetValueOrDefault(stage) + (until - start);
             }

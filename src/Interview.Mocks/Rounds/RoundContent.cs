@@ -33,6 +33,7 @@ public static class RoundContent
             return null;
         }
 
-        return (snapshot is null ? bank.Find(id) : bank.Restore(id, snapshot)) as CodeQuestion;
+        var question = snapshot is null ? bank.Find(id) : bank.Restore(id, snapshot);
+        return question as CodeQuestion;
     }
 }

@@ -21,17 +21,22 @@ internal static class CurveballChecks
 
     private static string? CheckOutcome(QuestionBank bank, Curveball curveball, RunClaim claim)
     {
-        if (claim.Holds is not { } holds || RunUrlParser.Parse(claim.Run) is not (var scenario, var settings))
+        if (claim.Holds is null || RunUrlParser.Parse(claim.Run) is not (var scenario, var settings))
         {
             return null;
         }
 
         var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
         var narrator = Narrator.Create(story, settings, scenario.Run(settings, seed: 1), selection: "");
-        return (narrator.Verdict.Holds ? narrator.Summarize().Outcome : Outcome.Breaks) switch
+        var outcome = narrator.Verdict.Holds ? narrator.Summarize().Outcome : Outcome.Breaks;
+        if (RunComparer.LookTheSame(claim.Run, curveball.Run))
         {
-            _ when RunComparer.LookTheSame(claim.Run, curveball.Run) =>
-                "This fix's run looks the same as the curveball's. Omit settings that don't model the fix.",
+            return "This fix's run looks the same as the curveball's. Omit settings that don't model the fix.";
+        }
+
+        var holds = claim.Holds.Value;
+        return outcome switch
+        {
             Outcome.Holds when !holds => $"The script says that this fix fails, but {claim.Run} holds.",
             Outcome.Breaks when holds => $"The script says that this fix holds, but {claim.Run} fails.",
             Outcome.Unavailable when claim.Facts is null =>

@@ -36,29 +36,35 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
     /// </summary>
     public static CurveballFixAttempt? Of(MockInterview mock, MockPlace? place)
     {
-        if (place is not null
-            && mock.FindPrompt(place)?.Run is { } run
-            && RunUrlParser.Parse(run) is (var scenario, var settings)
-            && new CurveballFixAttempt(place, scenario, settings, settings) is { Choices.IsEmpty: false } broken)
+        if (place is null || mock.FindPrompt(place)?.Run is not { } run)
         {
-            return broken;
+            return null;
         }
 
-        return null;
+        if (RunUrlParser.Parse(run) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var original = new CurveballFixAttempt(place, scenario, settings, settings);
+        return original.Choices.IsEmpty ? null : original;
     }
 
     /// <summary>Parses the output of <c>ToString</c>. Returns null if the bank no longer has the curveball.</summary>
     public static CurveballFixAttempt? Parse(MockInterview mock, string text)
     {
-        if (text.Split(' ', 2) is [var place, var run]
-            && Of(mock, MockPlace.Read(place)) is { } broken
-            && RunUrlParser.Parse(run) is (var scenario, var settings)
-            && scenario.Id == broken.Scenario.Id)
+        if (text.Split(' ', 2) is not [var place, var run])
         {
-            return broken with { Settings = settings };
+            return null;
         }
 
-        return null;
+        var original = Of(mock, MockPlace.Read(place));
+        if (original is null || RunUrlParser.Parse(run) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        return scenario.Id == original.Scenario.Id ? original with { Settings = settings } : null;
     }
 
     /// <summary>What the candidate tried after a curveball, in order.</summary>

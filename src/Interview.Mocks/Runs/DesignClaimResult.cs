@@ -26,24 +26,35 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     /// <summary>Parses the output of <c>ToString</c>. Returns null if the bank no longer has the claim.</summary>
     public static DesignClaimResult? Parse(QuestionBank bank, string text)
     {
-        if (text.Split(' ') is [var claimed, var tried, var end, var run]
-            && claimed.Split('?', 2) is [var id, var design]
-            && bank.Claims.FirstOrDefault(claim => claim.Id == id) is { } claim)
+        if (text.Split(' ') is not [var claimed, var tried, var coverage, var run])
         {
-            return new DesignClaimResult(
-                claim,
-                Settings.Read(claim.Scenario, design).Settings,
-                int.Parse(tried, CultureInfo.InvariantCulture),
-                end == "all",
-                run == "-" ? null : run);
+            return null;
         }
 
-        return null;
+        if (claimed.Split('?', 2) is not [var id, var design])
+        {
+            return null;
+        }
+
+        var claim = bank.Claims.FirstOrDefault(claim => claim.Id == id);
+        if (claim is null)
+        {
+            return null;
+        }
+
+        return new DesignClaimResult(
+            claim,
+            Settings.Read(claim.Scenario, design).Settings,
+            int.Parse(tried, CultureInfo.InvariantCulture),
+            IsExhaustive: coverage == "all",
+            Run: run == "-" ? null : run);
     }
 
     /// <inheritdoc/>
-    public override string ToString() =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{Claim.Id}?{Design.Query} {Tried} {(IsExhaustive ? "all" : "some")} {Run ?? "-"}");
+    public override string ToString()
+    {
+        var coverage = IsExhaustive ? "all" : "some";
+        return string.Create(
+            CultureInfo.InvariantCulture, $"{Claim.Id}?{Design.Query} {Tried} {coverage} {Run ?? "-"}");
+    }
 }

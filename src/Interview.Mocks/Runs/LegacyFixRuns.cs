@@ -13,31 +13,39 @@ internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
     /// <summary>The run of the fix that the interviewer tried in a line, or null if it tried none.</summary>
     public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue)
     {
-        if (cue is { Move: CueKind.Holds, Subjects: [_, var fix] }
-            && int.TryParse(fix, CultureInfo.InvariantCulture, out var index)
-            && bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number)?.LegacyFixes
-                .ElementAtOrDefault(index)?.Run is { } run)
+        if (cue is not { Move: CueKind.Holds, Subjects: [_, var fix] }
+            || !int.TryParse(fix, CultureInfo.InvariantCulture, out var index))
         {
-            return (cue.Number, run);
+            return null;
         }
 
-        return null;
+        var curveball = bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number);
+        var run = curveball?.LegacyFixes.ElementAtOrDefault(index)?.Run;
+        return run is null ? null : (cue.Number, run);
     }
 
     /// <summary>Whether the candidate fixed what a curveball broke, or null if there was nothing to fix.</summary>
     public bool? IsFixed(MockInterview mock, MockSession session, MockPlace place)
     {
-        if (session.Has(MockEventKind.Answered, place)
-            && CurveballFixAttempt.Of(mock, place) is { } broken
-            && !SatisfiesInvariant(broken))
+        if (!session.Has(MockEventKind.Answered, place))
         {
-            return CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant)
-                || session.Events.Any(mockEvent =>
-                    mockEvent.Kind == MockEventKind.Remarked
-                        && FindFixRun(mock, Cue.Parse(mockEvent.Text).Cue)?.Curveball == place.Number);
+            return null;
         }
 
-        return null;
+        var original = CurveballFixAttempt.Of(mock, place);
+        if (original is null || SatisfiesInvariant(original))
+        {
+            return null;
+        }
+
+        if (CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant))
+        {
+            return true;
+        }
+
+        return session.Events
+            .Where(mockEvent => mockEvent.Kind == MockEventKind.Remarked)
+            .Any(remark => FindFixRun(mock, Cue.Parse(remark.Text).Cue)?.Curveball == place.Number);
     }
 
     private bool SatisfiesInvariant(CurveballFixAttempt repair)

@@ -31,7 +31,8 @@ internal static class AssistantMarks
     private static GradedPoint GradePoint(RubricPoint point, ModelReview model)
     {
         var place = RuleFindings.GetPosition(point);
-        var lack = $"your assistant didn't hear {point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”"}";
+        var unheard = point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”";
+        var lack = $"your assistant didn't hear {unheard}";
         return new GradedPoint(place, model.Marks.GetValueOrDefault($"{place}"), IsCorrected: false, lack, point.Read);
     }
 

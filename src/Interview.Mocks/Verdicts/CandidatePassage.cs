@@ -24,9 +24,17 @@ internal sealed record CandidatePassage(TranscriptLine? Line, Utterance Words)
     public string Text { get; } = string.Join(' ', SplitWords(Words.Text));
 
     /// <summary>Whether the passage contains a quote, or the quote contains it.</summary>
-    public bool Overlaps(GradeEvidence? evidence) => evidence is { Quote.Length: > 0 } && evidence.Line == Line?.Number
-        && (ToKey(evidence.Quote).Contains(ToKey(Text), StringComparison.Ordinal)
-            || ToKey(Text).Contains(ToKey(evidence.Quote), StringComparison.Ordinal));
+    public bool Overlaps(GradeEvidence? evidence)
+    {
+        if (evidence is not { Quote.Length: > 0 } || evidence.Line != Line?.Number)
+        {
+            return false;
+        }
+
+        var quote = ToKey(evidence.Quote);
+        var passage = ToKey(Text);
+        return quote.Contains(passage, StringComparison.Ordinal) || passage.Contains(quote, StringComparison.Ordinal);
+    }
 
     public static int CountWords(string text) => SplitWords(text).Length;
 
@@ -43,8 +51,8 @@ internal sealed record CandidatePassage(TranscriptLine? Line, Utterance Words)
         return
         [
             .. spoken.Concat(written)
-                .Where(passage => passage.Text.Length <= MaxLength
-                    && (passage.Words.Length >= MinPassageWords || passage.Line is { IsQuestion: true }))
+                .Where(passage => passage.Text.Length <= MaxLength)
+                .Where(passage => passage.Words.Length >= MinPassageWords || passage.Line is { IsQuestion: true })
                 .Concat(drawn)
                 .DistinctBy(passage => ToKey(passage.Text), StringComparer.Ordinal)
                 .Take(MaxPassages),

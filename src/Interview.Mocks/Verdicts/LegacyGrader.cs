@@ -26,22 +26,42 @@ internal static class LegacyGrader
         // A correction to a point such as "Says what it costs" also applies to its curveball.
         GradeEvidence? FindEvidence(int curveball, CurveballPart part, MatchedQuote? heard)
         {
-            if (round.Script.Points.FirstOrDefault(point => point.Curveballs == part) is not { } rubric
-                || points.FirstOrDefault(graded => graded.Place == RuleFindings.GetPosition(rubric)) is not { } point)
+            var point = FindGradedPoint(round, points, part);
+            if (point is null)
             {
                 return GradeEvidence.From(heard);
             }
 
             var isRemoved =
                 point is { IsCorrected: true, Proof: null } && point.Suggestion?.Line == heard?.Line?.Number;
-            var answers = round.Lines.FirstOrDefault(line => line.Number == point.Proof?.Line)?.RepliesTo?.Cue
-                is { Move: CueKind.Curveball or CueKind.Run or CueKind.Price } cue && cue.Number == curveball;
             if (isRemoved)
             {
                 return null;
             }
 
-            return GradeEvidence.From(heard) ?? (answers ? point.Proof : null);
+            if (heard is not null)
+            {
+                return GradeEvidence.From(heard);
+            }
+
+            return AnswersCurveball(round, point.Proof, curveball) ? point.Proof : null;
         }
+    }
+
+    private static GradedPoint? FindGradedPoint(Round round, ImmutableArray<GradedPoint> points, CurveballPart part)
+    {
+        var rubricPoint = round.Script.Points.FirstOrDefault(point => point.Curveballs == part);
+        if (rubricPoint is null)
+        {
+            return null;
+        }
+
+        return points.FirstOrDefault(graded => graded.Place == RuleFindings.GetPosition(rubricPoint));
+    }
+
+    private static bool AnswersCurveball(Round round, GradeEvidence? proof, int curveball)
+    {
+        var question = round.Lines.FirstOrDefault(line => line.Number == proof?.Line)?.RepliesTo?.Cue;
+        return question?.Move is CueKind.Curveball or CueKind.Run or CueKind.Price && question.Number == curveball;
     }
 }

@@ -28,18 +28,21 @@ public sealed record PointComparison(
         var best = replies.Find(passage => passage.Overlaps(graded.Suggestion))
             ?? replies.MaxBy(passage => passage.Words.Length);
         var question = best?.Line!.RepliesTo ?? round.GetLines(CueKind.Curveball).FirstOrDefault();
-        if (point.Curveballs is null or CurveballPart.Fix || question?.Cue?.Number is not { } number)
+        if (point.Curveballs is null or CurveballPart.Fix || question?.Cue is null)
         {
             return Create(round, graded, point, Rank(passages));
         }
 
         // "Says what it costs" has a different model sentence for each curveball.
+        var number = question.Cue.Number;
         var curveball = round.Script.Curveballs[number];
         point = point.Curveballs == CurveballPart.Cause
             ? point with { Heard = curveball.Cause, Model = curveball.ModelCause }
             : point with { Heard = curveball.Price, Model = curveball.ModelPrice };
-        var closest = Rank(replies).OrderBy(passage => FindCurveball(passage, point.Curveballs) != number);
+        var closest = Rank(replies).OrderByDescending(IsAboutThisCurveball);
         return Create(round, graded, point, closest.Union(passages));
+
+        bool IsAboutThisCurveball(CandidatePassage passage) => FindCurveball(passage, point.Curveballs) == number;
 
         IEnumerable<CandidatePassage> Rank(IEnumerable<CandidatePassage> candidates) =>
             round.Listener.Rank(point, candidates, passage => passage.Words);
@@ -49,15 +52,24 @@ public sealed record PointComparison(
     private static PointComparison Create(
         Round round, GradedPoint graded, RubricPoint point, IEnumerable<CandidatePassage> passages)
     {
-        GradeEvidence?[] evidence =
-        [
-            graded.Proof,
-            graded.Suggestion?.By == EvidenceSource.Model ? graded.Suggestion : null,
-            .. from passage in passages
-               let isHelped = RuleFindings.IsHelped(round, point, passage.Line)
-               select new GradeEvidence(passage.Line?.Number, passage.Text, isHelped, EvidenceSource.Candidate),
-        ];
-        var distinct = evidence.OfType<GradeEvidence>().DistinctBy(passage => passage.Quote, StringComparer.Ordinal);
+        var evidence = new List<GradeEvidence>();
+        if (graded.Proof is not null)
+        {
+            evidence.Add(graded.Proof);
+        }
+
+        if (graded.Suggestion?.By == EvidenceSource.Model)
+        {
+            evidence.Add(graded.Suggestion);
+        }
+
+        foreach (var passage in passages)
+        {
+            var isHelped = RuleFindings.IsHelped(round, point, passage.Line);
+            evidence.Add(new GradeEvidence(passage.Line?.Number, passage.Text, isHelped, EvidenceSource.Candidate));
+        }
+
+        var distinct = evidence.DistinctBy(passage => passage.Quote, StringComparer.Ordinal);
         return new(graded, point.Text, point.Model, [.. distinct]);
     }
 

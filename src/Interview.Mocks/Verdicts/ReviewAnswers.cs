@@ -45,10 +45,13 @@ internal static class ReviewAnswers
         var log = new ReviewLog(round.Session.Events.Concat(
             changes.Select(change => new MockEvent(0, default, change.By, change.Kind, change.Text))));
         var verdict = RoundVerdict.Compute(round, log);
+        if (!verdict.IsReviewed)
+        {
+            return changes;
+        }
+
         var result = verdict.ToResult(round, log.Result?.IsPlanned ?? true);
-        return verdict.IsReviewed
-            ? [.. changes, ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(result)]
-            : changes;
+        return [.. changes, ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(result)];
     }
 
     private static DivePick CreatePick(int dive, string[] answers)

@@ -24,8 +24,8 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
         Converters = { new JsonStringEnumConverter() },
     };
 
-    private readonly ILookup<string, MockEvent> _eventsByTag = events.Where(
-        mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
+    private readonly ILookup<string, MockEvent> _eventsByTag = events
+        .Where(mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
         .ToLookup(mockEvent => mockEvent.Text.Split(' ', 2)[0], StringComparer.Ordinal);
 
     /// <summary>How often a model was asked for its review.</summary>
@@ -48,10 +48,11 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     public DivePick? FindPick(int dive) => ReadAll<DivePick>(PickTag).LastOrDefault(pick => pick.Dive == dive);
 
     /// <summary>The candidate's correction to a point or flag, or null if it's unchanged.</summary>
-    public GradeCorrection? FindCorrection(string id) =>
-        Corrections.LastOrDefault(gradeCorrection => gradeCorrection.Id == id) is { IsUndone: false } correction
-            ? correction
-            : null;
+    public GradeCorrection? FindCorrection(string id)
+    {
+        var latest = Corrections.LastOrDefault(correction => correction.Id == id);
+        return latest is { IsUndone: false } ? latest : null;
+    }
 
     public static NewMockEvent CreateEvent(DivePick pick) => CreateEvent(MockRole.Candidate, PickTag, pick);
 
@@ -67,11 +68,11 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 
     public static NewMockEvent CreateRequestEvent() => new(MockRole.Interviewer, MockEventKind.Reviewed, AskedTag);
 
-    private static NewMockEvent CreateEvent<T>(MockRole by, string word, T what) =>
-        new(by, MockEventKind.Reviewed, $"{word} {JsonSerializer.Serialize(what, Json)}");
+    private static NewMockEvent CreateEvent<T>(MockRole by, string tag, T payload) =>
+        new(by, MockEventKind.Reviewed, $"{tag} {JsonSerializer.Serialize(payload, Json)}");
 
-    private IEnumerable<T> ReadAll<T>(string word) =>
-        _eventsByTag[word].Select(mockEvent => JsonSerializer.Deserialize<T>(mockEvent.Text[word.Length..], Json)!);
+    private IEnumerable<T> ReadAll<T>(string tag) =>
+        _eventsByTag[tag].Select(mockEvent => JsonSerializer.Deserialize<T>(mockEvent.Text[tag.Length..], Json)!);
 }
 
 /// <summary>The model answers that the candidate covered in a deep dive.</summary>

@@ -11,14 +11,10 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
     private const int MaxSteps = 3;
 
     /// <summary>The level of the deep dives' answers to read: the round's own, or the next if all reached it.</summary>
-    public InterviewLevel Aim
-    {
-        get
-        {
-            var level = round.Session.Level;
-            return HasReachedLevel && level < InterviewLevel.Staff ? level + 1 : level;
-        }
-    }
+    public InterviewLevel Aim => HasReachedLevel ? NextLevel : round.Session.Level;
+
+    private InterviewLevel NextLevel =>
+        round.Session.Level == InterviewLevel.Mid ? InterviewLevel.Senior : InterviewLevel.Staff;
 
     private bool HasReachedLevel => !Answered.Any(dive => dive.Depth < (int)round.Session.Level);
 
@@ -27,15 +23,18 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
     /// <summary>Lists one step of each kind before a second of any, so that no weakness fills the list.</summary>
     public IEnumerable<RoundNextStep> ListSteps()
     {
-        var depth = ListShallowDives().ToList();
-        IEnumerable<RoundNextStep>[] kinds =
-        [
-            ListFlags(), ListFailedRun(), ListMissedTests(), HasReachedLevel ? [] : depth, ListMissedPoints(),
-        ];
+        var shallowDives = ListShallowDives().ToList();
+        List<IEnumerable<RoundNextStep>> kinds = [ListFlags(), ListFailedRun(), ListMissedTests()];
+        if (!HasReachedLevel)
+        {
+            kinds.Add(shallowDives);
+        }
+
+        kinds.Add(ListMissedPoints());
         return kinds.SelectMany(steps => steps.Index())
             .OrderBy(step => step.Index)
             .Select(step => step.Item)
-            .Concat(depth)
+            .Concat(shallowDives)
             .Concat(ListUnreachedStages())
             .DistinctBy(step => step.Subject, StringComparer.Ordinal)
             .Take(MaxSteps);
@@ -83,7 +82,7 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
     {
         var missed = review.Points.Where(point => point is { Proof: null, IsTested: false, IsPending: false })
             .Where(point => point.Place.Stage > 0)
-            .OrderBy(point => point.Place.Stage < round.DesignStage);
+            .OrderByDescending(IsInOrAfterDesign);
         foreach (var point in missed)
         {
             if (point.Topic is { } topic)
@@ -96,6 +95,8 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
             }
         }
     }
+
+    private bool IsInOrAfterDesign(GradedPoint point) => point.Place.Stage >= round.DesignStage;
 
     /// <summary>The app doesn't see which stages an assistant has covered.</summary>
     private IEnumerable<RoundNextStep> ListUnreachedStages() =>

@@ -58,23 +58,31 @@ internal sealed class RoundGrader
     private IEnumerable<int> ListDivesToGrade()
     {
         var asked = _round.ListAsked(CueKind.Dive);
+        var minimum = _round.HasEarlierRules ? EarlierMinDives : 0;
         return asked.Union(Enumerable.Range(0, _round.Script.Dives.Length))
-            .Take(Math.Max(asked.Count, _round.HasEarlierRules ? EarlierMinDives : 0))
+            .Take(Math.Max(asked.Count, minimum))
             .Order();
     }
 
     /// <summary>
     /// Only what was asked counts. Clarify doesn't, and of a curveball, only the cost is left to assess.
     /// </summary>
-    private bool Counts(RubricPoint point, List<int> dives) => point switch
+    private bool Counts(RubricPoint point, List<int> dives)
     {
-        _ when _round.HasEarlierRules =>
-            _round.Session.Level != InterviewLevel.Mid || dives.Contains(point.Dive ?? dives[0]),
-        { Dive: { } dive } => dives.Contains(dive),
-        { Curveballs: CurveballPart.Fix } => _curveballTests.Any(IsNewFix),
-        { Curveballs: CurveballPart.Price } => _round.GetLines(CueKind.Price).Any(),
-        _ => point.Stage > 0 && point.Stage < _round.LastStage && _round.HasCue(new Cue(CueKind.Stage, point.Stage)),
-    };
+        if (_round.HasEarlierRules)
+        {
+            return _round.Session.Level != InterviewLevel.Mid || dives.Contains(point.Dive ?? dives[0]);
+        }
+
+        return point switch
+        {
+            { Dive: { } dive } => dives.Contains(dive),
+            { Curveballs: CurveballPart.Fix } => _curveballTests.Any(IsNewFix),
+            { Curveballs: CurveballPart.Price } => _round.GetLines(CueKind.Price).Any(),
+            { Stage: > 0 } => point.Stage < _round.LastStage && _round.HasCue(new Cue(CueKind.Stage, point.Stage)),
+            _ => false,
+        };
+    }
 
     private static bool IsNewFix(TestedAnswer test) => test is { Kind: TestKind.Fix, IsRepeat: false };
 
@@ -82,7 +90,8 @@ internal sealed class RoundGrader
     {
         var place = RuleFindings.GetPosition(point);
         var correction = _log.FindCorrection($"{place}");
-        var lack = $"by your own review, you left out {point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”"}";
+        var unheard = point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”";
+        var lack = $"by your own review, you left out {unheard}";
         var graded = new GradedPoint(place, correction?.Claim, correction is not null, lack, point.Read)
         {
             Suggestion = _log.Model?.Marks.GetValueOrDefault($"{place}")
@@ -93,11 +102,14 @@ internal sealed class RoundGrader
             return LegacyGrader.GradePoint(_round, point, graded);
         }
 
-        return ApplyTest(point, graded) ?? graded with
+        if (ApplyTest(point, graded) is { } tested)
         {
-            IsWeighed = point.Stage > 0,
-            IsPending = correction is null && point.Stage > 0 && _hasPassages && _log.Result is null,
-        };
+            return tested;
+        }
+
+        var isWeighed = point.Stage > 0;
+        var isReviewOpen = _hasPassages && _log.Result is null;
+        return graded with { IsWeighed = isWeighed, IsPending = isWeighed && correction is null && isReviewOpen };
     }
 
     /// <summary>Grades a point by a test, or returns null if the candidate has to assess it.</summary>
@@ -111,9 +123,13 @@ internal sealed class RoundGrader
             return graded with { Proof = proof, IsTested = true };
         }
 
-        return RuleFindings.FindEstimates(_round, point) is { } estimates
-            ? graded with { Proof = GradeEvidence.From(estimates), IsTested = true }
-            : null;
+        var estimates = RuleFindings.FindEstimates(_round, point);
+        if (estimates is null)
+        {
+            return null;
+        }
+
+        return graded with { Proof = GradeEvidence.From(estimates), IsTested = true };
     }
 
     /// <summary>Numbers that the app couldn't interpret, but the candidate confirmed, are only self-assessed.</summary>

@@ -32,7 +32,7 @@ public sealed record RoundReview(
 
     /// <summary>The points available and earned, for one stage or all of them.</summary>
     public Tally ComputeScore(int? stage = null) =>
-        Tally.Of(Points.Where(point => point.Place.Stage == (stage ?? point.Place.Stage)).Select(point => point.Score));
+        Tally.Of(Points.Where(point => stage is null || point.Place.Stage == stage).Select(point => point.Score));
 }
 
 /// <summary>A graded rubric point.</summary>

@@ -36,9 +36,10 @@ public sealed record TestedAnswer(
         var topic = round.FindTopic(number)?.Slug;
         var isSeen = RoundHistory.GetTimesSeen(round, number) > 0;
         var unanswered = WasAsked(CueKind.Curveball) ? NotAnswered : "We didn't get to this one.";
-        if (RoundHistory.FindPrediction(round, number) is var (ask, options, _)
-            && (isRequired || WasAsked(CueKind.Predict)))
+        var prediction = RoundHistory.FindPrediction(round, number);
+        if (prediction is not null && (isRequired || WasAsked(CueKind.Predict)))
         {
+            var (ask, options, _) = prediction;
             var cue = round.GetLines(CueKind.Predicted).FirstOrDefault(line => line.Cue!.Number == number)?.Cue;
             var detail = cue?.Option switch
             {

@@ -29,9 +29,7 @@ internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, b
         var aside = HasReturn ? ParallelOffset / length : 0;
         var x = from.MiddleX - (dy * aside);
         var y = from.MiddleY + (dx * aside);
-        var leaves = GetFractionToBorder(from, x, y, dx, dy);
-        var arrives = 1 - GetFractionToBorder(to, x + dx, y + dy, -dx, -dy);
-        (leaves, arrives) = leaves < arrives ? (leaves, arrives) : (0, 1); // boxes that overlap hide it
+        var (leaves, arrives) = GetVisibleRange(x, y, dx, dy);
         var endX = x + (dx * arrives);
         var endY = y + (dy * arrives);
         var angle = Math.Atan2(dy, dx);
@@ -45,11 +43,27 @@ internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, b
             endX - (TipLength * Math.Cos(angle + turn)), endY - (TipLength * Math.Sin(angle + turn)));
     }
 
+    /// <summary>The fractions of a vector at which the arrow leaves one box and arrives at the other.</summary>
+    private (double Leaves, double Arrives) GetVisibleRange(double x, double y, double dx, double dy)
+    {
+        var leaves = GetFractionToBorder(From.Area, x, y, dx, dy);
+        var arrives = 1 - GetFractionToBorder(To.Area, x + dx, y + dy, -dx, -dy);
+        if (leaves < arrives)
+        {
+            return (leaves, arrives);
+        }
+
+        // Boxes that overlap would hide the arrow, so all of it is drawn.
+        return (0, 1);
+    }
+
     /// <summary>The fraction of a vector that leads from a point inside an area to its border.</summary>
     private static double GetFractionToBorder(BoardArea area, double x, double y, double dx, double dy)
     {
-        var across = dx == 0 ? double.PositiveInfinity : ((dx > 0 ? area.Right : area.X) - x) / dx;
-        var down = dy == 0 ? double.PositiveInfinity : ((dy > 0 ? area.Bottom : area.Y) - y) / dy;
+        var borderX = dx > 0 ? area.Right : area.X;
+        var borderY = dy > 0 ? area.Bottom : area.Y;
+        var across = dx == 0 ? double.PositiveInfinity : (borderX - x) / dx;
+        var down = dy == 0 ? double.PositiveInfinity : (borderY - y) / dy;
         return Math.Min(across, down);
     }
 

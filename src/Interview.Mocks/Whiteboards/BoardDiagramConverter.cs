@@ -21,8 +21,7 @@ internal static class BoardDiagramConverter
         }
 
         var parts = boxes.Select(label => new DiagramPart(
-            Truncate(
-                string.Join(' ', label.Name.Split(' ').Select(word => Truncate(word, MaxWordLength))), MaxNameLength),
+            ShortenName(label.Name),
             GetShape(BoardGraph.Classify(label)),
             [new(0, "", IsBroken: false)]));
         var arrows =
@@ -36,6 +35,12 @@ internal static class BoardDiagramConverter
                 IsTwoWay: false,
                 [new(0, Truncate(arrow.Text, MaxWordLength), false)]);
         return new MockDiagram([.. parts], [.. arrows], [new DiagramStep(0, 0, "", [])]);
+    }
+
+    private static string ShortenName(string name)
+    {
+        var words = name.Split(' ').Select(word => Truncate(word, MaxWordLength));
+        return Truncate(string.Join(' ', words), MaxNameLength);
     }
 
     private static string Truncate(string text, int maxLength) =>

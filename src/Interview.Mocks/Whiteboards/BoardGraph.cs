@@ -97,15 +97,21 @@ internal sealed class BoardGraph
     };
 
     /// <summary>Uses the shape unless the label is more specific.</summary>
-    public static BoardNodeKind Classify(BoardLabel box) =>
-        (BoardLabelClassifier.Classify(box.Text), box.Shape) switch
+    public static BoardNodeKind Classify(BoardLabel box)
+    {
+        var named = BoardLabelClassifier.Classify(box.Text) ?? BoardNodeKind.Unknown;
+        if (named is BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index or BoardNodeKind.Cdn)
         {
-            (BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index or BoardNodeKind.Cdn, _)
-                and ({ } named, _) => named,
-            (_, "queue") or (BoardNodeKind.Queue, "database") => BoardNodeKind.Queue,
-            (_, "cache") or (BoardNodeKind.Cache, "database") => BoardNodeKind.Cache,
-            (_, "database") => BoardNodeKind.Database,
-            ({ } named, _) => named,
-            _ => BoardNodeKind.Unknown,
+            return named;
+        }
+
+        return box.Shape switch
+        {
+            BoardShapes.Queue => BoardNodeKind.Queue,
+            BoardShapes.Cache => BoardNodeKind.Cache,
+            BoardShapes.Database when named is BoardNodeKind.Queue or BoardNodeKind.Cache => named,
+            BoardShapes.Database => BoardNodeKind.Database,
+            _ => named,
         };
+    }
 }

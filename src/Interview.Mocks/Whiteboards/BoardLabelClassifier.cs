@@ -35,18 +35,44 @@ internal static partial class BoardLabelClassifier
 
     private static BoardNodeKind? ClassifyName(string[] words)
     {
-        var terms = words
-            .Select((word, index) => (index > 0 ? FindTerm(words[index - 1] + word) : null) ?? FindTerm(word))
-            .ToList();
-        var decisive = terms.FindLast(term => term is { Role: not BoardTermRole.Modifier });
-        return terms switch
+        if (words.Length == 0)
         {
-            [] => null,
-            [.., { Role: not BoardTermRole.Modifier } hosted, _] when words[^1] is "server" or "servers" => hosted.Kind,
-            [.., null] when decisive is not null && AgentNoun.IsMatch(words[^1]) => null,
-            [.., { Kind: not BoardNodeKind.Client } last] => last.Kind,
-            _ => (decisive ?? terms[^1])?.Kind,
-        };
+            return null;
+        }
+
+        var terms = words.Select((_, index) => FindTermEndingAt(words, index)).ToList();
+
+        // In a name such as "cache server", the word before "server" decides.
+        var endsWithServer = words.Length > 1 && words[^1] is "server" or "servers";
+        if (endsWithServer && terms[^2] is { Role: not BoardTermRole.Modifier } hosted)
+        {
+            return hosted.Kind;
+        }
+
+        var last = terms[^1];
+        var decisive = terms.FindLast(term => term is { Role: not BoardTermRole.Modifier });
+        if (last is null && AgentNoun.IsMatch(words[^1]))
+        {
+            return null;
+        }
+
+        if (last is { Kind: not BoardNodeKind.Client })
+        {
+            return last.Kind;
+        }
+
+        return (decisive ?? last)?.Kind;
+    }
+
+    /// <summary>Prefers a term of two words, such as "load balancer".</summary>
+    private static BoardTerm? FindTermEndingAt(string[] words, int index)
+    {
+        if (index > 0 && FindTerm(words[index - 1] + words[index]) is { } compound)
+        {
+            return compound;
+        }
+
+        return FindTerm(words[index]);
     }
 
     private static BoardTerm? FindTerm(string word) => BoardTerm.Find(word) ?? CorrectableWords

@@ -18,19 +18,34 @@ internal sealed partial class BoardNode(string label, BoardNodeKind part)
     /// <summary>
     /// The name to use in questions: the label, or a phrase such as "the cache" if the label is generic.
     /// </summary>
-    public string Name => ShortLabel switch
-    {
-        "" => "the box without a name",
-        { Length: > MaxNameLength } text => $"“{text[..MaxNameLength].TrimEnd()}…”",
-        var text when BoardTerm.Find(text) is { Role: not BoardTermRole.Product } =>
-            $"the {(text.Skip(1).Any(char.IsUpper) ? text : text.ToLowerInvariant())}",
-        var text => text,
-    };
+    public string Name => FormatName(ShortLabel);
 
     /// <summary>Whether the label contains any of the phrases.</summary>
     public bool Mentions(Phrases words) => words.AreIn(new Utterance(label));
 
     private string ShortLabel => BoardLabel.NormalizeName(BoardLabelClassifier.GetName(label));
+
+    private static string FormatName(string text)
+    {
+        if (text.Length == 0)
+        {
+            return "the box without a name";
+        }
+
+        if (text.Length > MaxNameLength)
+        {
+            return $"“{text[..MaxNameLength].TrimEnd()}…”";
+        }
+
+        var isGeneric = BoardTerm.Find(text) is { Role: not BoardTermRole.Product };
+        if (!isGeneric)
+        {
+            return text;
+        }
+
+        var hasInnerCapitals = text.Skip(1).Any(char.IsUpper);
+        return hasInnerCapitals ? $"the {text}" : $"the {text.ToLowerInvariant()}";
+    }
 
     [GeneratedRegex(
         @"[x×]\s?([2-9]|[1-9][0-9]|n\b)|[0-9]\s?[x×]|[a-z]{2}[^siu\W]s\s*$|\b(cluster|fleet|pool)\b",

@@ -32,9 +32,7 @@ internal static class BoardShapes
     /// <summary>The path around a box.</summary>
     public static string GetOutlinePath(BoardArea area, string? shape)
     {
-        var (x, y) = shape == Database
-            ? (area.Width / 2, Lid)
-            : shape == Queue ? (4, 4) : (Math.Min(12, area.Width / 2), Math.Min(12, area.Height / 2));
+        var (x, y) = GetCornerRadii(area, shape);
         var arc = $"A{FormatPoint(x, y)} 0 0 1 ";
         return $"M{FormatPoint(area.X, area.Y + y)}{arc}{FormatPoint(area.X + x, area.Y)}"
             + $"H{Svg.FormatLength(area.Right - x)}{arc}{FormatPoint(area.Right, area.Y + y)}"
@@ -51,6 +49,13 @@ internal static class BoardShapes
             + $"M{FormatPoint(area.Right - (2 * Slot), area.Y)}V{Svg.FormatLength(area.Bottom)}",
         Cache => $"M{FormatPoint(area.X + 17, area.MiddleY - 10)}l-9 12h6l-2 8 9-12h-6z",
         _ => null,
+    };
+
+    private static (double X, double Y) GetCornerRadii(BoardArea area, string? shape) => shape switch
+    {
+        Database => (area.Width / 2, Lid),
+        Queue => (4, 4),
+        _ => (Math.Min(12, area.Width / 2), Math.Min(12, area.Height / 2)),
     };
 
     private static string FormatPoint(double x, double y) => $"{Svg.FormatLength(x)} {Svg.FormatLength(y)}";

@@ -18,9 +18,14 @@ internal sealed record Whiteboard(
     public Dictionary<string, string?> Confirmations { get; init; } = [];
 
     /// <summary>The bounding area of the board's content, or null if it's empty.</summary>
-    public BoardArea? Area => Boxes.Concat(Texts).Select(label => label.Area).ToList() is { Count: > 0 } areas
-        ? BoardArea.Enclose(areas, Margin)
-        : null;
+    public BoardArea? Area
+    {
+        get
+        {
+            var areas = Boxes.Concat(Texts).Select(label => label.Area).ToList();
+            return areas.Count == 0 ? null : BoardArea.Enclose(areas, Margin);
+        }
+    }
 
     /// <summary>The text of all boxes, standalone notes, and arrows.</summary>
     public ImmutableArray<string> Labels =>
@@ -46,15 +51,14 @@ internal sealed record Whiteboard(
     {
         try
         {
-            if (JsonSerializer.Deserialize<DrawingJson>(drawing, JsonSerializerOptions.Web) is { } read)
+            var json = JsonSerializer.Deserialize<DrawingJson>(drawing, JsonSerializerOptions.Web);
+            if (json is null)
             {
-                return Of(SanitizeShapes(read.Boxes), SanitizeShapes(read.Texts), SanitizeShapes(read.Arrows)) with
-                {
-                    Confirmations = read.Run ?? [],
-                };
+                return Blank;
             }
 
-            return Blank;
+            var board = Of(SanitizeShapes(json.Boxes), SanitizeShapes(json.Texts), SanitizeShapes(json.Arrows));
+            return board with { Confirmations = json.Run ?? [] };
         }
         catch (JsonException)
         {
@@ -64,16 +68,10 @@ internal sealed record Whiteboard(
 
     private static Whiteboard Of(List<ShapeJson> boxes, List<ShapeJson> texts, List<ShapeJson> arrows)
     {
-        var labels = boxes.DistinctBy(box => box.Id ?? "", StringComparer.Ordinal).ToDictionary(
-            box => box.Id ?? "",
-            box => BoardLabel.CreateInBox(
-                new BoardArea(ClampCoordinate(box.X), ClampCoordinate(box.Y), ClampSize(box.W), ClampSize(box.H)),
-                box.Text ?? "",
-                BoardShapes.Parse(box.Shape)) with
-            {
-                Id = box.Id ?? "",
-            },
-            StringComparer.Ordinal);
+        var labels = boxes
+            .DistinctBy(box => box.Id ?? "", StringComparer.Ordinal)
+            .Select(CreateBox)
+            .ToDictionary(label => label.Id, StringComparer.Ordinal);
         return new Whiteboard(
             [.. labels.Values],
             [.. texts.Select(text =>
@@ -82,19 +80,22 @@ internal sealed record Whiteboard(
 
         BoardArrow? CreateArrow(ShapeJson arrow)
         {
-            if (labels.GetValueOrDefault(arrow.From ?? "") is { } start
-                && labels.GetValueOrDefault(arrow.To ?? "") is { } end
-                && arrow.From != arrow.To)
+            var start = labels.GetValueOrDefault(arrow.From ?? "");
+            var end = labels.GetValueOrDefault(arrow.To ?? "");
+            if (start is null || end is null || arrow.From == arrow.To)
             {
-                return new BoardArrow(
-                    start,
-                    end,
-                    arrow.Text ?? "",
-                    arrows.Exists(other => other.From == arrow.To && other.To == arrow.From));
+                return null;
             }
 
-            return null;
+            var hasReturn = arrows.Exists(other => other.From == arrow.To && other.To == arrow.From);
+            return new BoardArrow(start, end, arrow.Text ?? "", hasReturn);
         }
+    }
+
+    private static BoardLabel CreateBox(ShapeJson box)
+    {
+        var area = new BoardArea(ClampCoordinate(box.X), ClampCoordinate(box.Y), ClampSize(box.W), ClampSize(box.H));
+        return BoardLabel.CreateInBox(area, box.Text ?? "", BoardShapes.Parse(box.Shape)) with { Id = box.Id ?? "" };
     }
 
     private static List<ShapeJson> SanitizeShapes(ShapeJson?[]? shapes) =>

@@ -34,8 +34,9 @@ internal static class FigureSlots
         var slots = Parse(link.Split('?', 2)[^1]);
         var known = slots.Count == 0 ? [] : ScenarioSlots.ListAll([ScenarioLink.WithoutSlots(link)]);
         var unknown = ScenarioSlots.FindUnknown(path, line, slots.Keys, known);
-        return unknown.Concat(slots.Where(slot => !IsValid(slot.Value)).Select(slot => new Fault(
-            path, line, $"The slot \"{slot.Key}\" isn't valid.", $"Use plain words, up to {MaxLength} characters.")));
+        var invalid = slots.Where(slot => !IsValid(slot.Value)).Select(slot => new Fault(
+            path, line, $"The slot \"{slot.Key}\" isn't valid.", $"Use plain words, up to {MaxLength} characters."));
+        return unknown.Concat(invalid);
     }
 
     private static bool IsValid(string value) => value.Length <= MaxLength && SlotReader.IsValid(value);

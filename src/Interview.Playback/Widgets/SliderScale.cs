@@ -20,11 +20,25 @@ internal static class SliderScale
             return [.. ListStops(0, -min, isInteger).Select(stop => 0 - stop), .. ListStops(0, max, isInteger)];
         }
 
-        var smallestPositive = min > 0 ? min : 1;
-        var stops = isInteger && max - min <= MaxUnsampledRange ? ListMultiples(1, min, max)
-            : max / smallestPositive >= MinLogarithmicRatio ? ListLogarithmic(smallestPositive, max)
-            : ListMultiples(ListRoundNumbers(1, 2, 5).First(step => (max - min) / step <= MaxLinearSteps), min, max);
+        var stops = ListCandidateStops(min, max, isInteger);
         return [min, max, .. stops.Where(stop => !isInteger || decimal.IsInteger(stop))];
+    }
+
+    private static IEnumerable<decimal> ListCandidateStops(decimal min, decimal max, bool isInteger)
+    {
+        if (isInteger && max - min <= MaxUnsampledRange)
+        {
+            return ListMultiples(1, min, max);
+        }
+
+        var smallestPositive = min > 0 ? min : 1;
+        if (max / smallestPositive >= MinLogarithmicRatio)
+        {
+            return ListLogarithmic(smallestPositive, max);
+        }
+
+        var roundStep = ListRoundNumbers(1, 2, 5).First(step => (max - min) / step <= MaxLinearSteps);
+        return ListMultiples(roundStep, min, max);
     }
 
     private static IEnumerable<decimal> ListMultiples(decimal step, decimal min, decimal max)
@@ -35,9 +49,12 @@ internal static class SliderScale
         }
     }
 
-    private static IEnumerable<decimal> ListLogarithmic(decimal min, decimal max) =>
-        (max / min > 10_000 ? ListRoundNumbers(1, 2, 3, 5) : ListRoundNumbers(1, 1.5m, 2, 3, 4, 5, 6, 8))
-        .Where(value => value >= min && value < max);
+    private static IEnumerable<decimal> ListLogarithmic(decimal min, decimal max)
+    {
+        var isVeryWide = max / min > 10_000;
+        var values = isVeryWide ? ListRoundNumbers(1, 2, 3, 5) : ListRoundNumbers(1, 1.5m, 2, 3, 4, 5, 6, 8);
+        return values.Where(value => value >= min && value < max);
+    }
 
     private static IEnumerable<decimal> ListRoundNumbers(params decimal[] factors) =>
         PowersOfTen.SelectMany(power => factors.Select(factor => factor * power));

@@ -28,7 +28,7 @@ internal sealed record WidgetControl(Parameter Parameter, string Label, Immutabl
         Parameter is WholeNumber range ? Values.Length <= range.Max - range.Min : Parameter is DecimalNumber;
 
     /// <summary>What follows the number on the handle. It's empty for a count, whose label names the unit.</summary>
-    public string Unit => ((Parameter as WholeNumber)?.Unit ?? (Parameter as DecimalNumber)?.Unit ?? "") switch
+    public string Unit => ParameterUnit switch
     {
         "seconds" => " s",
         "milliseconds" => " ms",
@@ -36,8 +36,15 @@ internal sealed record WidgetControl(Parameter Parameter, string Label, Immutabl
         "meters" => " m",
         "×" => "×",
         "percent" or "%" => "%",
-        ("s" or "ms" or "m" or "days" or "GB" or "MB/s") and var unit => $" {unit}",
+        "s" or "ms" or "m" or "days" or "GB" or "MB/s" => $" {ParameterUnit}",
         _ => "",
+    };
+
+    private string? ParameterUnit => Parameter switch
+    {
+        WholeNumber range => range.Unit,
+        DecimalNumber range => range.Unit,
+        _ => null,
     };
 
     public static WidgetControl Create(Parameter parameter, string label) => new(parameter, label, parameter switch

@@ -58,9 +58,17 @@ internal sealed class WidgetDefinition
         var broken = Settings.Read(Scenario, fix.Broken).Settings;
         return UrlQuery.Parse(fix.Change).All(change =>
             settings.Text(change.Key) == change.First()
-            || (ParseNumber(broken.Text(change.Key)) is { } before
-                && before.CompareTo(ParseNumber(settings.Text(change.Key)))
-                    == before.CompareTo(ParseNumber(change.First()))));
+            || MoveInSameDirection(broken.Text(change.Key), settings.Text(change.Key), change.First()));
+    }
+
+    private static bool MoveInSameDirection(string original, string first, string second)
+    {
+        if (ParseNumber(original) is not { } start)
+        {
+            return false;
+        }
+
+        return start.CompareTo(ParseNumber(first)) == start.CompareTo(ParseNumber(second));
     }
 
     private static decimal? ParseNumber(string text) =>
@@ -87,10 +95,15 @@ internal sealed class WidgetDefinition
                 WidgetControl.Create(parameter, Words.NameOf(parameter)).Including(required) with
                 {
                     Hue = index < main.Count ? index : null,
-                    Note = declared.FirstOrDefault(control => control.Key == parameter.Name).Value
-                        ?.Split(ScenarioStory.NoteSeparator).ElementAtOrDefault(1) ?? "",
+                    Note = FindNote(parameter),
                 }),
         ];
+
+        string FindNote(Parameter parameter)
+        {
+            var text = declared.FirstOrDefault(control => control.Key == parameter.Name).Value;
+            return text?.Split(ScenarioStory.NoteSeparator).ElementAtOrDefault(1) ?? "";
+        }
     }
 }
 

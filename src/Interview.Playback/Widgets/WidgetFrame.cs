@@ -166,7 +166,12 @@ internal sealed record WidgetFrame
     public WidgetFrame WithHeadline(string text)
     {
         var lines = text.Split('\n', 2);
-        return this with { Sentence = [new(lines[0])], Formula = lines is [_, var rest] ? [new(rest)] : Formula };
+        if (lines.Length == 1)
+        {
+            return this with { Sentence = [new(text)] };
+        }
+
+        return this with { Sentence = [new(lines[0])], Formula = [new(lines[1])] };
     }
 
     public string ToJson() => JsonSerializer.Serialize(this, JsonOptions);

@@ -28,12 +28,11 @@ public sealed class WidgetModel
 
         var shown = (presets ?? []).Select(Read).Append(settings).ToList();
         Controls = [.. definition.Controls.Select(control => control.Including(shown))];
-        MainControls =
-        [
-            .. Controls.Where(control => shown.Any(other => other.Text(control.Name) != settings.Text(control.Name)))
-                .Union(Controls.Where(control => control.Hue is not null))
-                .Take(MaxMainControls),
-        ];
+
+        var differing = Controls
+            .Where(control => shown.Any(other => other.Text(control.Name) != settings.Text(control.Name)));
+        var colored = Controls.Where(control => control.Hue is not null);
+        MainControls = [.. differing.Union(colored).Take(MaxMainControls)];
 
         Settings Read(WidgetPreset preset) => Settings.Read(definition.Scenario, preset.Query).Settings;
     }
@@ -62,7 +61,15 @@ public sealed class WidgetModel
     internal string? Assumptions { get; }
 
     /// <summary>The frame for the script. A read-only board is already in the page, and never needed again.</summary>
-    internal string FrameJson => (Frame.Race is { Tiles: "" } ? Frame with { Race = new("") } : Frame).ToJson();
+    internal string FrameJson
+    {
+        get
+        {
+            var hasReadOnlyBoard = Frame.Race is { Tiles: "" };
+            var frame = hasReadOnlyBoard ? Frame with { Race = new("") } : Frame;
+            return frame.ToJson();
+        }
+    }
 
     /// <summary>The presets, each with all of its settings.</summary>
     internal ImmutableArray<WidgetPreset> Presets { get; }
