@@ -12,13 +12,16 @@ internal static class CreatorLabels
     public static string FormatByline(GrantCreator creator) => $"by {creator.Email ?? "someone whose account is gone"}";
 
     /// <summary>Summarizes a member's leftover items, such as <c>1 API key and 2 links to results</c>.</summary>
-    public static string DescribeOrphanedGrants(IEnumerable<OrphanedGrant> grants) =>
-        grants.CountBy(grant => grant.Kind).Select(kind => FormatCount(kind.Key, kind.Value)).ToArray() switch
+    public static string DescribeOrphanedGrants(IEnumerable<OrphanedGrant> grants)
+    {
+        var counts = grants.CountBy(grant => grant.Kind).Select(kind => FormatCount(kind.Key, kind.Value)).ToArray();
+        if (counts.Length <= 2)
         {
-            [var first, var second] => $"{first} and {second}",
-            [_, _, .., var last] all => $"{string.Join(", ", all[..^1])}, and {last}",
-            var item => string.Concat(item),
-        };
+            return string.Join(" and ", counts);
+        }
+
+        return $"{string.Join(", ", counts[..^1])}, and {counts[^1]}";
+    }
 
     /// <summary>Formats a count of leftover items, such as <c>2 API keys</c>.</summary>
     public static string FormatCount(GrantKind kind, int count)

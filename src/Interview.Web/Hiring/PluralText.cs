@@ -15,6 +15,9 @@ internal static class PluralText
     public static string FormatMinutes(int minutes) => Format(minutes, "minute", "minutes");
 
     /// <summary>Formats a number of points, such as <c>1 point</c> or <c>0.5 points</c>.</summary>
-    public static string FormatPoints(double points, string format = "0.#") =>
-        Numbers.Format(points, format) is var text && text == "1" ? "1 point" : $"{text} points";
+    public static string FormatPoints(double points, string format = "0.#")
+    {
+        var text = Numbers.Format(points, format);
+        return text == "1" ? "1 point" : $"{text} points";
+    }
 }

@@ -29,7 +29,12 @@ public sealed partial class TeamsPage
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _teams = Context.User.GetVisitorId() is { } user ? await Teams.ListForUser(user) : [];
+        if (Context.User.GetVisitorId() is not { } user)
+        {
+            return;
+        }
+
+        _teams = await Teams.ListForUser(user);
         if (_teams is [var only] && All is null && HttpMethods.IsGet(Context.Request.Method))
         {
             Navigation.NavigateTo($"/teams/{only.Id}");

@@ -31,25 +31,29 @@ internal sealed record ApiCandidate(
         candidate.ExtraMinutes,
         candidate.Status,
         candidate.Deadline,
-        candidate switch
-        {
-            { EndedAt: not null } => CandidateState.Finished,
-            { StartedAt: not null } => CandidateState.Started,
-            { IsWithdrawn: true } => CandidateState.Withdrawn,
-            _ => CandidateState.Invited,
-        },
+        GetState(candidate),
         candidate.StartedAt,
         candidate.EndedAt,
-        candidate.EmailState switch
-        {
-            null => EmailStatus.None,
-            EmailState.Waiting or EmailState.Delayed => EmailStatus.Waiting,
-            EmailState.Sent => EmailStatus.Sent,
-            _ => EmailStatus.Failed,
-        },
+        GetEmailStatus(candidate),
         EmailStatusLabels.DescribeFailure(candidate.EmailState),
         candidate.ExternalId,
         candidate.IsColleague);
+
+    private static CandidateState GetState(Candidate candidate) => candidate switch
+    {
+        { EndedAt: not null } => CandidateState.Finished,
+        { StartedAt: not null } => CandidateState.Started,
+        { IsWithdrawn: true } => CandidateState.Withdrawn,
+        _ => CandidateState.Invited,
+    };
+
+    private static EmailStatus GetEmailStatus(Candidate candidate) => candidate.EmailState switch
+    {
+        null => EmailStatus.None,
+        EmailState.Waiting or EmailState.Delayed => EmailStatus.Waiting,
+        EmailState.Sent => EmailStatus.Sent,
+        _ => EmailStatus.Failed,
+    };
 }
 
 /// <summary>A candidate's progress in an assessment.</summary>

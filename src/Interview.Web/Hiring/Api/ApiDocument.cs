@@ -52,8 +52,7 @@ internal static class ApiDocument
         OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancel)
     {
         // Numbers are also read from strings, and ids from numbers.
-        if (schema.Type is { } type && type.HasFlag(JsonSchemaType.String)
-            && (type.HasFlag(JsonSchemaType.Integer) || type.HasFlag(JsonSchemaType.Number)))
+        if (schema.Type is { } type && AllowsStringAndNumber(type))
         {
             schema.Type = type & ~JsonSchemaType.String;
             schema.Pattern = null;
@@ -76,4 +75,8 @@ internal static class ApiDocument
         schema.Default = null;
         return Task.CompletedTask;
     }
+
+    private static bool AllowsStringAndNumber(JsonSchemaType type) =>
+        type.HasFlag(JsonSchemaType.String)
+        && (type.HasFlag(JsonSchemaType.Integer) || type.HasFlag(JsonSchemaType.Number));
 }

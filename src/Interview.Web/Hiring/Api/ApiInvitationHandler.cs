@@ -19,15 +19,15 @@ internal sealed class ApiInvitationHandler(
         CallerIdentity caller, Guid assessment, CandidatesToInvite body, string? requestKey, HttpContext context)
     {
         var found = await assessments.Find(caller.Key, caller.Team, assessment, context.RequestAborted);
-        if (Validate(body.Candidates ?? [], found?.Terms) is { } mistakes)
+        if (Validate(body.Candidates ?? [], found?.Terms) is { } problem)
         {
-            return mistakes;
+            return problem;
         }
 
         var people = body.Candidates!.Select(CandidateValidator.ToNewCandidate).ToList();
         var request = context.Request;
         var cancel = context.RequestAborted;
-        var inviting = new InvitationRequest(people)
+        var invitationRequest = new InvitationRequest(people)
         {
             WantsEmails = body.SendEmails,
             InvitesAgain = body.InviteAgain,
@@ -40,7 +40,7 @@ internal sealed class ApiInvitationHandler(
             return ApiProblems.NotFound("assessment");
         }
 
-        var result = await invitations.Invite(caller.Key, team, found, inviting, request);
+        var result = await invitations.Invite(caller.Key, team, found, invitationRequest, request);
         if (result.Value is not { } answer)
         {
             return ApiProblems.NotFound("assessment");
@@ -86,11 +86,13 @@ internal sealed class ApiInvitationHandler(
         var deadlineErrors = people.Index()
             .Where(person => person.Item?.Deadline is { } deadline && terms?.AllowsDeadline(deadline, now) == false)
             .Select(person => new CandidateError(person.Index, "deadline", CandidateValidator.InvalidDeadlineMessage));
-        if (people.SelectMany(CandidateValidator.Validate).Concat(deadlineErrors).ToList() is not [var first, ..] errors)
+        var errors = people.SelectMany(CandidateValidator.Validate).Concat(deadlineErrors).ToList();
+        if (errors.Count == 0)
         {
             return null;
         }
 
+        var first = errors[0];
         return TypedResults.Problem(
             $"No one was invited. In candidates[{first.Index}].{first.Field}: {first.Detail}",
             statusCode: StatusCodes.Status400BadRequest,

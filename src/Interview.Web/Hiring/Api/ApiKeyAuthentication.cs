@@ -59,11 +59,20 @@ internal sealed class ApiKeyAuthentication(
         ApiProblems.MissingScope.ExecuteAsync(Context);
 
     /// <summary>Applicant tracking systems send the key as the user name, without a password.</summary>
-    private static string? ExtractKey(AuthenticationHeaderValue header) => header switch
+    private static string? ExtractKey(AuthenticationHeaderValue header)
     {
-        _ when header.Scheme.Equals(Bearer, StringComparison.OrdinalIgnoreCase) => header.Parameter,
-        { Parameter: { } text } when header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase)
-            && Base64.IsValid(text) => Encoding.UTF8.GetString(Convert.FromBase64String(text)).Split(':')[0],
-        _ => null,
-    };
+        if (header.Scheme.Equals(Bearer, StringComparison.OrdinalIgnoreCase))
+        {
+            return header.Parameter;
+        }
+
+        var isBasic = header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase);
+        if (!isBasic || header.Parameter is null || !Base64.IsValid(header.Parameter))
+        {
+            return null;
+        }
+
+        var credentials = Encoding.UTF8.GetString(Convert.FromBase64String(header.Parameter));
+        return credentials.Split(':')[0];
+    }
 }

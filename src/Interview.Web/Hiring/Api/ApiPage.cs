@@ -56,7 +56,7 @@ internal static class Paging
             return ApiProblems.NotFound(owner);
         }
 
-        return TypedResults.Ok(new ApiPage<TShown>(
-            [.. items.Take(size).Select(show)], items.Count > size ? $"{key(items[size - 1])}" : null));
+        var next = items.Count > size ? $"{key(items[size - 1])}" : null;
+        return TypedResults.Ok(new ApiPage<TShown>([.. items.Take(size).Select(show)], next));
     }
 }

@@ -13,17 +13,20 @@ internal static class ApiReference
            select ToOperation(path.Key, operation.Key.Method, operation.Value),
     ];
 
-    private static ApiOperation ToOperation(string path, string method, OpenApiOperation operation) => new(
-        method,
-        path,
-        operation.Summary,
-        operation.Description,
-        [
-            .. (operation.Parameters ?? []).Select(parameter =>
-                new ApiField(parameter.Name ?? "", DescribeType(parameter.Schema), parameter.Description)),
-        ],
-        [.. ListFields(operation.RequestBody?.Content)],
-        [.. ListFields(operation.Responses?.FirstOrDefault(answer => answer.Key.StartsWith('2')).Value?.Content)]);
+    private static ApiOperation ToOperation(string path, string method, OpenApiOperation operation)
+    {
+        var parameters = (operation.Parameters ?? []).Select(parameter =>
+            new ApiField(parameter.Name ?? "", DescribeType(parameter.Schema), parameter.Description));
+        var successResponse = operation.Responses?.FirstOrDefault(response => response.Key.StartsWith('2')).Value;
+        return new ApiOperation(
+            method,
+            path,
+            operation.Summary,
+            operation.Description,
+            [.. parameters],
+            [.. ListFields(operation.RequestBody?.Content)],
+            [.. ListFields(successResponse?.Content)]);
+    }
 
     private static IEnumerable<ApiField> ListFields(IEnumerable<KeyValuePair<string, OpenApiMediaType>>? content) =>
         ListFields(content?.FirstOrDefault().Value?.Schema, "");
@@ -32,9 +35,9 @@ internal static class ApiReference
     {
         foreach (var (name, field) in schema?.Properties?.AsEnumerable() ?? [])
         {
-            var full = field.Items is null ? path + name : $"{path}{name}[]";
-            yield return new ApiField(full, DescribeType(field), field.Description);
-            foreach (var inner in ListFields(field.Items ?? field, $"{full}."))
+            var fullName = field.Items is null ? path + name : $"{path}{name}[]";
+            yield return new ApiField(fullName, DescribeType(field), field.Description);
+            foreach (var inner in ListFields(field.Items ?? field, $"{fullName}."))
             {
                 yield return inner;
             }

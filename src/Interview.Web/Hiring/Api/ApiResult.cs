@@ -30,6 +30,8 @@ internal sealed record ApiResult(
     public static ApiResult Of(CandidateResult result, QuestionBank bank, string report)
     {
         var candidate = result.Candidate;
+        var topics = result.Topics
+            .Select(topic => new ApiTopic(topic.Topic, bank.GetTopicName(topic.Topic), topic.Points, topic.Highest));
         return new(
             candidate.Id,
             result.ExternalId,
@@ -44,7 +46,7 @@ internal sealed record ApiResult(
             candidate.NeedsReview,
             candidate is { IsFinal: true, Group: { } group } ? $"{group}".ToLowerInvariant() : null,
             $"{candidate.Decision}".ToLowerInvariant(),
-            [.. result.Topics.Select(it => new ApiTopic(it.Topic, bank.GetTopicName(it.Topic), it.Points, it.Highest))],
+            [.. topics],
             report,
             result.Time.StartedAt,
             result.Time.EndedAt);

@@ -50,9 +50,9 @@ internal static class CandidateApi
         [FromHeader(Name = ApiInvitationHandler.IdempotencyHeader)]
         [Description("A random string. If you send the same request again within 24 hours, it invites no one twice.")]
         string? idempotencyKey,
-        ApiInvitationHandler inviting,
+        ApiInvitationHandler handler,
         HttpContext context) =>
-        inviting.Invite(caller, assessment, body, idempotencyKey, context);
+        handler.Invite(caller, assessment, body, idempotencyKey, context);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Update(
         CallerIdentity caller,
@@ -62,7 +62,8 @@ internal static class CandidateApi
         Candidates candidates,
         CancellationToken cancel)
     {
-        if (body is { ExtraMinutes: null, Deadline: null } or { ExtraMinutes: < 0 or > Candidates.MaxExtraMinutes })
+        var isEmpty = body is { ExtraMinutes: null, Deadline: null };
+        if (isEmpty || body.ExtraMinutes is < 0 or > Candidates.MaxExtraMinutes)
         {
             return ApiProblems.Create(
                 StatusCodes.Status400BadRequest,

@@ -49,12 +49,13 @@ internal static class ResultApi
         HttpRequest request,
         CancellationToken cancel)
     {
-        if (await results.Find(caller.Key, caller.Team, assessment, candidate, cancel) is { } found)
+        var result = await results.Find(caller.Key, caller.Team, assessment, candidate, cancel);
+        if (result is null)
         {
-            return TypedResults.Ok(ApiResult.Of(
-                found, bank, site.ToAbsolute(CandidateUrls.GetPage(caller.Team, assessment, candidate), request)));
+            return ApiProblems.NotFound("result");
         }
 
-        return ApiProblems.NotFound("result");
+        var reportUrl = site.ToAbsolute(CandidateUrls.GetPage(caller.Team, assessment, candidate), request);
+        return TypedResults.Ok(ApiResult.Of(result, bank, reportUrl));
     }
 }

@@ -51,8 +51,8 @@ internal static class AssessmentEndpoints
         }
 
         var browser = await context.EnsureVisitor(visitors);
-        var own = await links.Enroll(key, browser, name, address, context.RequestAborted);
-        return Redirect(own.Value ?? key, own.Outcome);
+        var personalKey = await links.Enroll(key, browser, name, address, context.RequestAborted);
+        return Redirect(personalKey.Value ?? key, personalKey.Outcome);
     }
 
     /// <summary>Starts the attempt's timer. On failure, the page shows the reason.</summary>

@@ -33,8 +33,11 @@ internal static class AssessmentText
         offer.Terms.ListExtraMinutes().Where(extra => offer.Terms.Minutes + extra > offer.Minutes);
 
     /// <summary>Explains how the candidate can get extra time.</summary>
-    public static string DescribeExtraTime(AssessmentOffer offer) =>
-        (offer.Minutes > offer.Terms.Minutes, ListExtraTimeOptions(offer).Any()) switch
+    public static string DescribeExtraTime(AssessmentOffer offer)
+    {
+        var hasExtraTime = offer.Minutes > offer.Terms.Minutes;
+        var canChooseMore = ListExtraTimeOptions(offer).Any();
+        return (hasExtraTime, canChooseMore) switch
         {
             (true, false) => "Yours is included in the time above.",
             (true, true) => "Yours is included in the time above. If you need more, choose it before you start.",
@@ -43,6 +46,7 @@ internal static class AssessmentText
             _ => $"If you need more time, for example because of a disability, ask {offer.Organization} before you "
                 + "start.",
         };
+    }
 
     /// <summary>What candidates will see when they're done.</summary>
     public static string DescribeResultVisibility(AssessmentOffer offer) => offer.Terms.Shows switch
@@ -58,29 +62,44 @@ internal static class AssessmentText
     /// <summary>How to see more than the completion page shows, or null if there is nothing more.</summary>
     /// <param name="terms">What the candidate agreed to.</param>
     /// <param name="result">The result, or null if this browser wasn't used for the attempt.</param>
-    public static string? GetSeeMoreHint(AssessmentTerms terms, AssessmentResult? result) =>
-        (terms.Shows, result) switch
+    public static string? GetSeeMoreHint(AssessmentTerms terms, AssessmentResult? result)
+    {
+        if (terms.Shows == CandidateView.Nothing)
         {
-            (CandidateView.Nothing, _) => null,
-            (_, null) => "Your score appears only in the browser that you finished in, until someone else uses it.",
-            (_, { Points: null }) =>
-                "The team still has to grade some answers. Open this link later to see your score.",
-            (_, { Withheld: > 0 and var withheld }) =>
-                $"The team still asks other candidates {Numbers.FormatCount(withheld)} of your questions. "
-                + "Open this link later to see the answers.",
-            (CandidateView.Answers, { Reserved: > 0 } ended)
-                when ended.Reserved + ended.Items.Length == ended.QuestionCount =>
-                $"This site reserves {ended.Reserved} of your questions for assessments, and doesn't show those again.",
-            (CandidateView.Answers, { Items.IsEmpty: true }) =>
-                $"Open this link after {FormatTime(terms, terms.ClosesAt)} "
-                + "to see the questions with their answers.",
-            _ => null,
-        };
+            return null;
+        }
+
+        if (result is null)
+        {
+            return "Your score appears only in the browser that you finished in, until someone else uses it.";
+        }
+
+        if (result.Points is null)
+        {
+            return "The team still has to grade some answers. Open this link later to see your score.";
+        }
+
+        if (result.Withheld > 0)
+        {
+            return $"The team still asks other candidates {Numbers.FormatCount(result.Withheld)} of your questions. "
+                + "Open this link later to see the answers.";
+        }
+
+        return terms.Shows == CandidateView.Answers ? DescribeHiddenAnswers(terms, result) : null;
+    }
 
     /// <summary>Describes how many answers were saved, which may be fewer than the candidate entered.</summary>
-    public static string DescribeSavedAnswers(AssessmentResult result, string team) =>
-        $"{team} has your answers to {result.Answered} of {PluralText.Format(result.QuestionCount, "question")}."
-        + (result.HasLateText ? " Some text reached us after the end. The team can read it, marked as late." : "");
+    public static string DescribeSavedAnswers(AssessmentResult result, string team)
+    {
+        var questions = PluralText.Format(result.QuestionCount, "question");
+        var text = $"{team} has your answers to {result.Answered} of {questions}.";
+        if (result.HasLateText)
+        {
+            text += " Some text reached us after the end. The team can read it, marked as late.";
+        }
+
+        return text;
+    }
 
     /// <summary>Tells a candidate why their clock has changed.</summary>
     public static string DescribeClockChange(Evidence change) => change.Kind == EvidenceKind.Outage
@@ -97,5 +116,22 @@ internal static class AssessmentText
         return terms.TimeZone?.Split('/') is [not "Etc", .., var city]
             ? $"{time} {city.Replace('_', ' ')} time ({offset})"
             : $"{time} {offset}";
+    }
+
+    private static string? DescribeHiddenAnswers(AssessmentTerms terms, AssessmentResult result)
+    {
+        var hidesOnlyReserved = result.Reserved + result.Items.Length == result.QuestionCount;
+        if (result.Reserved > 0 && hidesOnlyReserved)
+        {
+            return $"This site reserves {result.Reserved} of your questions for assessments, "
+                + "and doesn't show those again.";
+        }
+
+        if (result.Items.IsEmpty)
+        {
+            return $"Open this link after {FormatTime(terms, terms.ClosesAt)} to see the questions with their answers.";
+        }
+
+        return null;
     }
 }

@@ -25,7 +25,12 @@ public sealed partial class AttemptRunner : IDisposable
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         _timer ??= new PeriodicTimer(TimeSpan.FromSeconds(3), Time);
-        while (firstRender && await _timer.WaitForNextTickAsync())
+        if (!firstRender)
+        {
+            return;
+        }
+
+        while (await _timer.WaitForNextTickAsync())
         {
             var before = (_clock, _isUnavailable);
             await LoadClock();

@@ -18,9 +18,20 @@ internal static class QuestionKindText
             .Select(GetLabel)
             .OfType<string>()
             .ToList();
-        var code = HasCode(kinds) ? "You'll write code in Python, so use a computer with a keyboard. " : "";
-        var subject = HasCode(kinds) ? "Other questions" : "Questions";
-        return labels.Count == 0 ? code.TrimEnd() : $"{code}{subject} can include {Prose.FormatList(labels)}.";
+        var hasCode = HasCode(kinds);
+        var sentences = new List<string>();
+        if (hasCode)
+        {
+            sentences.Add("You'll write code in Python, so use a computer with a keyboard.");
+        }
+
+        if (labels.Count > 0)
+        {
+            var subject = hasCode ? "Other questions" : "Questions";
+            sentences.Add($"{subject} can include {Prose.FormatList(labels)}.");
+        }
+
+        return string.Join(' ', sentences);
     }
 
     private static bool HasGroup(IReadOnlyList<string> kinds, QuestionGroup group) =>

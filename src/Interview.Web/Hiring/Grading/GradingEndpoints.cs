@@ -33,9 +33,12 @@ internal static class GradingEndpoints
         var next =
             $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(sent.Question ?? "")}";
         var outcome = await marking.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark);
-        return outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades
-            ? TypedResults.LocalRedirect($"{next}&late=yes")
-            : outcome.RedirectOrNotFound(next);
+        if (outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades)
+        {
+            return TypedResults.LocalRedirect($"{next}&late=yes");
+        }
+
+        return outcome.RedirectOrNotFound(next);
     }
 
     private static async Task<IResult> SetGrader(
@@ -92,13 +95,13 @@ internal static class GradingEndpoints
         public RubricGrade? ToGrade()
         {
             var found = Found.Select(point => FormText.ParseInt(point.Text)).ToList();
-            var comment = FormText.NormalizeLines(Comment);
-            if (FormText.ParseInt(Place) is { } place && !found.Contains(null))
+            if (FormText.ParseInt(Place) is not { } place || found.Contains(null))
             {
-                return new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null };
+                return null;
             }
 
-            return null;
+            var comment = FormText.NormalizeLines(Comment);
+            return new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null };
         }
     }
 }

@@ -33,9 +33,12 @@ public sealed partial class ApiKeySection
 
     private async Task Create()
     {
-        var scopes = (Scopes ?? [])
-            .Select(text => FormText.ParseEnum<ApiScopes>(text) ?? ApiScopes.None)
-            .Aggregate(ApiScopes.None, (all, scope) => all | scope);
+        var scopes = ApiScopes.None;
+        foreach (var scope in Scopes ?? [])
+        {
+            scopes |= FormText.ParseEnum<ApiScopes>(scope) ?? ApiScopes.None;
+        }
+
         var result = await Keys.Create(User, TeamId, Name ?? "", scopes);
         _key = result.Value;
         _problem = result.Succeeded ? null : TeamRefusals.DescribeForTeam(result.Outcome);

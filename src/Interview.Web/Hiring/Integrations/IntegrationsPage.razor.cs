@@ -11,7 +11,7 @@ public sealed partial class IntegrationsPage
     private const int MaxSecretLength = 500;
 
     private IReadOnlyList<TrackerConnection>? _connections;
-    private Tracker? _sent;
+    private Tracker? _submittedTracker;
     private string? _key;
     private string? _problem;
 
@@ -32,18 +32,22 @@ public sealed partial class IntegrationsPage
     /// <inheritdoc/>
     protected override async Task LoadData() => _connections = await Connections.ListForTeam(User, Id);
 
+    /// <summary>A secret is sent as the user name in Basic authentication, so it can't contain a colon.</summary>
+    private static bool IsValidSecret(string secret) =>
+        secret.Length is > 0 and <= MaxSecretLength
+        && secret.All(character => char.IsBetween(character, '!', '~') && character != ':');
+
     private TrackerConnection? FindConnection(Tracker tracker) =>
         _connections?.FirstOrDefault(connection => connection.Tracker == tracker);
 
-    private string? FindKey(Tracker tracker) => _sent == tracker ? _key : null;
+    private string? FindKey(Tracker tracker) => _submittedTracker == tracker ? _key : null;
 
-    private string? FindProblem(Tracker tracker) => _sent == tracker ? _problem : null;
+    private string? FindProblem(Tracker tracker) => _submittedTracker == tracker ? _problem : null;
 
     private async Task Connect(Tracker tracker, string? secret)
     {
-        _sent = tracker;
-        if (secret is { Length: 0 or > MaxSecretLength }
-            || secret?.Any(letter => letter is <= ' ' or > '~' or ':') == true)
+        _submittedTracker = tracker;
+        if (secret is not null && !IsValidSecret(secret))
         {
             _problem = $"Paste the API key as {tracker} shows it.";
             return;

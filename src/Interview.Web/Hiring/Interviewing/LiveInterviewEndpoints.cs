@@ -21,7 +21,11 @@ internal static class LiveInterviewEndpoints
     }
 
     private static async Task<IResult> SetPanel(
-        Guid organization, Guid interview, [FromForm] Guid[]? panel, LiveInterviewControls controls, HttpContext context)
+        Guid organization,
+        Guid interview,
+        [FromForm] Guid[]? panel,
+        LiveInterviewControls controls,
+        HttpContext context)
     {
         var outcome = await controls.SetPanel(context.GetMemberId(), organization, interview, [.. panel ?? []]);
         return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
@@ -57,9 +61,10 @@ internal static class LiveInterviewEndpoints
 
         await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set);
         context.Response.Headers.CacheControl = "no-store";
-        context.Response.Headers.ContentDisposition =
-            $"attachment; filename=interview-kit{(answers == "no" ? "" : "-with-answers")}.html";
-        return new RazorComponentResult<KitFile>(new { Kit = kit.Value, HasAnswers = answers != "no" });
+        var hasAnswers = answers != "no";
+        var fileName = hasAnswers ? "interview-kit-with-answers.html" : "interview-kit.html";
+        context.Response.Headers.ContentDisposition = $"attachment; filename={fileName}";
+        return new RazorComponentResult<KitFile>(new { Kit = kit.Value, HasAnswers = hasAnswers });
     }
 
     private static Task<IResult> ExportTeam(
@@ -76,14 +81,14 @@ internal static class LiveInterviewEndpoints
         var user = context.GetMemberId();
         var tables = ScorecardTables.Build(await scorecards.List(user, organization, new(Set: set)) ?? []);
         context.Response.Headers.CacheControl = "no-store";
-        if (ResultExportEndpoints.Serialize(tables, format, tables[0]) is not var (bytes, type))
+        if (ResultExportEndpoints.Serialize(tables, format, tables[0]) is not { } file)
         {
             return TypedResults.NotFound();
         }
 
         var outcome = await log.RecordDownload(user, organization, set ?? organization, Download.Results);
         return outcome == TeamOutcome.Succeeded
-            ? TypedResults.File(bytes, type, $"scorecards.{format}")
+            ? TypedResults.File(file.Bytes, file.Type, $"scorecards.{format}")
             : TypedResults.NotFound();
     }
 }

@@ -57,12 +57,14 @@ internal static class LiveInterviewText
         ? [.. open.Rubric.Select(point => point.Text)]
         : [RichText.Of("The answer is correct.")];
 
-    public static string DescribeQuestion(LiveInterviewItem item, Question question) => string.Join(" · ", new[]
+    public static string DescribeQuestion(LiveInterviewItem item, Question question)
     {
-        question.TeamTopic ?? (item.Section == "Questions" ? "" : item.Section),
-        $"{Format(item.Points)} {(item.Points == 1 ? "point" : "points")}",
-        question.SuggestedMinutes is { } minutes ? PluralText.FormatMinutes(minutes) : "",
-    }.Where(part => part.Length > 0));
+        var section = item.Section == "Questions" ? "" : item.Section;
+        var unit = item.Points == 1 ? "point" : "points";
+        var duration = question.SuggestedMinutes is { } minutes ? PluralText.FormatMinutes(minutes) : "";
+        string[] parts = [question.TeamTopic ?? section, $"{Format(item.Points)} {unit}", duration];
+        return string.Join(" · ", parts.Where(part => part.Length > 0));
+    }
 
     public static string DescribeTotal(LiveInterview interview, Scorecard scorecard)
     {

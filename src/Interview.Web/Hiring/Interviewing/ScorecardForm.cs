@@ -105,9 +105,12 @@ internal sealed class ScorecardForm
             return own with { Notes = notes };
         }
 
-        return item.Criteria == 1
-            ? newer with { Notes = notes }
-            : new ScorecardAnswer([.. found.Union(own.Found ?? []).Order()], notes);
+        if (item.Criteria == 1)
+        {
+            return newer with { Notes = notes };
+        }
+
+        return new ScorecardAnswer([.. found.Union(own.Found ?? []).Order()], notes);
     }
 
     private static string Merge(string own, string newer)
@@ -146,7 +149,8 @@ internal sealed class ScorecardForm
             }
             else
             {
-                marked.AddRange(found.DefaultIfEmpty(items[place].Criteria).Select(point => $"{place} {point}"));
+                var noneOfThese = items[place].Criteria;
+                marked.AddRange(found.DefaultIfEmpty(noneOfThese).Select(point => $"{place} {point}"));
             }
         }
 
@@ -156,13 +160,20 @@ internal sealed class ScorecardForm
     private ScorecardAnswer ToAnswer(LiveInterviewItem item, int place)
     {
         var notes = FormText.NormalizeLines(Notes?.GetValueOrDefault(place));
-        var marked = Enumerable.Range(0, item.Criteria + 1).Where(point => IsChecked(place, point)).ToImmutableArray();
         return GetRating(place) switch
         {
             "Yes" => new([0], notes),
             "Partly" => new([0], notes, IsPartial: true),
             "No" => new([], notes),
-            _ => new(marked.IsEmpty ? null : marked.Remove(item.Criteria), notes),
+            _ => new(GetCheckedPoints(item, place), notes),
         };
+    }
+
+    /// <summary>Returns null if nothing is checked, and an empty array if only "None of these" is.</summary>
+    private ImmutableArray<int>? GetCheckedPoints(LiveInterviewItem item, int place)
+    {
+        var noneOfThese = item.Criteria;
+        var points = Enumerable.Range(0, item.Criteria + 1).Where(point => IsChecked(place, point)).ToImmutableArray();
+        return points.IsEmpty ? null : points.Remove(noneOfThese);
     }
 }

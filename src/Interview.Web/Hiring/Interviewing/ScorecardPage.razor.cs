@@ -77,14 +77,25 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
             form.Version = submitted.Version;
         }
 
-        if (DraftCleanupMiddleware.FindSubmitted(Context) is var (name, number)
-            && await drafts.Find(User, name) is { Text.Length: > 0 } draft
-            && draft.Number != number)
+        if (await FindDraftOfOtherTab() is { } draft)
         {
-            hasChanged |= form.Merge(ScorecardForm.FromDraft(draft.Text, interview.Items), interview.Items);
+            hasChanged |= form.Merge(ScorecardForm.FromDraft(draft, interview.Items), interview.Items);
         }
 
         return hasChanged;
+    }
+
+    /// <summary>Returns the saved draft's text, unless it's the version that this tab submitted.</summary>
+    private async Task<string?> FindDraftOfOtherTab()
+    {
+        if (DraftCleanupMiddleware.FindSubmitted(Context) is not { } submitted)
+        {
+            return null;
+        }
+
+        var (name, number) = submitted;
+        var draft = await drafts.Find(User, name);
+        return draft is { Text.Length: > 0 } && draft.Number != number ? draft.Text : null;
     }
 
     private void OpenCandidatePage() =>

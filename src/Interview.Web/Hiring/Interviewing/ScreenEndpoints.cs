@@ -67,7 +67,10 @@ internal static class ScreenEndpoints
     private static ScreenChange ParseChange(string text)
     {
         var words = text.Split(' ');
-        return new ScreenChange(FormText.ParseInt(words[0]), words is [_, "widget", ..], words[^1] == "restart");
+        var place = FormText.ParseInt(words[0]);
+        var showsWidget = words is [_, "widget", ..];
+        var restartsClock = words[^1] == "restart";
+        return new ScreenChange(place, showsWidget, restartsClock);
     }
 
     private static async Task<IResult> SaveBoard(string key, DraftChange change, CandidateScreens screens)
@@ -78,8 +81,11 @@ internal static class ScreenEndpoints
             return DraftChange.TooLarge;
         }
 
-        return await screens.SaveBoard(key, new Draft(drawing, change.Number)) is { } current
-            ? DraftChange.CreateResponse(drawing, current, other => new { Text = new[] { other } })
-            : TypedResults.NotFound();
+        if (await screens.SaveBoard(key, new Draft(drawing, change.Number)) is not { } current)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return DraftChange.CreateResponse(drawing, current, other => new { Text = new[] { other } });
     }
 }

@@ -54,6 +54,12 @@ public sealed partial class StartLiveInterviewForm(
 
     private bool IsPosted => (Name ?? ChosenSet) is not null;
 
+    private bool HasSetToAsk => Set is not null || _sets.Count > 0;
+
+    private Guid[] PostedPanel => Panel ?? [];
+
+    private IEnumerable<SelectOption> SetOptions => _sets.Select(set => new SelectOption($"{set.Id}", set.Title));
+
     private IEnumerable<SelectOption> Tasks => bank.Mocks.OrderBy(mock => mock.Rank ?? int.MaxValue)
         .Select(mock => new SelectOption(mock.Slug, mock.Title))
         .Prepend(new SelectOption("", "None"));
@@ -79,7 +85,7 @@ public sealed partial class StartLiveInterviewForm(
             }
         }
 
-        var request = new NewLiveInterview(Panel ?? [])
+        var request = new NewLiveInterview(PostedPanel)
         {
             Candidate = Guid.TryParse(SamePerson, out var known) ? known : Candidate,
             Name = Name ?? "",
@@ -97,6 +103,14 @@ public sealed partial class StartLiveInterviewForm(
         Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, started.Value));
     }
 
-    private async Task<bool> IsEmailKnown() =>
-        !string.IsNullOrWhiteSpace(Email) && await profiles.ListSimilar(User, Team.Id, Email) is [_, ..];
+    private async Task<bool> IsEmailKnown()
+    {
+        if (string.IsNullOrWhiteSpace(Email))
+        {
+            return false;
+        }
+
+        var matches = await profiles.ListSimilar(User, Team.Id, Email);
+        return matches is { Count: > 0 };
+    }
 }

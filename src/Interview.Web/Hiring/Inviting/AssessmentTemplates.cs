@@ -48,7 +48,11 @@ internal sealed partial class AssessmentTemplates
         foreach (var file in files)
         {
             var (set, problem) = Parse(Path.GetFileNameWithoutExtension(file), File.ReadAllLines(file), questions);
-            sets.AddRange(set is null ? [] : [set]);
+            if (set is not null)
+            {
+                sets.Add(set);
+            }
+
             if (problem is not null)
             {
                 LogFault(log, Path.GetFileName(file), problem);
@@ -80,9 +84,12 @@ internal sealed partial class AssessmentTemplates
         {
             Exercise = questions.FirstOrDefault(question => question.Id == exerciseId) as CodeQuestion,
         };
-        return exerciseId is not null && template.Exercise is null
-            ? (null, $"There is no coding exercise \"{exerciseId}\".")
-            : (template, null);
+        if (exerciseId is not null && template.Exercise is null)
+        {
+            return (null, $"There is no coding exercise \"{exerciseId}\".");
+        }
+
+        return (template, null);
     }
 
     private static bool HasKey(string line, string key) => line.StartsWith(key, StringComparison.Ordinal);

@@ -15,6 +15,8 @@ internal static partial class CandidateEmails
     private const string LinkPlaceholder = "{link}";
     private const string QuestionsPlaceholder = "{questions}";
     private const string OpenLabel = "Open your assessment";
+    private const string ExtraTimeOffer =
+        "Need more time, for example because of a disability? Choose it on the first page. You don't have to say why.";
 
     /// <summary>Builds the invitation from the terms, with placeholders for values that vary or may change.</summary>
     public static string BuildDefaultTemplate(string team, AssessmentTerms terms) => JoinParagraphs(
@@ -24,10 +26,7 @@ internal static partial class CandidateEmails
         terms.Welcome,
         QuestionsPlaceholder,
         terms.Help is { } help ? $"You may use: {AssessmentHelpText.DescribeAllowedHelp(help)}" : "",
-        terms.ExtraPercentMost > 0
-            ? "Need more time, for example because of a disability? Choose it on the first page. "
-                + "You don't have to say why."
-            : "",
+        terms.ExtraPercentMost > 0 ? ExtraTimeOffer : "",
         $"This link is only for you:\n{LinkPlaceholder}",
         "The first page says what to expect. Opening the link doesn't start the clock: you do that there.",
         FormatContactLine(terms));
@@ -43,13 +42,16 @@ internal static partial class CandidateEmails
             text = JoinParagraphs(text, QuestionsPlaceholder);
         }
 
-        var whole =
-            text.Contains(LinkPlaceholder, StringComparison.Ordinal) ? text : JoinParagraphs(text, LinkPlaceholder);
+        if (!text.Contains(LinkPlaceholder, StringComparison.Ordinal))
+        {
+            text = JoinParagraphs(text, LinkPlaceholder);
+        }
+
         var subject = $"Your assessment with {team}: {terms.Title}";
-        var body = JoinParagraphs(PlaceholderRegex().Replace(whole, FillPlaceholder).Split("\n\n"));
+        var body = JoinParagraphs(PlaceholderRegex().Replace(text, FillPlaceholder).Split("\n\n"));
         return CreateEmail(team, person, terms, subject, body) with { Links = [new(OpenLabel, link)] };
 
-        string FillPlaceholder(Match blank) => blank.Value switch
+        string FillPlaceholder(Match placeholder) => placeholder.Value switch
         {
             "{name}" => GetGreetingName(person),
             "{minutes}" => $"{terms.Minutes + person.ExtraMinutes}",
@@ -86,17 +88,27 @@ internal static partial class CandidateEmails
         JoinParagraphs(
             $"Hi {GetGreetingName(to.Person)},",
             message,
-            $"This message is also on your assessment page{(link is null ? "." : $":\n{link}")}",
+            link is null
+                ? "This message is also on your assessment page."
+                : $"This message is also on your assessment page:\n{link}",
             FormatContactLine(to.Terms)));
 
     /// <summary>Puts a name in spoken order: "Duarte, Ines" is reversed, but "Sam Lee, Jr." is unchanged.</summary>
-    public static string GetGreetingName(NewCandidate person) =>
-        person.Name.Split(',', StringSplitOptions.TrimEntries) switch
+    public static string GetGreetingName(NewCandidate person)
+    {
+        if (person.Name == person.Email)
         {
-            _ when person.Name == person.Email => "there",
-            [{ Length: > 0 } last, { Length: > 0 } first] when !NameSuffixRegex().IsMatch(first) => $"{first} {last}",
-            _ => person.Name,
-        };
+            return "there";
+        }
+
+        var parts = person.Name.Split(',', StringSplitOptions.TrimEntries);
+        if (parts is [{ Length: > 0 } last, { Length: > 0 } first] && !NameSuffixRegex().IsMatch(first))
+        {
+            return $"{first} {last}";
+        }
+
+        return person.Name;
+    }
 
     private static Email CreateEmail(Addressee to, string? link, string subject, string text) =>
         CreateEmail(to.Team, to.Person, to.Terms, subject, text) with

@@ -36,6 +36,8 @@ public sealed partial class CandidateTable
     /// <summary>A posted form shows its outcome here, even if the last candidate has just left the list.</summary>
     private bool IsHidden => _list?.Invited == 0 && RefusalText is null && EditedId is null;
 
+    private bool ShowsSearch => _list?.Invited > Candidates.PageSize || !string.IsNullOrEmpty(Search);
+
     private string WithdrawUrl =>
         $"/teams/{Team.Id}/assessments/{Assessment.Id}/candidates/withdraw{Context.Request.QueryString}";
 
@@ -50,9 +52,11 @@ public sealed partial class CandidateTable
         return $"/{Navigation.ToBaseRelativePath(Navigation.GetUriWithQueryParameters(changes))}#invited";
     }
 
-    private bool CanRenew(Candidate candidate) =>
-        candidate is { EndedAt: null, Name: not null } or { ReopenedMinutes: not null }
-        && (candidate.StartedAt is not null || Time.GetUtcNow() < Assessment.Terms.ClosesAt);
+    private bool CanRenew(Candidate candidate)
+    {
+        var isUnfinished = candidate is { EndedAt: null, Name: not null } or { ReopenedMinutes: not null };
+        return isUnfinished && (candidate.StartedAt is not null || Time.GetUtcNow() < Assessment.Terms.ClosesAt);
+    }
 
     private async Task RenewLink()
     {

@@ -24,8 +24,13 @@ public sealed partial class EditInvitationForm
     [Inject] private Candidates Candidates { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
-    protected override async Task OnInitializedAsync() => _candidate =
-        Guid.TryParse(PostedId ?? Edit, out var id) ? await Candidates.Find(User, TeamId, Assessment.Id, id) : null;
+    protected override async Task OnInitializedAsync()
+    {
+        if (Guid.TryParse(PostedId ?? Edit, out var id))
+        {
+            _candidate = await Candidates.Find(User, TeamId, Assessment.Id, id);
+        }
+    }
 
     private async Task Save(Candidate candidate)
     {

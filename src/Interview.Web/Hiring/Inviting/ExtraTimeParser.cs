@@ -13,16 +13,19 @@ internal static partial class ExtraTimeParser
     /// <param name="limitMinutes">The time limit.</param>
     public static int? ParseMinutes(string cell, int limitMinutes)
     {
-        var read = AmountRegex().Match(cell);
-        if (!read.Success)
+        var match = AmountRegex().Match(cell);
+        if (!match.Success)
         {
-            return cell.ToLowerInvariant() is "-" or "–" or "no" or "none" or "n/a" ? 0 : null;
+            var meansNone = cell.ToLowerInvariant() is "-" or "–" or "no" or "none" or "n/a";
+            return meansNone ? 0 : null;
         }
 
-        var number = int.Parse(read.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
-        var minutes = read.Groups["percent"].Success ? ((limitMinutes * number) + 99) / 100 : number;
+        var number = int.Parse(match.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
+        var minutes = match.Groups["percent"].Success ? GetPercentRoundedUp(limitMinutes, number) : number;
         return minutes <= Candidates.MaxExtraMinutes ? minutes : null;
     }
+
+    private static int GetPercentRoundedUp(int minutes, int percent) => ((minutes * percent) + 99) / 100;
 
     [GeneratedRegex(
         @"^\+?(?<number>[0-9]{1,4})([.,]00?)?\s*((?<percent>%)|(?i:min(ute)?s?\.?))?$",

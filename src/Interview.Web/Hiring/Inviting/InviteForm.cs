@@ -153,22 +153,38 @@ public sealed class InviteForm
     public bool SkipsBadRows(InviteeList list) => Skip == list.BadRowsHash;
 
     /// <summary>Returns the list's validation error, or null if it's valid.</summary>
-    public string? FindListError(InviteeList list) => list switch
+    public string? FindListError(InviteeList list)
     {
-        _ when IsTooLong(list) => TooLongMessage,
-        _ when list.Bad.IsEmpty || SkipsBadRows(list) => list.Error,
-        { Bad: [var row] } => $"Fix or skip line {row.Line} of your list.",
-        _ => $"Fix or skip the {list.Bad.Length} rows that are marked below your list.",
-    };
+        if (IsTooLong(list))
+        {
+            return TooLongMessage;
+        }
+
+        if (list.Bad.IsEmpty || SkipsBadRows(list))
+        {
+            return list.Error;
+        }
+
+        return list.Bad.Length == 1
+            ? $"Fix or skip line {list.Bad[0].Line} of your list."
+            : $"Fix or skip the {list.Bad.Length} rows that are marked below your list.";
+    }
 
     /// <summary>Returns the error that prevents sending the invitations, or null if there is none.</summary>
-    public string? FindProblem(InviteeList list) => FindListError(list) switch
+    public string? FindProblem(InviteeList list)
     {
-        _ when ParseMinutes(Extra) is null => InvalidMinutesMessage,
-        { } error => $"No one was invited. {error}",
-        _ when list.People.IsEmpty => "Enter a name and an email address.",
-        _ => null,
-    };
+        if (ParseMinutes(Extra) is null)
+        {
+            return InvalidMinutesMessage;
+        }
+
+        if (FindListError(list) is { } error)
+        {
+            return $"No one was invited. {error}";
+        }
+
+        return list.People.IsEmpty ? "Enter a name and an email address." : null;
+    }
 
     /// <summary>Builds the request to invite these people with the form's settings.</summary>
     public InvitationRequest ToRequest(IReadOnlyList<NewCandidate> people) =>

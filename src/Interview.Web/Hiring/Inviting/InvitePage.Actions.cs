@@ -43,7 +43,12 @@ public sealed partial class InvitePage
         }
 
         await _form.LoadFile(Context.Request);
-        var termsError = HasTermsFields ? ApplyTerms() : null;
+        string? termsError = null;
+        if (HasTermsFields)
+        {
+            termsError = ApplyTerms();
+        }
+
         _people = InviteeList.Parse(_form, _terms.Minutes);
         if (_form.Step is null)
         {
@@ -94,9 +99,12 @@ public sealed partial class InvitePage
     {
         _termsForm = SentTerms ?? new();
         _terms = IsNew ? _termsForm.ToNewTerms(_terms) : _termsForm.ToTerms(_terms);
-        return IsNew && _terms.ClosesAt <= Time.GetUtcNow()
-            ? "“Open until” has to be in the future."
-            : TermsForm.FindError(_terms);
+        if (IsNew && _terms.ClosesAt <= Time.GetUtcNow())
+        {
+            return "“Open until” has to be in the future.";
+        }
+
+        return TermsForm.FindError(_terms);
     }
 
     private async Task<string?> CopyTemplate()
@@ -134,15 +142,14 @@ public sealed partial class InvitePage
         if (answer.Links is null)
         {
             _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
-            return "You already sent this form with other people, so nothing new went out. "
-                + (IsNew ? "Sending it again creates a second assessment." : "Send it again to invite these.");
+            var advice = IsNew ? "Sending it again creates a second assessment." : "Send it again to invite these.";
+            return $"You already sent this form with other people, so nothing new went out. {advice}";
         }
 
         var offer = Offer;
-        _sent = new SentInvitations(
-            answer.Assessment,
-            [.. people.Zip(answer.Links, (to, link) => Invitations.Compose(offer, to, link.Key, Context.Request))],
-            answer.Emails);
+        var invitations = people.Zip(
+            answer.Links, (person, link) => Invitations.Compose(offer, person, link.Key, Context.Request));
+        _sent = new SentInvitations(answer.Assessment, [.. invitations], answer.Emails);
         await DraftCleanupMiddleware.Clear(Context);
         return null;
     }

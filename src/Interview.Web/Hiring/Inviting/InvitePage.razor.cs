@@ -56,7 +56,11 @@ public sealed partial class InvitePage
 
     private bool IsSettings => FormName == "change";
 
+    private bool IsAssessmentMissing => !IsNew && _assessment is null;
+
     private bool HasTermsFields => IsNew || IsSettings;
+
+    private bool ShowsInviteeFields => !IsSettings && _sent is null;
 
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
 
@@ -64,54 +68,7 @@ public sealed partial class InvitePage
 
     private AssessmentOffer Offer => Invitations.CreateOffer(Team!, _terms, _kinds);
 
-    private string Title => (IsSettings, IsNew, _sent) switch
-    {
-        (true, _, _) => "Assessment settings",
-        (_, true, not null) => "Your assessment is ready",
-        _ => "Invite candidates",
-    };
-
-    private string SubmitLabel => _people.People.Length switch
-    {
-        _ when IsSettings => "Save",
-        _ when _form.FindListError(_people) is not null => "Fix the list first",
-        _ when !SendsEmails => "Create their links",
-        0 => "Send invitations",
-        var count => $"Send {PluralText.Format(count, "invitation", "invitations")}",
-    };
-
-    private string NextStepsText
-    {
-        get
-        {
-            if (IsSettings)
-            {
-                return "Saving doesn't email anyone.";
-            }
-
-            if (!IsNew && _terms.ClosesAt <= Time.GetUtcNow())
-            {
-                return "This assessment has closed. No one can start until you reopen it in its settings.";
-            }
-
-            if (!Invitations.CanSend)
-            {
-                return "This site doesn't send emails. You get each link and this text to copy.";
-            }
-
-            if (!SendsEmails || !_terms.Reminds)
-            {
-                return "";
-            }
-
-            if (CandidateReminders.IsEarlyEnough(_terms, Time.GetUtcNow()))
-            {
-                return "Anyone who hasn't started gets one reminder, two days before their deadline.";
-            }
-
-            return "The deadline is too soon for a reminder.";
-        }
-    }
+    private string SubmitLabel => IsSettings ? "Save" : GetInviteLabel();
 
     /// <inheritdoc/>
     protected override async Task LoadData()
@@ -136,8 +93,8 @@ public sealed partial class InvitePage
         var value = SentSet ?? SetQuery ?? GetDefaultSelection();
         if (Templates.Find(Team!, value) is { } template)
         {
-            _selection =
-                QuestionSelectionLoader.FromTemplate(SentExercise == "on" ? template.WithExercise() : template, Team!);
+            var chosen = SentExercise == "on" ? template.WithExercise() : template;
+            _selection = QuestionSelectionLoader.FromTemplate(chosen, Team!);
         }
         else if (Guid.TryParse(value, out var set))
         {
@@ -145,8 +102,9 @@ public sealed partial class InvitePage
             _selection = await Selections.LoadSet(User, Team!, set, version);
         }
 
-        if (_selection is { Draft: var draft })
+        if (_selection is not null)
         {
+            var draft = _selection.Draft;
             _kinds = _selection.Kinds;
             _terms = TermsForm.CreateDefault(draft.Title, draft.Definition.Minutes, Time.GetUtcNow()) with
             {
@@ -158,8 +116,69 @@ public sealed partial class InvitePage
     private string? GetDefaultSelection()
     {
         var templates = Templates.ListForTeam(Team!);
-        return (templates.IsEmpty || Team!.ReviewsSets) && _sets.Count > 0
-            ? $"{_sets[0].Id}"
-            : templates.ElementAtOrDefault(templates.Length / 2)?.Slug;
+        var prefersOwnSet = templates.IsEmpty || Team!.ReviewsSets;
+        if (prefersOwnSet && _sets.Count > 0)
+        {
+            return $"{_sets[0].Id}";
+        }
+
+        // Templates are sorted by length, so the default is one of medium length.
+        return templates.ElementAtOrDefault(templates.Length / 2)?.Slug;
+    }
+
+    private string GetTitle()
+    {
+        if (IsSettings)
+        {
+            return "Assessment settings";
+        }
+
+        return IsNew && _sent is not null ? "Your assessment is ready" : "Invite candidates";
+    }
+
+    private string GetInviteLabel()
+    {
+        if (_form.FindListError(_people) is not null)
+        {
+            return "Fix the list first";
+        }
+
+        if (!SendsEmails)
+        {
+            return "Create their links";
+        }
+
+        var count = _people.People.Length;
+        return count == 0 ? "Send invitations" : $"Send {PluralText.Format(count, "invitation", "invitations")}";
+    }
+
+    private string DescribeNextSteps()
+    {
+        if (IsSettings)
+        {
+            return "Saving doesn't email anyone.";
+        }
+
+        if (!IsNew && _terms.ClosesAt <= Time.GetUtcNow())
+        {
+            return "This assessment has closed. No one can start until you reopen it in its settings.";
+        }
+
+        if (!Invitations.CanSend)
+        {
+            return "This site doesn't send emails. You get each link and this text to copy.";
+        }
+
+        if (!SendsEmails || !_terms.Reminds)
+        {
+            return "";
+        }
+
+        if (CandidateReminders.IsEarlyEnough(_terms, Time.GetUtcNow()))
+        {
+            return "Anyone who hasn't started gets one reminder, two days before their deadline.";
+        }
+
+        return "The deadline is too soon for a reminder.";
     }
 }

@@ -44,10 +44,9 @@ internal static partial class InviteeColumns
     /// <summary>Each column's role, or an empty string. No column gets <see cref="Email"/> if it's ambiguous.</summary>
     public static ImmutableArray<string> SuggestRoles(Table table, int headerIndex)
     {
-        var columns = Enumerable.Range(0, table.ColumnCount).Select(index => new Column(
-            index,
-            headerIndex < 0 ? "" : Simplify(table.Rows[headerIndex][index]),
-            [.. table.Rows.Skip(headerIndex + 1).Select(row => row[index]).Where(HasValue)])).ToList();
+        var columns = Enumerable.Range(0, table.ColumnCount)
+            .Select(index => ReadColumn(table, index, headerIndex))
+            .ToList();
         var texts = columns.FindAll(column => column.Values.Count > 0 && !column.IsMostlyAddresses);
         var suggestions = headerIndex < 0 ? SuggestNamesByPosition(texts) : SuggestNamesByHeader(texts);
         suggestions.Add((FindEmail(columns, headerIndex), Email));
@@ -59,11 +58,23 @@ internal static partial class InviteeColumns
     public static bool HasValue(string cell) =>
         cell.Length > 0 && !cell.Equals("anonymous", StringComparison.OrdinalIgnoreCase);
 
+    private static Column ReadColumn(Table table, int index, int headerIndex)
+    {
+        var header = headerIndex < 0 ? "" : Simplify(table.Rows[headerIndex][index]);
+        var values = table.Rows.Skip(headerIndex + 1).Select(row => row[index]).Where(HasValue);
+        return new Column(index, header, [.. values]);
+    }
+
     /// <summary>Whether a row has a cell that mentions email, with addresses only below it.</summary>
-    private static bool LabelsEmails(Table table, int rowIndex) => table.Rows[rowIndex].Cells.Index().Any(cell =>
-        cell.Item.Contains("mail", StringComparison.OrdinalIgnoreCase)
-        && table.Rows.Index().FirstOrDefault(row => InviteeLineParser.HasAddress(row.Item[cell.Index]))
-            .Index > rowIndex);
+    private static bool LabelsEmails(Table table, int rowIndex) => table.Rows[rowIndex].Cells.Index()
+        .Where(cell => cell.Item.Contains("mail", StringComparison.OrdinalIgnoreCase))
+        .Any(cell => FindFirstAddressRow(table, cell.Index) > rowIndex);
+
+    /// <summary>The index of the first row that has an email address in a column, or -1.</summary>
+    private static int FindFirstAddressRow(Table table, int column) => table.Rows.Index()
+        .Where(row => InviteeLineParser.HasAddress(row.Item[column]))
+        .Select(row => row.Index)
+        .FirstOrDefault(-1);
 
     private static Column? FindEmail(List<Column> columns, int headerIndex)
     {
@@ -73,15 +84,12 @@ internal static partial class InviteeColumns
             return possible.Count == 1 ? possible[0] : null;
         }
 
-        // Address books say in a separate column whether each address is a work address.
-        if (columns.Exists(column => column.Header is "emailtype" or "emaillabel"
-            && column.Values.Exists(value => OtherOwnerRegex().IsMatch(Simplify(value)))))
+        if (columns.Exists(MarksOtherOwners))
         {
             return null;
         }
 
-        possible.RemoveAll(column => OtherOwnerRegex().IsMatch(column.Header)
-            || !(column.IsMostlyAddresses || column.Header.Contains("mail", StringComparison.Ordinal)));
+        possible.RemoveAll(column => !CanHoldCandidateEmails(column));
         if (possible.Count == 0)
         {
             return FindBest(columns, EmailRegex());
@@ -91,6 +99,15 @@ internal static partial class InviteeColumns
         var best = labeled.Count > 0 ? labeled : possible;
         return best is [var only] && EmailRegex().IsMatch(only.Header) ? only : null;
     }
+
+    /// <summary>Address books say in a separate column whether each address is a work address.</summary>
+    private static bool MarksOtherOwners(Column column) =>
+        column.Header is "emailtype" or "emaillabel"
+        && column.Values.Exists(value => OtherOwnerRegex().IsMatch(Simplify(value)));
+
+    private static bool CanHoldCandidateEmails(Column column) =>
+        !OtherOwnerRegex().IsMatch(column.Header)
+        && (column.IsMostlyAddresses || column.Header.Contains("mail", StringComparison.Ordinal));
 
     private static List<(Column? Column, string Role)> SuggestNamesByHeader(List<Column> columns)
     {
@@ -108,25 +125,31 @@ internal static partial class InviteeColumns
         }
 
         // Next to a first name, "Name" means the last name in many countries.
-        return last is null && first is not null && !name.Repeats(first)
-            ? [(first, FirstName), (name, LastName)]
-            : [(name, Name)];
+        if (last is null && first is not null && !name.Repeats(first))
+        {
+            return [(first, FirstName), (name, LastName)];
+        }
+
+        return [(name, Name)];
     }
 
     private static List<(Column? Column, string Role)> SuggestNamesByPosition(List<Column> columns)
     {
-        var words = columns.FindAll(column => column.IsMostly(
-            value => value.Any(char.IsLetter) && !value.Any(sign => char.IsAsciiDigit(sign) || sign is '@' or '/')));
-        if (words is [var first, var second, ..]
+        var names = columns.FindAll(column => column.IsMostly(LooksLikeName));
+        if (names is [var first, var second, ..]
             && second.Index == first.Index + 1
             && first.IsMostly(value => !value.Contains(' ', StringComparison.Ordinal)))
         {
             return [(first, FirstName), (second, LastName)];
         }
 
-        return [(words.FirstOrDefault(), Name)];
+        return [(names.FirstOrDefault(), Name)];
     }
 
+    private static bool LooksLikeName(string value) =>
+        value.Any(char.IsLetter) && !value.Any(character => char.IsAsciiDigit(character) || character is '@' or '/');
+
+    /// <summary>Among the matching columns, prefers one that names the candidate, and then the fullest.</summary>
     private static Column? FindBest(List<Column> columns, Regex header) => columns
         .Where(column => header.IsMatch(column.Header))
         .MaxBy(column => (CandidateRegex().IsMatch(column.Header), column.Values.Count));

@@ -11,7 +11,8 @@ namespace Interview.Web.Hiring.Inviting;
 /// <param name="Note">The error or warning message. May be empty.</param>
 internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> Sheets, string Note)
 {
-    private const int MaxBytes = 1 << 20;
+    private const int MaxMegabytes = 1;
+    private const int MaxBytes = MaxMegabytes * 1024 * 1024;
     private const int MaxSheets = 50;
 
     /// <summary>Scans and reads an upload.</summary>
@@ -19,7 +20,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
     {
         if (file.Length > MaxBytes)
         {
-            return new InviteeFile([], $"This file is larger than {MaxBytes >> 20} MB. Copy its rows and paste them.");
+            return new InviteeFile([], $"This file is larger than {MaxMegabytes} MB. Copy its rows and paste them.");
         }
 
         using var copy = new MemoryStream();
@@ -27,7 +28,12 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         var bytes = copy.ToArray();
         try
         {
-            return await scanner.Scan(bytes, cancel) is { } refusal ? new InviteeFile([], refusal) : Read(bytes);
+            if (await scanner.Scan(bytes, cancel) is { } refusal)
+            {
+                return new InviteeFile([], refusal);
+            }
+
+            return Read(bytes);
         }
         catch (UnreadableException error)
         {
@@ -42,9 +48,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
     private static InviteeFile Read(byte[] bytes)
     {
         var notes = new List<string>();
-        var sheets = WorkbookReader.HasSignature(bytes)
-            ? ReadWorkbook(bytes, notes)
-            : [("", TableReader.Normalize(SavedText.Read(bytes, (_, note) => notes.Add(note))).TrimEnd('\n'))];
+        var sheets = WorkbookReader.HasSignature(bytes) ? ReadWorkbook(bytes, notes) : ReadTextFile(bytes, notes);
         sheets.RemoveAll(sheet => !sheet.Text.Contains('@', StringComparison.Ordinal));
         TableLimits.Check(sheets.Count, MaxSheets, "sheets");
         TableLimits.Check(sheets.Sum(sheet => sheet.Text.Length), MaxBytes, "characters");
@@ -56,6 +60,12 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         return new InviteeFile(sheets, string.Join(' ', notes));
     }
 
+    private static List<(string Name, string Text)> ReadTextFile(byte[] bytes, List<string> notes)
+    {
+        var text = SavedText.Read(bytes, (_, note) => notes.Add(note));
+        return [("", TableReader.Normalize(text).TrimEnd('\n'))];
+    }
+
     private static List<(string Name, string Text)> ReadWorkbook(byte[] bytes, List<string> notes)
     {
         var tables = WorkbookReader.Read(bytes);
@@ -65,8 +75,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         NoteOmitted(UnusedReason.Struck, "piece of struck-out text", "pieces of struck-out text");
 
         TableLimits.Check(tables.Sum(table => (long)table.Rows.Count * table.ColumnCount), MaxBytes, "cells");
-        return tables.ConvertAll(table => (table.Name, string.Join('\n', table.Rows.Select(row =>
-            string.Join('\t', Enumerable.Range(0, table.ColumnCount).Select(column => FormatCell(row[column])))))));
+        return tables.ConvertAll(table => (table.Name, FormatTable(table)));
 
         void NoteOmitted(UnusedReason reason, string singular, string plural)
         {
@@ -76,6 +85,12 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
             }
         }
     }
+
+    private static string FormatTable(Table table) =>
+        string.Join('\n', table.Rows.Select(row => FormatRow(row, table.ColumnCount)));
+
+    private static string FormatRow(TableRow row, int columnCount) =>
+        string.Join('\t', Enumerable.Range(0, columnCount).Select(column => FormatCell(row[column])));
 
     private static string FormatCell(string cell)
     {

@@ -8,20 +8,27 @@ namespace Interview.Web.Hiring.Inviting;
 /// <summary>Parses a line without a header. Each email address is a person, named by the adjacent words.</summary>
 internal static partial class InviteeLineParser
 {
+    private const char NoBreakSpace = '\u00A0';
+
     private static readonly char[] TrimChars = [' ', ',', ';', ':', '|', '"', '\'', '<', '>', '[', ']', '-', '–', '—'];
 
     /// <summary>The people on a line, with empty names where missing. Null if the line is ambiguous.</summary>
     public static IReadOnlyList<NewCandidate>? Parse(string line)
     {
-        var text = LinePrefixRegex().Replace(EmailPrefixRegex().Replace(line.Replace('\u00A0', ' '), ""), "");
+        var text = RemovePrefixes(line.Replace(NoBreakSpace, ' '));
         var addresses = EmailRegex().Matches(text).Select(address => address.Value).ToList();
         var words = EmailRegex().Split(text);
-        var isAfter = !words[0].Any(char.IsLetter) && words[^1].Any(char.IsLetter);
+        var namesFollowAddresses = !words[0].Any(char.IsLetter) && words[^1].Any(char.IsLetter);
+        var nameOffset = namesFollowAddresses ? 1 : 0;
         var people = addresses
-            .Select(
-                (address, place) => new NewCandidate(ExtractName(words[isAfter ? place + 1 : place], address), address))
+            .Select((address, index) => new NewCandidate(ExtractName(words[index + nameOffset], address), address))
             .ToList();
-        return people.Count > 0 && people.TrueForAll(IsReachable) && !IsAmbiguous(text, people, words) ? people : null;
+        if (people.Count == 0 || !people.TrueForAll(IsReachable) || IsAmbiguous(text, people, words))
+        {
+            return null;
+        }
+
+        return people;
     }
 
     /// <summary>Whether a text contains something like an email address.</summary>
@@ -33,6 +40,9 @@ internal static partial class InviteeLineParser
     /// <summary>Whether a text has an email program's <c>"Last, First" &lt;address&gt;</c>, which isn't CSV.</summary>
     public static bool HasQuotedName(string text) =>
         text.Contains("\" <", StringComparison.Ordinal) || text.Contains("\"<", StringComparison.Ordinal);
+
+    private static string RemovePrefixes(string line) =>
+        LinePrefixRegex().Replace(EmailPrefixRegex().Replace(line, ""), "");
 
     private static bool IsReachable(NewCandidate person) => EmailAddress.Parse(person.Email) is not null
         && person.Email.LastIndexOf('.') > person.Email.IndexOf('@', StringComparison.Ordinal);
@@ -53,18 +63,18 @@ internal static partial class InviteeLineParser
     /// <summary>Finds the name in a row's cells: the first words, which may span two cells.</summary>
     private static string ExtractName(IEnumerable<string> cells, string address)
     {
-        var texts = cells.Select(cell => cell.Trim(TrimChars).TrimEnd('(', ' ').TrimStart(')', ' ').Trim(TrimChars))
-            .Select(cell => cell.StartsWith('(') && cell.EndsWith(')') ? cell[1..^1] : cell)
+        var texts = cells.Select(TrimPunctuation)
             .Where(cell => cell.Any(char.IsLetter) && !cell.AsSpan().ContainsAny('@', '/'))
             .ToList();
         var names = texts.Count == 1 ? texts : texts.FindAll(cell => !cell.Any(char.IsDigit));
-        return names switch
+        if (names.Count < 2)
         {
-            [var first, var second, ..] when !first.Contains(' ', StringComparison.Ordinal)
-                || address.Split('@')[0].Contains(second, StringComparison.OrdinalIgnoreCase) => $"{first} {second}",
-            [var first, ..] => first,
-            _ => "",
-        };
+            return names.FirstOrDefault("");
+        }
+
+        var isOneWord = !names[0].Contains(' ', StringComparison.Ordinal);
+        var isSecondInAddress = address.Split('@')[0].Contains(names[1], StringComparison.OrdinalIgnoreCase);
+        return isOneWord || isSecondInAddress ? $"{names[0]} {names[1]}" : names[0];
     }
 
     // Email programs write "Last, First <address>", with or without quotation marks.
@@ -79,7 +89,18 @@ internal static partial class InviteeLineParser
 
         using var row = CsvReader.FromText(
             text, new CsvReaderOptions { Separator = separator, HasHeader = false, TrimWhitespace = true });
-        return row.Read() ? ExtractName(Enumerable.Range(0, row.FieldCount).Select(row.GetString), address) : "";
+        if (!row.Read())
+        {
+            return "";
+        }
+
+        return ExtractName(Enumerable.Range(0, row.FieldCount).Select(row.GetString), address);
+    }
+
+    private static string TrimPunctuation(string cell)
+    {
+        var text = cell.Trim(TrimChars).TrimEnd('(', ' ').TrimStart(')', ' ').Trim(TrimChars);
+        return text.StartsWith('(') && text.EndsWith(')') ? text[1..^1] : text;
     }
 
     [GeneratedRegex("""[\w+][^\s<>()\[\],;:|"@]*@[^\s<>()\[\],;:|"]*\w""", RegexOptions.NonBacktracking)]

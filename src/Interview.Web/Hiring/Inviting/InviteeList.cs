@@ -46,11 +46,11 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
 
             var lines = text.Split('\n');
             var rows = table is null ? ReadList(lines, form) : ReadTable(table, lines, form, limitMinutes);
-            return new(Deduplicate([.. rows])) { Table = table };
+            return new(Deduplicate(rows)) { Table = table };
         }
         catch (UnreadableException error) when (error.Line > 0 && InviteeLineParser.HasQuotedName(text))
         {
-            return new(Deduplicate([.. ReadList(text.Split('\n'), form)]));
+            return new(Deduplicate(ReadList(text.Split('\n'), form)));
         }
         catch (UnreadableException error)
         {
@@ -60,15 +60,29 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
 
     private static bool HasText(string text) => text.Any(char.IsLetterOrDigit);
 
-    private static IEnumerable<InviteeRow> ReadList(string[] lines, InviteForm form)
+    private static List<InviteeRow> ReadList(string[] lines, InviteForm form)
     {
         var header = lines.TakeWhile(line => !line.Contains('@', StringComparison.Ordinal)).ToList()
             .FindLastIndex(InviteeColumns.IsHeading);
-        return lines.Index()
-            .Where(line => line.Index != header && HasText(line.Item))
-            .SelectMany(line => line.Index < header
-                ? [InviteeRow.ForTitle(line.Index + 1, line.Item.Trim())]
-                : ReadLine(line.Index + 1, line.Item.Trim(), form));
+        var rows = new List<InviteeRow>();
+        foreach (var (index, line) in lines.Index())
+        {
+            if (index == header || !HasText(line))
+            {
+                continue;
+            }
+
+            if (index < header)
+            {
+                rows.Add(InviteeRow.ForTitle(index + 1, line.Trim()));
+            }
+            else
+            {
+                rows.AddRange(ReadLine(index + 1, line.Trim(), form));
+            }
+        }
+
+        return rows;
     }
 
     private static List<InviteeRow> ReadTable(InviteeTable table, string[] lines, InviteForm form, int limitMinutes)
@@ -102,10 +116,17 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
         return rows;
     }
 
-    private static IEnumerable<InviteeRow> ReadLine(int number, string line, InviteForm form) =>
-        InviteeLineParser.Parse(line)?
-            .Select(person => InviteeRow.ForPerson(number, line, person with { ExtraMinutes = form.ExtraMinutes }))
-        ?? [InviteeRow.ForBadAddress(number, line, line)];
+    private static IEnumerable<InviteeRow> ReadLine(int number, string line, InviteForm form)
+    {
+        var people = InviteeLineParser.Parse(line);
+        if (people is null)
+        {
+            return [InviteeRow.ForBadAddress(number, line, line)];
+        }
+
+        return people
+            .Select(person => InviteeRow.ForPerson(number, line, person with { ExtraMinutes = form.ExtraMinutes }));
+    }
 
     /// <summary>A person listed twice is invited once, with the name listed first and the most extra time.</summary>
     private static ImmutableArray<InviteeRow> Deduplicate(List<InviteeRow> rows)
@@ -113,15 +134,24 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
         var mentions = rows.Select(row => row.Person).OfType<NewCandidate>()
             .ToLookup(person => person.Email, StringComparer.OrdinalIgnoreCase);
         var seen = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
-        return
-        [
-            .. rows.Select(row => row.Person?.Email switch
+        var result = new List<InviteeRow>();
+        foreach (var row in rows)
+        {
+            if (row.Person?.Email is not { } email)
             {
-                null => row,
-                var email when seen.Add(email) => row with { Person = MergeDuplicates(email, [.. mentions[email]]) },
-                _ => row with { State = InviteeRowState.Skipped, Note = "Duplicate: invited once" },
-            }),
-        ];
+                result.Add(row);
+            }
+            else if (seen.Add(email))
+            {
+                result.Add(row with { Person = MergeDuplicates(email, [.. mentions[email]]) });
+            }
+            else
+            {
+                result.Add(row with { State = InviteeRowState.Skipped, Note = "Duplicate: invited once" });
+            }
+        }
+
+        return [.. result];
     }
 
     private static NewCandidate MergeDuplicates(string address, List<NewCandidate> mentions) => new(

@@ -9,8 +9,8 @@ public sealed partial class InviteeRows
     private static string Truncate(string text) => text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text;
 
     private static string GetNote(InviteeRow row) =>
-        row is { State: InviteeRowState.Ready, Person.ExtraMinutes: > 0 and var extra }
-            ? PluralText.Format(extra, "extra minute", "extra minutes")
+        row is { State: InviteeRowState.Ready, Person.ExtraMinutes: > 0 }
+            ? PluralText.Format(row.Person.ExtraMinutes, "extra minute", "extra minutes")
             : row.Note;
 
     private static IEnumerable<SelectOption> ListAddresses(InviteeRow row) => row.Addresses

@@ -36,8 +36,7 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
     }
 
     /// <summary>The headers of the columns that have one of the roles.</summary>
-    public IEnumerable<string> ListHeaders(params string[] roles) => ListColumns(roles).Select(column =>
-        HeaderIndex >= 0 && Table.Rows[HeaderIndex][column] is { Length: > 0 } text ? text : $"Column {column + 1}");
+    public IEnumerable<string> ListHeaders(params string[] roles) => ListColumns(roles).Select(GetHeader);
 
     /// <summary>Reads a row below the header.</summary>
     public InviteeRow ReadRow(TableRow row, string line, InviteForm form, int limitMinutes)
@@ -55,21 +54,23 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
         {
             Addresses = [.. people.Select(person => person.Email)],
         };
-        var chosen = people.Find(person => people.Count == 1
-            || form.Addresses?.Contains(unresolved.GetChoiceValue(person.Email), StringComparer.Ordinal) == true);
+        var choices = form.Addresses ?? [];
+        var chosen = people.Count == 1
+            ? people[0]
+            : people.Find(person => choices.Contains(unresolved.GetChoiceValue(person.Email), StringComparer.Ordinal));
         if (chosen is null)
         {
             return unresolved;
         }
 
         var extraTime = GetExtraTime(row);
-        if ((extraTime.Length > 0 ? ExtraTimeParser.ParseMinutes(extraTime, limitMinutes) : form.ExtraMinutes)
-            is not { } minutes)
+        var minutes = extraTime.Length > 0 ? ExtraTimeParser.ParseMinutes(extraTime, limitMinutes) : form.ExtraMinutes;
+        if (minutes is null)
         {
             return new InviteeRow(row.Number, line, InviteeRowState.Bad, "Write the extra time like 15 min or 25%");
         }
 
-        var candidate = new NewCandidate(name.Length > 0 ? name : chosen.Name, chosen.Email, minutes);
+        var candidate = new NewCandidate(name.Length > 0 ? name : chosen.Name, chosen.Email, minutes.Value);
         return InviteeRow.ForPerson(row.Number, line, candidate) with { Addresses = unresolved.Addresses };
     }
 
@@ -87,8 +88,9 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
             return rows.Exists(row => row.Texts > 0 || (row.Addresses > 1 && rows.Count > 1));
         }
 
-        return rows.Exists(row => row.Addresses > 1 && row.Texts > 0)
-            || (rows.Count > 1 && rows.TrueForAll(row => row.Texts > 1));
+        var hasTextWithSeveralAddresses = rows.Exists(row => row.Addresses > 1 && row.Texts > 0);
+        var hasSeveralTextColumns = rows.Count > 1 && rows.TrueForAll(row => row.Texts > 1);
+        return hasTextWithSeveralAddresses || hasSeveralTextColumns;
     }
 
     private static string GetLayout(Table table, int header) =>
@@ -97,6 +99,12 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
 
     private IEnumerable<int> ListColumns(string[] roles) =>
         roles.SelectMany(role => Enumerable.Range(0, Roles.Length).Where(column => Roles[column] == role));
+
+    private string GetHeader(int column)
+    {
+        var text = HeaderIndex < 0 ? "" : Table.Rows[HeaderIndex][column];
+        return text.Length > 0 ? text : $"Column {column + 1}";
+    }
 
     private string GetText(TableRow row, params string[] roles) => string.Join(' ', ListColumns(roles)
         .Select(column => row[column])
@@ -109,6 +117,7 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
         var isPercent = ListHeaders(InviteeColumns.ExtraTime).Any(header =>
             header.Contains('%', StringComparison.Ordinal)
             || header.Contains("percent", StringComparison.OrdinalIgnoreCase));
-        return isPercent && cell is [.., >= '0' and <= '9'] ? $"{cell}%" : cell;
+        var endsWithDigit = cell.Length > 0 && char.IsAsciiDigit(cell[^1]);
+        return isPercent && endsWithDigit ? $"{cell}%" : cell;
     }
 }

@@ -25,7 +25,11 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
         }
 
         var draft = new QuestionSelection($"{id}", new(set.Title, set.Draft), check.PossibleQuestions) { SetId = id };
-        version ??= team.ReviewsSets ? set.Versions.LastOrDefault()?.Number : null;
+        if (team.ReviewsSets)
+        {
+            version ??= set.Versions.LastOrDefault()?.Number;
+        }
+
         if (version is not { } number)
         {
             var approval = team.ReviewsSets ? $"{ApprovalNeeded} This one isn't approved yet." : null;

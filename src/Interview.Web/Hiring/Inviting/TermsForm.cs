@@ -17,6 +17,7 @@ public sealed class TermsForm
     /// <summary>One year after the last possible start, as required of US employers.</summary>
     private const int DefaultRetentionDays = 366;
     private const int DefaultExtraPercent = 50;
+    private const int MaxMinutes = 24 * 60;
 
     public string? Title { get; init; }
 
@@ -56,20 +57,6 @@ public sealed class TermsForm
 
     public string? Survey { get; init; }
 
-    private static string? VisitorTimeZone
-    {
-        get
-        {
-            if (VisitorLocale.TimeZone is { HasIanaId: false } zone
-                && TimeZoneInfo.TryConvertWindowsIdToIanaId(zone.Id, out var id))
-            {
-                return id;
-            }
-
-            return VisitorLocale.TimeZone?.Id;
-        }
-    }
-
     /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>
     /// <param name="minutes">The time that its sections take.</param>
@@ -85,7 +72,7 @@ public sealed class TermsForm
         ExtraPercentMost = DefaultExtraPercent,
         Reminds = true,
         SkipsDemographicSurvey = true,
-        TimeZone = VisitorTimeZone,
+        TimeZone = GetVisitorTimeZone(),
     };
 
     /// <summary>Fills in the fields that a new assessment leaves empty.</summary>
@@ -98,29 +85,8 @@ public sealed class TermsForm
     };
 
     /// <summary>The validation error for the input, or null.</summary>
-    public static string? FindError(AssessmentTerms terms) => terms switch
-    {
-        { Title: "" } => "Enter a title.",
-        _ when !EmailedNames.IsPlain(terms.Title) => "Use a title without a link.",
-        { Title.Length: > QuestionSets.MaxTitleLength } =>
-            $"Use a title of up to {QuestionSets.MaxTitleLength} characters.",
-        { Minutes: < 1 or > 24 * 60 } => "Set a time limit from 1 minute to 24 hours.",
-        _ when terms.OpensAt >= terms.ClosesAt => "The assessment has to close after it opens.",
-        { DaysToStart: < 1 or > AssessmentTerms.MaxDaysToStart } =>
-            $"Give candidates 1 to {AssessmentTerms.MaxDaysToStart} days to start.",
-        _ when terms.ClosesAt >= terms.KeepUntil => "Keep the answers until after the assessment closes.",
-        { ContactName.Length: > 0 and var length } when length > AssessmentTerms.MaxContactLength
-            || !EmailedNames.IsPlain(terms.ContactName) => "Give the contact a short name, without a link.",
-        { ContactEmail.Length: > 0 and var length } when length > AssessmentTerms.MaxContactLength
-            || EmailAddress.Parse(terms.ContactEmail) is null =>
-                "Give the contact an email address like name@example.org.",
-        _ when !EmailedNames.IsText(terms.Welcome, AssessmentTerms.MaxWelcomeLength) =>
-            $"Keep your sentence to {AssessmentTerms.MaxWelcomeLength} characters, without a link.",
-        _ when !EmailedNames.IsText(terms.EmailText, AssessmentTerms.MaxEmailTextLength) =>
-            $"Keep the email to {Numbers.FormatCount(AssessmentTerms.MaxEmailTextLength)} characters, "
-                + $"with no link but {{link}}.",
-        _ => null,
-    };
+    public static string? FindError(AssessmentTerms terms) =>
+        FindTitleError(terms.Title) ?? FindScheduleError(terms) ?? FindContactError(terms) ?? FindTextError(terms);
 
     /// <summary>Applies the input to a new assessment, where empty fields take their defaults.</summary>
     public AssessmentTerms ToNewTerms(AssessmentTerms defaults)
@@ -156,9 +122,102 @@ public sealed class TermsForm
         Reminds = Reminds == "on",
         DaysToStart = Days is null ? before.DaysToStart : FormText.ParseInt(Days),
         SkipsDemographicSurvey = Days is null ? before.SkipsDemographicSurvey : Survey != "on",
-        TimeZone = Closes == LocalTimeInput.ToInputValue(before.ClosesAt)
-            ? before.TimeZone ?? VisitorTimeZone
-            : VisitorTimeZone,
+        TimeZone = ChooseTimeZone(before),
         EmailText = Edits == "on" ? FormText.NormalizeLines(Letter) : "",
     };
+
+    private static string? FindTitleError(string title)
+    {
+        if (title.Length == 0)
+        {
+            return "Enter a title.";
+        }
+
+        if (!EmailedNames.IsPlain(title))
+        {
+            return "Use a title without a link.";
+        }
+
+        if (title.Length > QuestionSets.MaxTitleLength)
+        {
+            return $"Use a title of up to {QuestionSets.MaxTitleLength} characters.";
+        }
+
+        return null;
+    }
+
+    private static string? FindScheduleError(AssessmentTerms terms)
+    {
+        if (terms.Minutes is < 1 or > MaxMinutes)
+        {
+            return "Set a time limit from 1 minute to 24 hours.";
+        }
+
+        if (terms.OpensAt >= terms.ClosesAt)
+        {
+            return "The assessment has to close after it opens.";
+        }
+
+        if (terms.DaysToStart is < 1 or > AssessmentTerms.MaxDaysToStart)
+        {
+            return $"Give candidates 1 to {AssessmentTerms.MaxDaysToStart} days to start.";
+        }
+
+        if (terms.ClosesAt >= terms.KeepUntil)
+        {
+            return "Keep the answers until after the assessment closes.";
+        }
+
+        return null;
+    }
+
+    private static string? FindContactError(AssessmentTerms terms)
+    {
+        var name = terms.ContactName;
+        if (name.Length > 0 && (name.Length > AssessmentTerms.MaxContactLength || !EmailedNames.IsPlain(name)))
+        {
+            return "Give the contact a short name, without a link.";
+        }
+
+        var email = terms.ContactEmail;
+        if (email.Length > 0 && (email.Length > AssessmentTerms.MaxContactLength || EmailAddress.Parse(email) is null))
+        {
+            return "Give the contact an email address like name@example.org.";
+        }
+
+        return null;
+    }
+
+    private static string? FindTextError(AssessmentTerms terms)
+    {
+        if (!EmailedNames.IsText(terms.Welcome, AssessmentTerms.MaxWelcomeLength))
+        {
+            return $"Keep your sentence to {AssessmentTerms.MaxWelcomeLength} characters, without a link.";
+        }
+
+        if (!EmailedNames.IsText(terms.EmailText, AssessmentTerms.MaxEmailTextLength))
+        {
+            return $"Keep the email to {Numbers.FormatCount(AssessmentTerms.MaxEmailTextLength)} characters, "
+                + $"with no link but {{link}}.";
+        }
+
+        return null;
+    }
+
+    private static string? GetVisitorTimeZone()
+    {
+        var zone = VisitorLocale.TimeZone;
+        if (zone is { HasIanaId: false } && TimeZoneInfo.TryConvertWindowsIdToIanaId(zone.Id, out var id))
+        {
+            return id;
+        }
+
+        return zone?.Id;
+    }
+
+    private string? ChooseTimeZone(AssessmentTerms before)
+    {
+        var keepsClosingTime = Closes == LocalTimeInput.ToInputValue(before.ClosesAt);
+        return keepsClosingTime && before.TimeZone is not null ? before.TimeZone : GetVisitorTimeZone();
+    }
 }

@@ -47,28 +47,35 @@ internal static class AuditEntryText
     };
 
     /// <summary>The candidate and the assessment or question set involved, or empty if there are none.</summary>
-    public static string DescribeSubject(AuditEntry entry) => string.Join(", ", new[]
+    public static string DescribeSubject(AuditEntry entry)
     {
-        entry.Number is not { } number ? null
-            : entry.Name is { } name ? $"{name} (candidate {number})"
-            : $"Candidate {number}",
-        entry.Title,
-    }.OfType<string>());
+        string?[] parts = [DescribeCandidate(entry), entry.Title];
+        return string.Join(", ", parts.OfType<string>());
+    }
 
     /// <summary>One line each for what changed, how many were affected, and why.</summary>
-    public static IEnumerable<string> ListDetails(AuditEntry entry) => new[]
+    public static IEnumerable<string> ListDetails(AuditEntry entry)
     {
-        (entry.Before, entry.After) switch
+        if (DescribeChange(entry) is { } change)
         {
-            (null, null) => null,
-            (null, var after) => $"Now: {after}",
-            (var before, null) => $"Before: {before}",
-            var (before, after) => $"{before} → {after}",
-        },
-        entry.Affected switch { null => null, 1 => "Affects 1 person", var count => $"Affects {count} people" },
-        entry.Reason is { Length: > 0 } reason ? $"Reason: {reason}" : null,
-        entry.IsDecisionHidden ? "The details are hidden until you submit your scorecard." : null,
-    }.OfType<string>();
+            yield return change;
+        }
+
+        if (entry.Affected is { } count)
+        {
+            yield return count == 1 ? "Affects 1 person" : $"Affects {count} people";
+        }
+
+        if (!string.IsNullOrEmpty(entry.Reason))
+        {
+            yield return $"Reason: {entry.Reason}";
+        }
+
+        if (entry.IsDecisionHidden)
+        {
+            yield return "The details are hidden until you submit your scorecard.";
+        }
+    }
 
     /// <summary>Describes who performed an audit entry's action.</summary>
     public static string DescribeActor(AuditEntry entry) => entry switch
@@ -85,6 +92,24 @@ internal static class AuditEntryText
         _ => "A deleted user",
     };
 
+    private static string? DescribeCandidate(AuditEntry entry)
+    {
+        if (entry.Number is null)
+        {
+            return null;
+        }
+
+        return entry.Name is null ? $"Candidate {entry.Number}" : $"{entry.Name} (candidate {entry.Number})";
+    }
+
+    private static string? DescribeChange(AuditEntry entry) => (entry.Before, entry.After) switch
+    {
+        (null, null) => null,
+        (null, var after) => $"Now: {after}",
+        (var before, null) => $"Before: {before}",
+        var (before, after) => $"{before} → {after}",
+    };
+
     /// <summary>Describes a restore and its losses. Otherwise returns null.</summary>
     private static string? DescribeRestore(AuditEntry entry) => entry.Act switch
     {
@@ -97,12 +122,19 @@ internal static class AuditEntryText
         TeamAction.LostAttempt =>
             "Lost in a restore: An attempt. The invitation was withdrawn, and a new link allows another attempt",
         TeamAction.LostAnswers => "Lost in a restore: A candidate's latest answers",
-        TeamAction.LostChange when entry.Detail.Split(':', 2) is [var name, var detail]
-            && Enum.TryParse<TeamAction>(name, out var act) =>
-            $"Lost in a restore: {Describe(entry with { Act = act, Detail = detail })}",
-        TeamAction.LostChange => "Lost in a restore: A change",
+        TeamAction.LostChange => $"Lost in a restore: {DescribeLostChange(entry)}",
         _ => null,
     };
+
+    private static string DescribeLostChange(AuditEntry entry)
+    {
+        if (entry.Detail.Split(':', 2) is [var name, var detail] && Enum.TryParse<TeamAction>(name, out var act))
+        {
+            return Describe(entry with { Act = act, Detail = detail });
+        }
+
+        return "A change";
+    }
 
     /// <summary>
     /// Describes downloads, deletions, and newer entries that have more detail. Otherwise returns null.
@@ -120,10 +152,10 @@ internal static class AuditEntryText
         (TeamAction.DecidedCandidate, nameof(Decision.Advance)) => "Advanced a candidate",
         (TeamAction.DecidedCandidate, nameof(Decision.Decline)) => "Declined a candidate",
         (TeamAction.DecidedCandidate, nameof(Decision.Open)) => "Reopened a decision",
-        (TeamAction.CreatedAssessment, [_, ..] asks) => $"Created an assessment from {asks}",
-        (TeamAction.ChangedAssessment, [_, ..]) => "Changed the settings of an assessment, and its contact or texts",
-        (TeamAction.PublishedItem, [_, ..] title) => $"Published the question “{title}”",
-        (TeamAction.RetiredItem, [_, ..] title) => $"Retired the question “{title}”",
+        (TeamAction.CreatedAssessment, not "") => $"Created an assessment from {entry.Detail}",
+        (TeamAction.ChangedAssessment, not "") => "Changed the settings of an assessment, and its contact or texts",
+        (TeamAction.PublishedItem, not "") => $"Published the question “{entry.Detail}”",
+        (TeamAction.RetiredItem, not "") => $"Retired the question “{entry.Detail}”",
         _ => null,
     };
 

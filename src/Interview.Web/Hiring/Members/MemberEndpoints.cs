@@ -37,11 +37,12 @@ internal static class MemberEndpoints
         Guid member,
         [FromForm] string? all,
         [FromForm] Guid[]? assessment,
-        ViewerAccess given,
+        ViewerAccess access,
         HttpContext context)
     {
-        var outcome = await given.SetAssessments(
-            context.GetMemberId(), organization, member, all == "on" ? null : assessment ?? []);
+        var selected = assessment ?? [];
+        var outcome = await access.SetAssessments(
+            context.GetMemberId(), organization, member, all == "on" ? null : selected);
         return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 
@@ -54,14 +55,18 @@ internal static class MemberEndpoints
     }
 
     private static async Task<IResult> WithdrawOrphanedGrants(
-        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants leftovers, HttpContext context) =>
-        (await leftovers.Withdraw(context.GetMemberId(), organization, member))
-            .RedirectOrNotFound($"/teams/{organization}/members");
+        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+    {
+        var outcome = await grants.Withdraw(context.GetMemberId(), organization, member);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+    }
 
     private static async Task<IResult> KeepOrphanedGrants(
-        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants leftovers, HttpContext context) =>
-        (await leftovers.Keep(context.GetMemberId(), organization, member))
-            .RedirectOrNotFound($"/teams/{organization}/members");
+        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+    {
+        var outcome = await grants.Keep(context.GetMemberId(), organization, member);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+    }
 
     private static async Task<IResult> WithdrawInvitation(
         Guid organization, Guid invitation, [FromForm] string? _, Organizations organizations, HttpContext context)

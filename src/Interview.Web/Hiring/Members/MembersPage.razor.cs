@@ -84,15 +84,17 @@ public sealed partial class MembersPage
 
     private async Task SendInvitationEmail(string address)
     {
-        if (await Copies.InviteMember(
-            User, Id, _role, key => MemberInvitationEmail.Build(Team!.Name, _role, address, GetJoinUrl(key)))
-            is { } invited)
+        var result = await Copies.InviteMember(
+            User, Id, _role, key => MemberInvitationEmail.Build(Team!.Name, _role, address, GetJoinUrl(key)));
+        if (result is not { } invited)
         {
-            _link = GetJoinUrl(invited.Key);
-            _inviteProblem = EmailStatusLabels.DescribeFailure(invited.Email);
-            _emailed = invited.Email == EmailState.Waiting ? address : null;
-            Outbox.Signal();
+            return;
         }
+
+        _link = GetJoinUrl(invited.Key);
+        _inviteProblem = EmailStatusLabels.DescribeFailure(invited.Email);
+        _emailed = invited.Email == EmailState.Waiting ? address : null;
+        Outbox.Signal();
     }
 
     private string GetJoinUrl(string key) => Site.ToAbsolute($"/teams/join/{key}", Context.Request);

@@ -15,40 +15,66 @@ internal sealed class ActionItems(
     /// <summary>Lists answers to grade, items to approve or change, decisions to send, and estimates.</summary>
     public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, CancellationToken cancel = default)
     {
-        var start = $"/teams/{team}";
-        var unsent = await decisions.CountUnsent(user, team, cancel);
-        var all = unsent is { Count: > 0 } ? await assessments.ListForTeam(user, team, cancel) ?? [] : [];
-        return
-        [
-            .. (await grading.ListPending(user, team, cancel) ?? []).Select(marks => new ActionItem(
-                NoticeKinds.MarksDue,
-                marks.Assessment,
-                $"Grade {PluralText.Format(marks.Answers, "answer")}",
-                marks.Title,
-                $"{start}/assessments/{marks.Assessment}/mark")),
-            .. (await reviews.ListForMember(user, team, cancel) ?? []).Select(review => ToActionItem(review, start)),
-            .. from assessment in all
-               let count = unsent?.GetValueOrDefault(assessment.Id) ?? 0
-               where count > 0
-               select new ActionItem(
-                   NoticeKinds.None,
-                   assessment.Id,
-                   $"Send {PluralText.Format(count, "decision")}",
-                   assessment.Terms.Title,
-                   $"{start}/assessments/{assessment.Id}/decisions"),
-            .. (await estimates.ListPending(user, team, cancel) ?? []).Select(pending => new ActionItem(
-                NoticeKinds.None,
-                pending.Assessment,
-                "Estimate the passing score",
-                pending.Title,
-                $"{start}/assessments/{pending.Assessment}{EstimateEndpoints.ViewPath}")
-            {
-                Button = "Add your estimates",
-            }),
-        ];
+        var decisionItems = await ListDecisionItems(user, team, cancel);
+        var gradingItems = await ListGradingItems(user, team, cancel);
+        var reviewItems = await ListReviewItems(user, team, cancel);
+        var estimateItems = await ListEstimateItems(user, team, cancel);
+        return [.. gradingItems, .. reviewItems, .. decisionItems, .. estimateItems];
     }
 
-    private static ActionItem ToActionItem(OpenReview review, string start)
+    private async Task<IEnumerable<ActionItem>> ListDecisionItems(Guid user, Guid team, CancellationToken cancel)
+    {
+        var unsent = await decisions.CountUnsent(user, team, cancel);
+        if (unsent is null || unsent.Count == 0)
+        {
+            return [];
+        }
+
+        var all = await assessments.ListForTeam(user, team, cancel) ?? [];
+        return
+            from assessment in all
+            let count = unsent.GetValueOrDefault(assessment.Id)
+            where count > 0
+            select new ActionItem(
+                NoticeKinds.None,
+                assessment.Id,
+                $"Send {PluralText.Format(count, "decision")}",
+                assessment.Terms.Title,
+                $"/teams/{team}/assessments/{assessment.Id}/decisions");
+    }
+
+    private async Task<IEnumerable<ActionItem>> ListGradingItems(Guid user, Guid team, CancellationToken cancel)
+    {
+        var pending = await grading.ListPending(user, team, cancel) ?? [];
+        return pending.Select(grades => new ActionItem(
+            NoticeKinds.MarksDue,
+            grades.Assessment,
+            $"Grade {PluralText.Format(grades.Answers, "answer")}",
+            grades.Title,
+            $"/teams/{team}/assessments/{grades.Assessment}/mark"));
+    }
+
+    private async Task<IEnumerable<ActionItem>> ListReviewItems(Guid user, Guid team, CancellationToken cancel)
+    {
+        var open = await reviews.ListForMember(user, team, cancel) ?? [];
+        return open.Select(review => ToActionItem(review, $"/teams/{team}"));
+    }
+
+    private async Task<IEnumerable<ActionItem>> ListEstimateItems(Guid user, Guid team, CancellationToken cancel)
+    {
+        var pending = await estimates.ListPending(user, team, cancel) ?? [];
+        return pending.Select(estimate => new ActionItem(
+            NoticeKinds.None,
+            estimate.Assessment,
+            "Estimate the passing score",
+            estimate.Title,
+            $"/teams/{team}/assessments/{estimate.Assessment}{EstimateEndpoints.ViewPath}")
+        {
+            Button = "Add your estimates",
+        });
+    }
+
+    private static ActionItem ToActionItem(OpenReview review, string teamUrl)
     {
         var what = review.IsSet ? "question set" : "question";
         return new ActionItem(
@@ -56,7 +82,7 @@ internal sealed class ActionItems(
             review.Id,
             review.Kind == NoticeKinds.ApprovalDue ? $"Review a {what}" : $"A reviewer wants changes to your {what}",
             review.Title,
-            review.IsSet ? $"{start}/sets/{review.Id}" : $"{start}/items/{review.Id:N}");
+            review.IsSet ? $"{teamUrl}/sets/{review.Id}" : $"{teamUrl}/items/{review.Id:N}");
     }
 }
 

@@ -38,11 +38,18 @@ internal sealed class DecisionsInput
     public string? FindMessage(Decision decision) =>
         GetFields(decision).Message is { } text ? FormText.NormalizeLines(text) : null;
 
-    private (string[]? Candidates, string? Message) GetFields(Decision decision) => decision switch
+    private (string[]? Candidates, string? Message) GetFields(Decision decision)
     {
-        _ when decision == LegacyForm => (LegacyCandidates, LegacyMessage),
-        Decision.Advance => (Advance, AdvanceMessage),
-        Decision.Decline => (Decline, DeclineMessage),
-        _ => default,
-    };
+        if (decision == LegacyForm)
+        {
+            return (LegacyCandidates, LegacyMessage);
+        }
+
+        return decision switch
+        {
+            Decision.Advance => (Advance, AdvanceMessage),
+            Decision.Decline => (Decline, DeclineMessage),
+            _ => default,
+        };
+    }
 }

@@ -27,7 +27,7 @@ public sealed partial class DecisionsPage
 
     /// <summary>The number of candidates who were just notified.</summary>
     [SupplyParameterFromQuery(Name = "told")]
-    private string? Told { get; set; }
+    private string? NotifiedCount { get; set; }
 
     [SupplyParameterFromForm(Name = "")]
     private DecisionsInput? Input { get; set; }
@@ -52,10 +52,26 @@ public sealed partial class DecisionsPage
     /// <inheritdoc/>
     protected override async Task LoadResults() => _list = await Messages.ListForAssessment(User, Id, AssessmentId);
 
-    private bool IsChosen(DecidedCandidate candidate) =>
-        Input?.IsSelected(candidate.Decision, candidate.Id) ?? (Only is null || Only == $"{candidate.Id}");
+    private static List<IGrouping<Decision, DecidedCandidate>> GroupUnsentByDecision(DecisionList list) =>
+    [
+        .. list.Candidates.Where(candidate => candidate.NeedsNotification)
+            .GroupBy(candidate => candidate.Decision)
+            .OrderBy(group => group.Key),
+    ];
 
-    private string GetMessage(Decision decision) => Input?.FindMessage(decision) ?? decision switch
+    private bool IsChosen(DecidedCandidate candidate)
+    {
+        if (Input is not null)
+        {
+            return Input.IsSelected(candidate.Decision, candidate.Id);
+        }
+
+        return Only is null || Only == $"{candidate.Id}";
+    }
+
+    private string GetMessage(Decision decision) => Input?.FindMessage(decision) ?? GetDefaultMessage(decision);
+
+    private string GetDefaultMessage(Decision decision) => decision switch
     {
         Decision.Advance => _list!.AdvanceMessage ?? DefaultAdvanceMessage,
         _ => _list!.DeclineMessage ?? DefaultDeclineMessage,
@@ -63,30 +79,30 @@ public sealed partial class DecisionsPage
 
     private async Task Send()
     {
-        var letters = _list!.Candidates.Where(IsChosen)
+        var mailings = _list!.Candidates.Where(IsChosen)
             .GroupBy(candidate => candidate.Decision, candidate => candidate.Id, BuildMailing)
             .ToList();
-        if (letters.Count == 0)
+        if (mailings.Count == 0)
         {
             _error = "Check at least one candidate.";
             return;
         }
 
-        // Validate all letters first, so that one isn't sent while the other is refused.
-        if (!letters.TrueForAll(letter => letter.IsValid))
+        // Validate all mailings first, so that one isn't sent while the other is refused.
+        if (!mailings.TrueForAll(mailing => mailing.IsValid))
         {
             _error = TeamRefusals.DescribeForTeam(TeamOutcome.InvalidMessage);
             return;
         }
 
         var sentCount = 0;
-        foreach (var letter in letters)
+        foreach (var mailing in mailings)
         {
-            var sent = await Messages.Send(User, Id, AssessmentId, letter);
+            var sent = await Messages.Send(User, Id, AssessmentId, mailing);
             if (!sent.Succeeded)
             {
-                _error = $"We sent {(sentCount == 0 ? "nothing" : $"only {Numbers.FormatCount(sentCount)}")}. "
-                    + TeamRefusals.DescribeForTeam(sent.Outcome);
+                var amount = sentCount == 0 ? "nothing" : $"only {Numbers.FormatCount(sentCount)}";
+                _error = $"We sent {amount}. {TeamRefusals.DescribeForTeam(sent.Outcome)}";
                 await LoadResults();
                 return;
             }

@@ -15,16 +15,16 @@ internal sealed class ResultActionItems(AssessmentReports reports)
 
     public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, IEnumerable<Assessment> newestFirst)
     {
-        var errands = new List<ActionItem>();
+        var items = new List<ActionItem>();
         foreach (var assessment in newestFirst.Where(item => item.Started > 0).Take(MaxAssessments))
         {
             if (await reports.GetOverview(user, team, assessment.Id) is { } overview)
             {
-                errands.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
+                items.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
             }
         }
 
-        return errands;
+        return items;
     }
 
     private static IEnumerable<ActionItem> ListForAssessment(

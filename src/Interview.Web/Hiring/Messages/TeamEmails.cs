@@ -13,7 +13,7 @@ namespace Interview.Web.Hiring.Messages;
 internal sealed class TeamEmails(
     NotificationDigests digests,
     CandidateReminders reminders,
-    ActionItems errands,
+    ActionItems actionItems,
     Organizations teams,
     Assessments assessments,
     DeletionRequests requests,
@@ -31,57 +31,79 @@ internal sealed class TeamEmails(
     /// </summary>
     public async Task SendDue(CancellationToken cancel)
     {
-        await digests.SendDue(
-            digest => CanSend ? BuildDigestEmail(digest, cancel) : Task.FromResult<Email?>(null), cancel);
+        await digests.SendDue(digest => BuildDigestEmail(digest, cancel), cancel);
         if (CanSend)
         {
-            await reminders.SendDue(
-                to => CandidateEmails.BuildReminder(
-                    to, to.Key is { } key ? ToAbsoluteUrl(AssessmentEndpoints.GetUrl(key)) : null),
-                cancel);
+            await reminders.SendDue(BuildReminder, cancel);
             outbox.Signal();
         }
+    }
+
+    private Email BuildReminder(Addressee to)
+    {
+        var link = to.Key is { } key ? ToAbsoluteUrl(AssessmentEndpoints.GetUrl(key)) : null;
+        return CandidateEmails.BuildReminder(to, link);
     }
 
     /// <summary>Loads everything with the member's own permissions and includes only what is still pending.</summary>
     private async Task<Email?> BuildDigestEmail(Digest digest, CancellationToken cancel)
     {
-        var noticed = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
-        var lines = (await errands.ListForUser(digest.User, digest.Organization, cancel))
-            .Concat(await ListCandidateItems(digest, cancel))
-            .Where(errand => noticed.Contains((errand.Kind, errand.Subject)))
-            .OrderByDescending(errand => errand.Kind)
-            .ToList();
-        if (lines.Count == 0 || await teams.Find(digest.User, digest.Organization, cancel) is not { } team)
+        if (!CanSend)
         {
             return null;
         }
 
-        var start = ToAbsoluteUrl($"/teams/{team.Id}");
-        var choice = ToAbsoluteUrl($"/teams/{team.Id}/settings");
-        var listed = lines.Take(MaxItemsPerEmail).ToList();
-        return new Email(
-            digest.Address,
-            $"{team.Name}: {lines[0].Text}{(lines.Count > 1 ? $", and {lines.Count - 1} more" : "")}",
-            string.Concat(listed.Select(line => $"{line.Text}: {line.Title}\n{ToAbsoluteUrl(line.Address)}\n\n"))
-            + (lines.Count > MaxItemsPerEmail ? $"And {lines.Count - MaxItemsPerEmail} more:\n{start}\n\n" : "")
-            + $"You choose which emails you get from {team.Name}:\n{choice}\n")
+        var noticed = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
+        var memberItems = await actionItems.ListForUser(digest.User, digest.Organization, cancel);
+        var candidateItems = await ListCandidateItems(digest, cancel);
+        var items = memberItems.Concat(candidateItems)
+            .Where(item => noticed.Contains((item.Kind, item.Subject)))
+            .OrderByDescending(item => item.Kind)
+            .ToList();
+        if (items.Count == 0 || await teams.Find(digest.User, digest.Organization, cancel) is not { } team)
+        {
+            return null;
+        }
+
+        return FormatDigest(digest.Address, team, items);
+    }
+
+    private Email FormatDigest(string address, Organization team, List<ActionItem> items)
+    {
+        var subject = $"{team.Name}: {items[0].Text}";
+        if (items.Count > 1)
+        {
+            subject += $", and {items.Count - 1} more";
+        }
+
+        var teamUrl = ToAbsoluteUrl($"/teams/{team.Id}");
+        var settingsUrl = ToAbsoluteUrl($"/teams/{team.Id}/settings");
+        var listed = items.Take(MaxItemsPerEmail).ToList();
+        var paragraphs = listed.ConvertAll(item => $"{item.Text}: {item.Title}\n{ToAbsoluteUrl(item.Address)}");
+        if (items.Count > MaxItemsPerEmail)
+        {
+            paragraphs.Add($"And {items.Count - MaxItemsPerEmail} more:\n{teamUrl}");
+        }
+
+        paragraphs.Add($"You choose which emails you get from {team.Name}:\n{settingsUrl}\n");
+        return new Email(address, subject, string.Join("\n\n", paragraphs))
         {
             Sender = team.Name,
             Links =
             [
-                .. listed.Select(line => new EmailLink(line.Button, ToAbsoluteUrl(line.Address))),
-                new("See all", start),
-                new("Email settings", choice),
+                .. listed.Select(item => new EmailLink(item.Button, ToAbsoluteUrl(item.Address))),
+                new("See all", teamUrl),
+                new("Email settings", settingsUrl),
             ],
         };
     }
 
     private async Task<IEnumerable<ActionItem>> ListCandidateItems(Digest digest, CancellationToken cancel)
     {
-        var start = $"/teams/{digest.Organization}";
+        var teamUrl = $"/teams/{digest.Organization}";
+        var teamAssessments = await assessments.ListForTeam(digest.User, digest.Organization, cancel) ?? [];
         var statuses = digest.Notices.Where(notice => DescribeStatus(notice) is not null).Join(
-            await assessments.ListForTeam(digest.User, digest.Organization, cancel) ?? [],
+            teamAssessments,
             notice => notice.Subject,
             assessment => assessment.Id,
             (notice, assessment) => new ActionItem(
@@ -89,16 +111,17 @@ internal sealed class TeamEmails(
                 assessment.Id,
                 DescribeStatus(notice)!,
                 assessment.Terms.Title,
-                $"{start}/assessments/{assessment.Id}"));
-        var asked = (await requests.ListOpen(digest.User, digest.Organization, cancel) ?? [])
+                $"{teamUrl}/assessments/{assessment.Id}"));
+        var openRequests = await requests.ListOpen(digest.User, digest.Organization, cancel) ?? [];
+        var deletions = openRequests
             .GroupBy(request => request.Assessment)
-            .Select(same => new ActionItem(
+            .Select(group => new ActionItem(
                 NoticeKinds.DeletionAsked,
-                same.Key,
-                $"{PluralText.Format(same.Count(), "candidate")} asked you to delete their data",
-                same.First().Title,
-                start));
-        return statuses.Concat(asked);
+                group.Key,
+                $"{PluralText.Format(group.Count(), "candidate")} asked you to delete their data",
+                group.First().Title,
+                teamUrl));
+        return statuses.Concat(deletions);
     }
 
     private static string? DescribeStatus(Notice notice) => notice.Kind switch

@@ -34,7 +34,9 @@ internal static class EstimateEndpoints
     }
 
     private static async Task<IResult> Withdraw(
-        Guid organization, Guid assessment, [FromForm] string? _, Estimates estimates, HttpContext context) =>
-        (await estimates.Withdraw(context.GetMemberId(), organization, assessment))
-            .RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
+        Guid organization, Guid assessment, [FromForm] string? _, Estimates estimates, HttpContext context)
+    {
+        var outcome = await estimates.Withdraw(context.GetMemberId(), organization, assessment);
+        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
+    }
 }

@@ -61,12 +61,8 @@ internal static class ScoreScaleText
 
         string FormatCount(ScoreGroup group)
         {
-            if (active.Count(candidate => candidate.Group == group) is > 0 and var count)
-            {
-                return PluralText.Format(count, "is", "are");
-            }
-
-            return "No one is";
+            var count = active.Count(candidate => candidate.Group == group);
+            return count == 0 ? "No one is" : PluralText.Format(count, "is", "are");
         }
     }
 
@@ -80,11 +76,12 @@ internal static class ScoreScaleText
     };
 
     /// <summary>Describes how fast a candidate answered, such as <c>16 answers in 7 s</c>.</summary>
-    public static string DescribePace(RankedCandidate candidate) =>
-        $"{PluralText.Format(candidate.Answers, "answer", "answers")} in "
-        + (candidate.Took.TotalMinutes < 2
-            ? TimeText.FormatDuration(candidate.Took)
-            : $"{(int)candidate.Took.TotalMinutes} min");
+    public static string DescribePace(RankedCandidate candidate)
+    {
+        var took = candidate.Took;
+        var duration = took.TotalMinutes < 2 ? TimeText.FormatDuration(took) : $"{(int)took.TotalMinutes} min";
+        return $"{PluralText.Format(candidate.Answers, "answer", "answers")} in {duration}";
+    }
 
     /// <summary>Lists the estimated passing scores, such as <c>12, 13, and 14</c>. There are at least three.</summary>
     public static string FormatPassingScores(ScoreScale scale) =>

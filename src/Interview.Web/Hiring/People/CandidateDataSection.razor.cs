@@ -32,6 +32,8 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
 
     private bool CanCurate => Team.Role.Allows(TeamRight.Curate);
 
+    private bool HasResults => Profile.Records.Any(record => record.HasResult);
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -56,7 +58,8 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
     private async Task SaveDate(Assessment records)
     {
         var date = LocalTimeInput.Parse(Keep) ?? default;
-        if (await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date) == TeamOutcome.Succeeded)
+        var outcome = await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date);
+        if (outcome == TeamOutcome.Succeeded)
         {
             navigation.NavigateTo(PageUrl);
             return;

@@ -19,21 +19,33 @@ internal static class CandidateFileText
     private const string RedactedMessage = "Left out of this copy, since the team may ask it again.";
 
     /// <summary>Lists all entries, section by section.</summary>
-    public static IEnumerable<CandidateFileEntry> ListEntries(CandidateFile file) =>
-    [
-        .. BuildSection(file, "The candidate", DescribePerson(file)),
-        .. BuildSection(file, "Terms", file.IsInterviewOnly ? [] : DescribeTerms(file)),
-        .. BuildSection(file, "Result", file.IsInterviewOnly ? [] : DescribeResult(file)),
-        .. file.Answers.SelectMany(
-            (answer, place) => BuildSection(file, $"{place + 1}. {answer.Title}", DescribeAnswer(answer))),
-        .. BuildSection(
-            file, "Recorded events", file.Evidence.Select(
-                evidence => (TimeText.FormatDateTime(evidence.At), (string?)EvidenceText.Describe(evidence)))),
-        .. file.LiveInterviews.SelectMany(interview => BuildSection(
-            file, $"Interview on {TimeText.FormatDateTime(interview.At)}", DescribeInterview(file, interview))),
-        .. BuildSection(file, "Comments and decisions", DescribeEvaluations(file)),
-        .. BuildSection(file, "Who got the data", DescribeRecipients(file)),
-    ];
+    public static IEnumerable<CandidateFileEntry> ListEntries(CandidateFile file)
+    {
+        var entries = new List<CandidateFileEntry>();
+        AddSection("The candidate", DescribePerson(file));
+        if (!file.IsInterviewOnly)
+        {
+            AddSection("Terms", DescribeTerms(file));
+            AddSection("Result", DescribeResult(file));
+        }
+
+        foreach (var (index, answer) in file.Answers.Index())
+        {
+            AddSection($"{index + 1}. {answer.Title}", DescribeAnswer(answer));
+        }
+
+        AddSection("Recorded events", DescribeEvidence(file));
+        foreach (var interview in file.LiveInterviews)
+        {
+            AddSection($"Interview on {TimeText.FormatDateTime(interview.At)}", DescribeInterview(file, interview));
+        }
+
+        AddSection("Comments and decisions", DescribeEvaluations(file));
+        AddSection("Who got the data", DescribeRecipients(file));
+        return entries;
+
+        void AddSection(string part, IEnumerable<Line> lines) => entries.AddRange(BuildSection(file, part, lines));
+    }
 
     private static IEnumerable<CandidateFileEntry> BuildSection(
         CandidateFile file, string part, IEnumerable<Line> lines) => lines
@@ -47,10 +59,15 @@ internal static class CandidateFileText
         ("Number", $"{file.Number}"),
         ("The team's own ID", file.ExternalId),
         ("Team", file.Team),
-        ("Deleted on", TimeText.FormatDateTime(file.Terms.KeepUntil)
-            + (file.IsInterviewOnly ? "" : ". Scores stay, without a name or a time.")),
+        ("Deleted on", DescribeDeletion(file)),
         ("Asked for deletion", file.DeletionAskedAt is { } asked ? TimeText.FormatDateTime(asked) : null),
     ];
+
+    private static string DescribeDeletion(CandidateFile file)
+    {
+        var date = TimeText.FormatDateTime(file.Terms.KeepUntil);
+        return file.IsInterviewOnly ? date : $"{date}. Scores stay, without a name or a time.";
+    }
 
     private static Line[] DescribeTerms(CandidateFile file) =>
     [
@@ -69,39 +86,58 @@ internal static class CandidateFileText
         ("Contact", AssessmentHelpText.FormatContact(file.Terms)),
     ];
 
-    private static Line[] DescribeResult(
-        CandidateFile file)
+    private static IEnumerable<Line> DescribeResult(CandidateFile file)
     {
         if (file.Time is not { } time)
         {
-            return [("State", "Not finished")];
+            yield return ("State", "Not finished");
+            yield break;
         }
 
-        return
-        [
-            ("Started", TimeText.FormatDateTime(time.StartedAt)),
-            ("Time taken", TimeText.FormatDuration(time.Took)),
-            ("Points", file.Score is { } score
-                ? FormatPoints(score) + (file.IsFinal ? "" : ", before the last grades")
-                : null),
-        ];
+        yield return ("Started", TimeText.FormatDateTime(time.StartedAt));
+        yield return ("Time taken", TimeText.FormatDuration(time.Took));
+        if (file.Score is { } score)
+        {
+            var points = FormatPoints(score);
+            yield return ("Points", file.IsFinal ? points : $"{points}, before the last grades");
+        }
     }
 
-    private static Line[] DescribeAnswer(CandidateFileAnswer answer) =>
-    [
-        ("Question", answer.Question?.Text ?? RedactedMessage),
-        ("Answer", answer.Answer ?? "None"),
-        ("Typed, but not counted", answer.Uncounted),
-        ("Correct answer", answer.Question?.Key),
-        ("Saved", answer.SavedAt is { } at
-            ? $"{TimeText.FormatDate(TimeText.ToLocalDate(at))}, {TimeText.FormatTimeWithSeconds(at)}"
-            : null),
-        ("Time taken", TimeText.FormatDuration(answer.Took)),
-        ("Points", answer.IsLeftOut
-            ? "It doesn't count for anyone."
-            : answer.Score is { } it ? FormatPoints(it) : null),
-        .. answer.Marks.Select((mark, place) => ($"Reviewer {place + 1}", (string?)DescribeGrade(mark))),
-    ];
+    private static IEnumerable<Line> DescribeAnswer(CandidateFileAnswer answer)
+    {
+        yield return ("Question", answer.Question?.Text ?? RedactedMessage);
+        yield return ("Answer", answer.Answer ?? "None");
+        yield return ("Typed, but not counted", answer.Uncounted);
+        yield return ("Correct answer", answer.Question?.Key);
+        if (answer.SavedAt is { } savedAt)
+        {
+            var date = TimeText.FormatDate(TimeText.ToLocalDate(savedAt));
+            yield return ("Saved", $"{date}, {TimeText.FormatTimeWithSeconds(savedAt)}");
+        }
+
+        yield return ("Time taken", TimeText.FormatDuration(answer.Took));
+        if (answer.IsLeftOut)
+        {
+            yield return ("Points", "It doesn't count for anyone.");
+        }
+        else if (answer.Score is { } score)
+        {
+            yield return ("Points", FormatPoints(score));
+        }
+
+        foreach (var (index, grade) in answer.Marks.Index())
+        {
+            yield return ($"Reviewer {index + 1}", DescribeGrade(grade));
+        }
+    }
+
+    private static IEnumerable<Line> DescribeEvidence(CandidateFile file)
+    {
+        foreach (var evidence in file.Evidence)
+        {
+            yield return (TimeText.FormatDateTime(evidence.At), EvidenceText.Describe(evidence));
+        }
+    }
 
     private static IEnumerable<Line> DescribeInterview(CandidateFile file, LiveInterview interview)
     {
@@ -115,8 +151,9 @@ internal static class CandidateFileText
 
         foreach (var card in interview.Scorecards)
         {
-            var sum = $"{LiveInterviewText.GetLabel(card.Recommendation)}: {LiveInterviewText.DescribeTotal(interview, card)}";
-            yield return ($"Scorecard{FormatByline(card.By)}", $"{sum}\n{card.Summary}");
+            var recommendation = LiveInterviewText.GetLabel(card.Recommendation);
+            var total = LiveInterviewText.DescribeTotal(interview, card);
+            yield return ($"Scorecard{FormatByline(card.By)}", $"{recommendation}: {total}\n{card.Summary}");
             yield return ("Remarks", string.Join(' ', LiveInterviewText.ListCaveats(card)));
             foreach (var (answer, item) in card.Answers.Zip(interview.Items))
             {
@@ -125,44 +162,63 @@ internal static class CandidateFileText
         }
     }
 
-    private static string DescribeGrade(CandidateFileGrade mark) => string.Join('\n', (string[])
-    [
-        $"Found {mark.Found} of the rubric's {mark.MaxPoints} points.",
-        .. mark.Points.Select(point => $"• {point}"),
-        mark.Comment ?? "",
-    ]).TrimEnd();
+    private static string DescribeGrade(CandidateFileGrade grade)
+    {
+        string[] lines =
+        [
+            $"Found {grade.Found} of the rubric's {grade.MaxPoints} points.",
+            .. grade.Points.Select(point => $"• {point}"),
+            grade.Comment ?? "",
+        ];
+        return string.Join('\n', lines).TrimEnd();
+    }
 
-    private static Line[] DescribeEvaluations(CandidateFile file)
+    private static IEnumerable<Line> DescribeEvaluations(CandidateFile file)
     {
         if (file.AwaitsDecision)
         {
-            return [("Not in this copy", $"Grades, comments, and decisions follow once {file.Team} sends you its decision. "
-                + "You can ask for them before that.")];
+            var notice = $"Grades, comments, and decisions follow once {file.Team} sends you its decision. "
+                + "You can ask for them before that.";
+            yield return ("Not in this copy", notice);
+            yield break;
         }
 
-        return
-        [
-            .. file.Comments.Select(comment => ("A reviewer's comment", (string?)comment)),
-            .. file.Interviews.Select(notes => ("Live interview", (string?)(notes == "" ? "No notes" : notes))),
-            .. file.Decisions.Select(entry => (
-                TimeText.FormatDateTime(entry.At),
-                (string?)$"{DecisionLabels.GetLabel(entry.Decision)}{FormatByline(entry.By)}. Reason: {entry.Reason}")),
-            (file.Message is { At: var at } ? $"Sent on {TimeText.FormatDateTime(at)}" : "", file.Message?.Text),
-        ];
+        foreach (var comment in file.Comments)
+        {
+            yield return ("A reviewer's comment", comment);
+        }
+
+        foreach (var notes in file.Interviews)
+        {
+            yield return ("Live interview", notes == "" ? "No notes" : notes);
+        }
+
+        foreach (var entry in file.Decisions)
+        {
+            var text = $"{DecisionLabels.GetLabel(entry.Decision)}{FormatByline(entry.By)}. Reason: {entry.Reason}";
+            yield return (TimeText.FormatDateTime(entry.At), text);
+        }
+
+        if (file.Message is { } message)
+        {
+            yield return ($"Sent on {TimeText.FormatDateTime(message.At)}", message.Text);
+        }
     }
 
-    private static Line[] DescribeRecipients(CandidateFile file) =>
-    [
-        ("Members of the team", $"{file.Recipients.Members} can read it."),
-        ("The team's own systems", string.Join(", ", file.Recipients.Systems)),
-        .. file.Recipients.Acts.Select(
-            act => (TimeText.FormatDateTime(act.At), (string?)$"{DescribeDisclosure(act)}{FormatByline(act.By)}.")),
-    ];
-
-    private static string DescribeDisclosure(AuditEntry act) => (act.Act, act.Detail) switch
+    private static IEnumerable<Line> DescribeRecipients(CandidateFile file)
     {
-        (TeamAction.SharedReport, var days) =>
-            $"A link to names and scores was created for {days} {(days == "1" ? "day" : "days")}",
+        yield return ("Members of the team", $"{file.Recipients.Members} can read it.");
+        yield return ("The team's own systems", string.Join(", ", file.Recipients.Systems));
+        foreach (var entry in file.Recipients.Acts)
+        {
+            yield return (TimeText.FormatDateTime(entry.At), $"{DescribeDisclosure(entry)}{FormatByline(entry.By)}.");
+        }
+    }
+
+    private static string DescribeDisclosure(AuditEntry entry) => (entry.Act, entry.Detail) switch
+    {
+        (TeamAction.SharedReport, "1") => "A link to names and scores was created for 1 day",
+        (TeamAction.SharedReport, var days) => $"A link to names and scores was created for {days} days",
         (TeamAction.DownloadedFile, _) => "This file was downloaded",
         (_, nameof(Download.Table)) => "The points were downloaded without names",
         (_, nameof(Download.Log)) => "The audit log was downloaded",

@@ -51,16 +51,24 @@ internal static class RecordEndpoints
     }
 
     private static async Task<IResult> DownloadFile(
-        Guid organization, Guid candidate, string? copy, CandidateFiles files, HttpContext context) => ToFileResult(
-        await files.Export(
-            context.GetMemberId(), organization, candidate, copy is null ? FileCopy.Team : FileCopy.Candidate),
-        context,
-        copy is null ? "" : "-their-copy");
+        Guid organization, Guid candidate, string? copy, CandidateFiles files, HttpContext context)
+    {
+        var kind = copy is null ? FileCopy.Team : FileCopy.Candidate;
+        var suffix = copy is null ? "" : "-their-copy";
+        var file = await files.Export(context.GetMemberId(), organization, candidate, kind);
+        return ToFileResult(file, context, suffix);
+    }
 
-    private static async Task<IResult> DownloadOwnFile(
-        string key, CandidateFiles files, HttpContext context) => ToFileResult(
-        context.User.GetVisitorId() is { } browser ? await files.FindOwn(browser, key, context.RequestAborted) : null,
-        context);
+    private static async Task<IResult> DownloadOwnFile(string key, CandidateFiles files, HttpContext context)
+    {
+        CandidateFile? file = null;
+        if (context.User.GetVisitorId() is { } browser)
+        {
+            file = await files.FindOwn(browser, key, context.RequestAborted);
+        }
+
+        return ToFileResult(file, context);
+    }
 
     private static async Task<IResult> RecordDemographics(
         string key, [FromForm] string? gender, [FromForm] string? origin, DemographicSurveys groups)

@@ -96,18 +96,22 @@ internal static class AssessmentReportEndpoints
         QuestionSets sets,
         HttpContext context)
     {
-        if (await assessments.Find(context.GetMemberId(), organization, assessment) is not { Set: var id }
-            || await sets.Find(context.GetMemberId(), organization, id) is not { } set
-            || question is null
-            || successor is null)
+        var found = await assessments.Find(context.GetMemberId(), organization, assessment);
+        if (found is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var set = await sets.Find(context.GetMemberId(), organization, found.Set);
+        if (set is null || question is null || successor is null)
         {
             return TypedResults.NotFound();
         }
 
         var basis = new SetDraft(set.Title, set.Draft);
         var changed = basis with { Definition = set.Draft.ReplaceQuestion(question, successor) };
-        var saving = await sets.Merge(context.GetMemberId(), organization, id, basis, changed);
-        return saving.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{id}");
+        var result = await sets.Merge(context.GetMemberId(), organization, found.Set, basis, changed);
+        return result.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{found.Set}");
     }
 
     private static async Task<IResult> UndoCorrection(

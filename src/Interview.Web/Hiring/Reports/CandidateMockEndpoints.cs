@@ -24,13 +24,8 @@ internal static class CandidateMockEndpoints
     /// <summary>The interview ID in a room or report URL, or null for any other URL.</summary>
     private static Guid? ParseSessionId(string address)
     {
-        if (address.Split('/', '?', '#').SkipWhile(part => part != "sessions").ElementAtOrDefault(1) is { } id
-            && Guid.TryParse(id, out var session))
-        {
-            return session;
-        }
-
-        return null;
+        var id = address.Split('/', '?', '#').SkipWhile(part => part != "sessions").ElementAtOrDefault(1);
+        return Guid.TryParse(id, out var session) ? session : null;
     }
 
     private static async Task<IResult> Create(
@@ -46,9 +41,12 @@ internal static class CandidateMockEndpoints
         HttpContext context)
     {
         if (!bank.Mocks.Any(interview => interview.Slug == mock)
-            || FormText.ParseEnum<InterviewLevel>(level) is not { } chosen
-            || FormText.ParseInt(minutes) is not { } length
-            || !StageDurations.Lengths.Contains(length))
+            || FormText.ParseEnum<InterviewLevel>(level) is not { } chosen)
+        {
+            return TypedResults.NotFound();
+        }
+
+        if (FormText.ParseInt(minutes) is not { } length || !StageDurations.Lengths.Contains(length))
         {
             return TypedResults.NotFound();
         }
@@ -108,8 +106,8 @@ internal static class CandidateMockEndpoints
             return TypedResults.NotFound();
         }
 
-        var given = FormText.ParseEnum<OpenerGrade>(mark);
-        var outcome = await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, given);
+        var grade = FormText.ParseEnum<OpenerGrade>(mark);
+        var outcome = await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, grade);
         return outcome.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
     }
 

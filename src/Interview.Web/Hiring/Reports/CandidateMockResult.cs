@@ -30,7 +30,8 @@ public sealed record CandidateMockResult(
             from session in finished[candidate.Id]
             let mock = bank.FindMock(session)
             where mock is not null
-            select new CandidateMockResult(candidate, mock.Title, GetStartTime(session), ComputeStageScores(mock, session));
+            let stages = ComputeStageScores(mock, session)
+            select new CandidateMockResult(candidate, mock.Title, GetStartTime(session), stages);
         return [.. results];
     }
 
@@ -44,12 +45,15 @@ public sealed record CandidateMockResult(
     private static ImmutableArray<(string Name, Tally Marked)> ComputeStageScores(
         MockInterview mock, MockSession session)
     {
-        var marks = MockGrades.Of(session.Events);
-        return
-        [
-            .. mock.Stages.Select((stage, place) => (stage.Name, MockGrades.Sum(
-                stage.Rubric.Select(
-                    (_, number) => marks.GetGrade(MockRole.Interviewer, new MockPlace(place, number)))))),
-        ];
+        var grades = MockGrades.Of(session.Events);
+        var scores = new List<(string Name, Tally Marked)>();
+        foreach (var (place, stage) in mock.Stages.Index())
+        {
+            var stageGrades = stage.Rubric
+                .Select((_, point) => grades.GetGrade(MockRole.Interviewer, new MockPlace(place, point)));
+            scores.Add((stage.Name, MockGrades.Sum(stageGrades)));
+        }
+
+        return [.. scores];
     }
 }

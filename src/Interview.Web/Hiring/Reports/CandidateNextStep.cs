@@ -21,12 +21,12 @@ public sealed record CandidateNextStep(RankingView View, string Label)
     };
 
     /// <summary>The status shown to people outside the team.</summary>
-    public static CandidateNextStep CreateExternal(RankedCandidate candidate) => candidate.Decision switch
+    public static CandidateNextStep CreateExternal(RankedCandidate candidate) => candidate switch
     {
-        _ when candidate.HasWithdrawn => new CandidateNextStep(RankingView.All, "Withdrew"),
-        _ when candidate.NeedsScorecard => new CandidateNextStep(RankingView.All, DecisionLabels.Hidden),
-        Decision.Advance => new CandidateNextStep(RankingView.Decided, "Advances"),
-        Decision.Decline => new CandidateNextStep(RankingView.Decided, "Declined"),
+        { HasWithdrawn: true } => new CandidateNextStep(RankingView.All, "Withdrew"),
+        { NeedsScorecard: true } => new CandidateNextStep(RankingView.All, DecisionLabels.Hidden),
+        { Decision: Decision.Advance } => new CandidateNextStep(RankingView.Decided, "Advances"),
+        { Decision: Decision.Decline } => new CandidateNextStep(RankingView.Decided, "Declined"),
         _ => new CandidateNextStep(RankingView.Decide, "Not decided yet"),
     };
 }

@@ -86,29 +86,20 @@ public sealed partial class CandidatePage
         [.. _profile!.Records.Where(other => other.TestTitle is not null && (other != _record || _report is null))];
 
     private List<Guid> UsedSets =>
-        [.. _liveInterviews.Where(held => held.Status != LiveInterviewStatus.Canceled).Select(held => held.Set)];
+    [
+        .. _liveInterviews.Where(interview => interview.Status != LiveInterviewStatus.Canceled)
+            .Select(interview => interview.Set),
+    ];
+
+    private bool OwesScorecard => _liveInterviews.Any(interview => interview.IsOwed);
+
+    private IEnumerable<DecisionEntry> OtherDecisionsNewestFirst =>
+        _otherDecisions.OrderByDescending(decision => decision.At);
 
     private ImmutableArray<Evidence> ClockChanges =>
         _report!.Evidence.RemoveAll(evidence => !Evidence.ClockChanges.Contains(evidence.Kind));
 
-    private bool ShowsDecision
-    {
-        get
-        {
-            if (_record!.IsDecisionHidden || _record.Status == InvitationStatus.Started)
-            {
-                return false;
-            }
-
-            if (_report is null)
-            {
-                return _liveInterviews.Count > 0 || _decisions.Count > 0;
-            }
-
-            var needsDecision = !_report.Candidate.HasWithdrawn || _decisions.Count > 0;
-            return needsDecision && !_report.Items.Any(item => item.IsBeingJudged);
-        }
-    }
+    private bool IsLastClockChangeOutage => ClockChanges is [.., { Kind: EvidenceKind.Outage }];
 
     /// <summary>Each scorecard counts as a point, so that the decision form notices one that arrives later.</summary>
     private RankedCandidate DecisionBasis => new(
@@ -124,22 +115,6 @@ public sealed partial class CandidatePage
         Reviews: 0,
         NeedsReview: false,
         _record.Decision);
-
-    private string Lead
-    {
-        get
-        {
-            if (_report is not null)
-            {
-                return $"{DescribeScore(_report)} Started on {TimeText.FormatDateTime(_time!.StartedAt)}, "
-                    + $"and took {TimeText.FormatDuration(_time.Took)}.";
-            }
-
-            return _record!.Status == InvitationStatus.Started
-                ? "This attempt is running. You can read the report and make a decision once it ends."
-                : string.Join(", ", _profile!.Emails);
-        }
-    }
 
     /// <inheritdoc/>
     protected override async Task LoadData()
@@ -175,9 +150,41 @@ public sealed partial class CandidatePage
     {
         var candidate = report.Candidate;
         var score = $"{ScoreScaleText.FormatScore(candidate.Points)} of {Numbers.Format(candidate.Highest)} points";
-        return candidate is { NeedsReview: false, LikelyPoints: var (low, high) }
-            ? $"{score}, likely {report.Scale.FormatPoints(low)} to {report.Scale.FormatPoints(high)}."
-            : $"{score} so far.";
+        if (candidate.NeedsReview || candidate.LikelyPoints is not { } likely)
+        {
+            return $"{score} so far.";
+        }
+
+        return $"{score}, likely {report.Scale.FormatPoints(likely.Low)} to {report.Scale.FormatPoints(likely.High)}.";
+    }
+
+    private string GetLead()
+    {
+        if (_report is not null)
+        {
+            return $"{DescribeScore(_report)} Started on {TimeText.FormatDateTime(_time!.StartedAt)}, "
+                + $"and took {TimeText.FormatDuration(_time.Took)}.";
+        }
+
+        return _record!.Status == InvitationStatus.Started
+            ? "This attempt is running. You can read the report and make a decision once it ends."
+            : string.Join(", ", _profile!.Emails);
+    }
+
+    private bool ShouldShowDecision()
+    {
+        if (_record!.IsDecisionHidden || _record.Status == InvitationStatus.Started)
+        {
+            return false;
+        }
+
+        if (_report is null)
+        {
+            return _liveInterviews.Count > 0 || _decisions.Count > 0;
+        }
+
+        var needsDecision = !_report.Candidate.HasWithdrawn || _decisions.Count > 0;
+        return needsDecision && !_report.Items.Any(item => item.IsBeingJudged);
     }
 
     // Two addresses usually mean two people, and the hint can't be dismissed.

@@ -10,42 +10,73 @@ internal static class CorrectionText
     public static string DescribeScoreChanges(CorrectionPreview preview)
     {
         var steps = preview.Changes.Where(change => change.ChangesScore)
-            .Select(change => change.Totals.After - change.Totals.Before).ToLookup(step => step > 0);
+            .Select(change => change.Totals.After - change.Totals.Before)
+            .ToList();
         if (steps.Count == 0)
         {
             return "No score changes.";
         }
 
-        return string.Join(' ', steps.OrderBy(way => !way.Key).Select(way =>
-        {
-            var min = PluralText.FormatPoints(way.Min(Math.Abs), "0.##");
-            var max = PluralText.FormatPoints(way.Max(Math.Abs), "0.##");
-            var verb = way.Key ? "rise" : "fall";
-            return $"{PluralText.Format(way.Count(), $"score {verb}s", $"scores {verb}")} by "
-                + $"{(min == max ? "" : "up to ")}{max}.";
-        }));
+        return JoinSentences(
+            DescribeSteps(steps.FindAll(step => step > 0), "rise"),
+            DescribeSteps(steps.FindAll(step => step <= 0), "fall"));
     }
 
     /// <summary>Describes the effect on the passing score, groups, and decisions.</summary>
     public static string DescribeConsequences(CorrectionPreview preview)
     {
         var (before, after) = preview.Scales;
-        var moves = preview.Changes.Count(change => change.ChangesGroup);
-        var decisions = preview.Changes.Count(change => change.ReopensDecision);
-        string[] sentences =
-        [
-            before.Highest.Equals(after.Highest) ? "" : $"The highest score becomes {Numbers.Format(after.Highest)}.",
-            (before.Line, after.Line) switch
-            {
-                ({ } was, { } will) when !was.Equals(will) =>
-                    $"The passing score moves from {Numbers.Format(was, "0.##")} to {Numbers.Format(will, "0.##")}.",
-                ({ }, { }) => "The passing score stays.",
-                _ => "",
-            },
-            moves > 0 ? $"{PluralText.Format(moves, "candidate changes", "candidates change")} groups."
-                : after.Line is null ? "" : "No one changes groups.",
-            decisions > 0 ? $"{PluralText.Format(decisions, "decision", "decisions")} will be reopened." : "",
-        ];
-        return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+        return JoinSentences(
+            DescribeHighestScore(before.Highest, after.Highest),
+            DescribePassingScore(before.Line, after.Line),
+            DescribeGroupChanges(preview, after.Line),
+            DescribeReopenedDecisions(preview));
     }
+
+    private static string? DescribeSteps(List<double> steps, string verb)
+    {
+        if (steps.Count == 0)
+        {
+            return null;
+        }
+
+        var min = PluralText.FormatPoints(steps.Min(Math.Abs), "0.##");
+        var max = PluralText.FormatPoints(steps.Max(Math.Abs), "0.##");
+        var amount = min == max ? max : $"up to {max}";
+        return $"{PluralText.Format(steps.Count, $"score {verb}s", $"scores {verb}")} by {amount}.";
+    }
+
+    private static string? DescribeHighestScore(double before, double after) =>
+        before.Equals(after) ? null : $"The highest score becomes {Numbers.Format(after)}.";
+
+    private static string? DescribePassingScore(double? before, double? after)
+    {
+        if (before is not { } oldScore || after is not { } newScore)
+        {
+            return null;
+        }
+
+        return oldScore.Equals(newScore)
+            ? "The passing score stays."
+            : $"The passing score moves from {Numbers.Format(oldScore, "0.##")} to {Numbers.Format(newScore, "0.##")}.";
+    }
+
+    private static string? DescribeGroupChanges(CorrectionPreview preview, double? passingScore)
+    {
+        var count = preview.Changes.Count(change => change.ChangesGroup);
+        if (count > 0)
+        {
+            return $"{PluralText.Format(count, "candidate changes", "candidates change")} groups.";
+        }
+
+        return passingScore is null ? null : "No one changes groups.";
+    }
+
+    private static string? DescribeReopenedDecisions(CorrectionPreview preview)
+    {
+        var count = preview.Changes.Count(change => change.ReopensDecision);
+        return count == 0 ? null : $"{PluralText.Format(count, "decision", "decisions")} will be reopened.";
+    }
+
+    private static string JoinSentences(params string?[] sentences) => string.Join(' ', sentences.OfType<string>());
 }

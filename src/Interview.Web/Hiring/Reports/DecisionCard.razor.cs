@@ -46,6 +46,10 @@ public sealed partial class DecisionCard
 
     private Decision Chosen => FormText.ParseEnum<Decision>(Sent) ?? Candidate.Decision;
 
+    private bool AwaitsOwnDecision => CanDecide && Candidate.Decision == Decision.Open;
+
+    private bool ShowsLabel => Decisions.Count == 0 && !AwaitsOwnDecision;
+
     private async Task Decide()
     {
         _problem = ShownResults.FindChange(Shown, [Candidate], Chosen);
@@ -56,10 +60,12 @@ public sealed partial class DecisionCard
 
         var reason = FormText.NormalizeLines(Reason);
         var outcome = await Deciding.Decide(Context.GetMemberId(), TeamId, Candidate.Id, Chosen, reason);
-        _problem = outcome == TeamOutcome.Succeeded ? null : TeamRefusals.DescribeForTeam(outcome);
-        if (_problem is null)
+        if (outcome != TeamOutcome.Succeeded)
         {
-            Navigation.NavigateTo(Address);
+            _problem = TeamRefusals.DescribeForTeam(outcome);
+            return;
         }
+
+        Navigation.NavigateTo(Address);
     }
 }

@@ -22,7 +22,7 @@ internal sealed record ExportTable(
             name,
             title,
             [.. columns.Select(column => new ExportColumn(column.Name, column.Title))],
-            [.. items.Select(thing => columns.Select(column => column.Cell(thing)).ToImmutableArray())]);
+            [.. items.Select(item => columns.Select(column => column.Cell(item)).ToImmutableArray())]);
 }
 
 /// <summary>A column of an exported table.</summary>

@@ -66,22 +66,24 @@ internal static class ExportTableWriter
     }
 
     /// <summary>Serializes the tables as a JSON object with one array per table.</summary>
-    public static byte[] ToJson(ImmutableArray<ExportTable> tables) => JsonSerializer.SerializeToUtf8Bytes(
-        tables.ToDictionary(
-            table => table.Name,
-            table => table.Rows.Select(row => table.Columns
-                .Zip(row, (column, cell) => KeyValuePair.Create(column.Name, cell))
-                .ToDictionary(StringComparer.Ordinal)),
-            StringComparer.Ordinal),
-        Json);
+    public static byte[] ToJson(ImmutableArray<ExportTable> tables)
+    {
+        var rowsByTable = tables.ToDictionary(table => table.Name, ListJsonRows, StringComparer.Ordinal);
+        return JsonSerializer.SerializeToUtf8Bytes(rowsByTable, Json);
+    }
+
+    private static IEnumerable<Dictionary<string, object?>> ListJsonRows(ExportTable table) =>
+        table.Rows.Select(row => table.Columns
+            .Zip(row, (column, cell) => KeyValuePair.Create(column.Name, cell))
+            .ToDictionary(StringComparer.Ordinal));
 
     /// <summary>Text that's too long for a cell continues in columns after the table's own.</summary>
     private static void WriteCells(IXLWorksheet sheet, ExportTable table)
     {
         var lastColumn = table.Columns.Length;
-        foreach (var (column, named) in table.Columns.Index())
+        foreach (var (column, header) in table.Columns.Index())
         {
-            sheet.Cell(1, column + 1).Value = named.Title;
+            sheet.Cell(1, column + 1).Value = header.Title;
             var addedColumns = 0;
             foreach (var (row, cells) in table.Rows.Index())
             {
@@ -89,7 +91,7 @@ internal static class ExportTableWriter
                 sheet.Cell(row + 2, column + 1).Value = ToCellValue(parts[0]);
                 for (var part = 1; part < parts.Count; part++)
                 {
-                    sheet.Cell(1, lastColumn + part).Value = $"{named.Title} (continued)";
+                    sheet.Cell(1, lastColumn + part).Value = $"{header.Title} (continued)";
                     sheet.Cell(row + 2, lastColumn + part).Value = ToCellValue(parts[part]);
                 }
 

@@ -24,14 +24,19 @@ internal sealed class ExportTables(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel)
     {
         if (await reports.GetRanking(user, organization, assessment, cancel) is not { } ranking
-            || await attempts.ListForAssessment(user, organization, assessment, cancel) is not { } times
-            || await reports.GetStatistics(user, organization, assessment, cancel) is not { } statistics
+            || await attempts.ListForAssessment(user, organization, assessment, cancel) is not { } times)
+        {
+            return null;
+        }
+
+        if (await reports.GetStatistics(user, organization, assessment, cancel) is not { } statistics
             || await interviews.ListForAssessment(user, organization, assessment, cancel) is not { } allInterviews)
         {
             return null;
         }
 
-        var interviewed = (await profiles.ListForTeam(user, organization, cancel) ?? [])
+        var teamProfiles = await profiles.ListForTeam(user, organization, cancel) ?? [];
+        var interviewed = teamProfiles
             .Where(profile => profile.Records.Any(record => record.Assessment == assessment))
             .SelectMany(profile => profile.Records)
             .Where(record => record.InterviewCount > 0)

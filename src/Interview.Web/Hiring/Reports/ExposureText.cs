@@ -15,10 +15,12 @@ internal static class ExposureText
 
     public static string Describe(Exposure exposure) =>
         $"{PluralText.Format(exposure.Seen, "candidate has", "candidates have")} seen it, in all your assessments. "
-        + exposure switch
-        {
-            { Leak: { } leak } => Describe(leak),
-            { Answers.Length: >= Exposure.MinAnswers } => "There's no sign of a leak.",
-            _ => "",
-        };
+        + DescribeLeakCheck(exposure);
+
+    private static string DescribeLeakCheck(Exposure exposure) => exposure switch
+    {
+        { Leak: { } leak } => Describe(leak),
+        { Answers.Length: >= Exposure.MinAnswers } => "There's no sign of a leak.",
+        _ => "",
+    };
 }

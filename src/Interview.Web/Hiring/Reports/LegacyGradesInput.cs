@@ -21,8 +21,13 @@ internal sealed class LegacyGradesInput
     /// <summary>The grades. Empty if the member is only reading, and null if the input is invalid.</summary>
     public List<RubricGrade>? ToGrades()
     {
-        var marks = new List<RubricGrade>();
-        foreach (var text in Reads == "on" ? [] : Places.Select(formValue => formValue.Text))
+        if (Reads == "on")
+        {
+            return [];
+        }
+
+        var grades = new List<RubricGrade>();
+        foreach (var text in Places.Select(formValue => formValue.Text))
         {
             var found = Form[$"found-{text}"].Select(FormText.ParseInt).ToList();
             if (FormText.ParseInt(text) is not { } place || found.Contains(null))
@@ -30,9 +35,9 @@ internal sealed class LegacyGradesInput
                 return null;
             }
 
-            marks.Add(new RubricGrade(place, [.. found.OfType<int>()]));
+            grades.Add(new RubricGrade(place, [.. found.OfType<int>()]));
         }
 
-        return marks;
+        return grades;
     }
 }

@@ -38,16 +38,6 @@ public sealed partial class QuestionStatisticsPage
 
     private bool IsEstimating => View == "estimates" && Role.Allows(TeamRight.Review);
 
-    private string Summary => _statistics!.Items.Count(NeedsAttention) switch
-    {
-        0 when _statistics.Items.IsEmpty => "Results for each question appear here once a candidate finishes.",
-        0 when _statistics.Test.Count < ItemStatistics.LeastForDiscrimination =>
-            "If a question turns out to be flawed, open its details to re-score or exclude it.",
-        0 => "Nothing stands out.",
-        1 => "1 question needs a review. It comes first.",
-        var count => $"{count} questions need a review. They come first.",
-    };
-
     /// <inheritdoc/>
     protected override async Task LoadResults()
     {
@@ -67,22 +57,47 @@ public sealed partial class QuestionStatisticsPage
     private bool IsCorrected(Question question) =>
         _statistics!.Items.Any(item => item.Correction is not null && item.Question.Id == question.Id);
 
-    private bool NeedsAttention(ItemReport item) => ItemConcern.Describe(item) is not null
-        || (item.Correction?.IsLeftOut != true
-            && _exposures.GetValueOrDefault(item.Question.Id)?.NeedsSuccessor == true);
+    private string Summarize(AssessmentStatistics statistics)
+    {
+        if (statistics.Items.IsEmpty)
+        {
+            return "Results for each question appear here once a candidate finishes.";
+        }
+
+        return statistics.Items.Count(NeedsAttention) switch
+        {
+            0 when statistics.Test.Count < ItemStatistics.LeastForDiscrimination =>
+                "If a question turns out to be flawed, open its details to re-score or exclude it.",
+            0 => "Nothing stands out.",
+            1 => "1 question needs a review. It comes first.",
+            var count => $"{count} questions need a review. They come first.",
+        };
+    }
+
+    private IEnumerable<ItemReport> ListConcernsFirst(AssessmentStatistics statistics) =>
+        statistics.Items.OrderByDescending(NeedsAttention);
+
+    private bool NeedsAttention(ItemReport item)
+    {
+        if (ItemConcern.Describe(item) is not null)
+        {
+            return true;
+        }
+
+        var isExcluded = item.Correction is { IsLeftOut: true };
+        return !isExcluded && _exposures.GetValueOrDefault(item.Question.Id) is { NeedsSuccessor: true };
+    }
 
     private Question? FindReplacement(Question question, Exposure exposure)
     {
-        if (exposure.NeedsSuccessor && _draft.HasFixedQuestion(question))
+        if (!exposure.NeedsSuccessor || !_draft.HasFixedQuestion(question))
         {
-            return ReplacementQuestions.Find(
-                question,
-                _own.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
-                    .Where(item => !_draft.HasFixedQuestion(item)),
-                _exposures);
+            return null;
         }
 
-        return null;
+        var unused = _own.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
+            .Where(other => !_draft.HasFixedQuestion(other));
+        return ReplacementQuestions.Find(question, unused, _exposures);
     }
 
     private Question? FindCurrentVersion(string id) => Bank.FindForTeam(Team, id) ?? _own.GetValueOrDefault(id);

@@ -54,21 +54,30 @@ public sealed partial class RankingForm
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
+    private Guid[] SelectedIds => Selected ?? [];
+
+    private IEnumerable<RankedCandidate> ShownCandidates => _page.Rows.Select(row => row.Candidate);
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
         var byEmail = Overview.Ranking.ToLookup(candidate => candidate.Email, StringComparer.OrdinalIgnoreCase);
-        _rows =
-        [
-            .. from candidate in Overview.Ranking
-               let step = CandidateNextStep.Choose(candidate)
-               let attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count()
-               let note = attempts > 1 ? $" ({attempts} attempts)" : ""
-               select new RankingRow(candidate, step with { Label = step.Label + note }),
-        ];
+        _rows = [.. Overview.Ranking.Select(candidate => CreateRow(candidate, byEmail))];
         _page = PagedRanking.Of(Query.Apply(_rows), Page);
         _flagged = await Matches.ListFlagged(
             User, TeamId, AssessmentId, _page.Rows.Select(row => row.Candidate.Id), Context.RequestAborted);
+    }
+
+    private static RankingRow CreateRow(RankedCandidate candidate, ILookup<string?, RankedCandidate> byEmail)
+    {
+        var step = CandidateNextStep.Choose(candidate);
+        var attempts = string.IsNullOrEmpty(candidate.Email) ? 1 : byEmail[candidate.Email].Count();
+        if (attempts > 1)
+        {
+            step = step with { Label = $"{step.Label} ({attempts} attempts)" };
+        }
+
+        return new RankingRow(candidate, step);
     }
 
     private async Task Decide()

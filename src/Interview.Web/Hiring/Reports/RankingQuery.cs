@@ -31,13 +31,21 @@ public sealed record RankingQuery(string Path, RankingView View, RankingOrder Or
         var listed = rows.Where(row => IsInView(View, row));
         return Order switch
         {
-            RankingOrder.Name => [.. listed.OrderBy(row => row.Candidate.Name ?? "", StringComparer.OrdinalIgnoreCase)
-                .ThenBy(row => row.Candidate.Number)],
+            RankingOrder.Name => [.. SortByName(listed)],
             RankingOrder.Next => [.. listed.OrderBy(row => row.Next.View)],
-            _ => [.. listed.OrderBy(row => row.Candidate is { HasWithdrawn: true, Group: not null })
-                .ThenBy(row => (row.Candidate.Group is null, row.Candidate.Group))],
+            _ => [.. SortByGroup(listed)],
         };
     }
+
+    private static IEnumerable<RankingRow> SortByName(IEnumerable<RankingRow> rows) => rows
+        .OrderBy(row => row.Candidate.Name ?? "", StringComparer.OrdinalIgnoreCase)
+        .ThenBy(row => row.Candidate.Number);
+
+    /// <summary>Lists the groups in order, then candidates without a group, and last those who withdrew.</summary>
+    private static IEnumerable<RankingRow> SortByGroup(IEnumerable<RankingRow> rows) => rows
+        .OrderBy(row => row.Candidate is { HasWithdrawn: true, Group: not null })
+        .ThenBy(row => row.Candidate.Group is null)
+        .ThenBy(row => row.Candidate.Group);
 
     private static T ParseEnum<T>(string? text)
         where T : struct, Enum => Enum.GetValues<T>().FirstOrDefault(value => FormatEnum(value) == text);

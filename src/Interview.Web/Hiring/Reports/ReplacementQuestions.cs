@@ -17,20 +17,19 @@ internal static class ReplacementQuestions
     public static Question? Find(
         Question overexposed, IEnumerable<Question> others, IReadOnlyDictionary<string, Exposure> exposures) =>
         others
-            .Where(
-                question => question.Id != overexposed.Id
-                    && GetModule(question) == GetModule(overexposed)
-                    && Math.Abs(question.Level - overexposed.Level) <= 1)
-            .Where(
-                question => IsLong(question) == IsLong(overexposed)
-                    && exposures.GetValueOrDefault(question.Id)?.NeedsSuccessor != true)
-            .OrderBy(question => (
-                question.Topic != overexposed.Topic,
-                question.Kind != overexposed.Kind,
-                question.Level != overexposed.Level,
-                FrozenItem.IsAnswerPublic(question),
-                exposures.GetValueOrDefault(question.Id)?.Seen ?? 0))
+            .Where(question => question.Id != overexposed.Id && IsSimilar(question, overexposed))
+            .Where(question => exposures.GetValueOrDefault(question.Id) is not { NeedsSuccessor: true })
+            .OrderByDescending(question => question.Topic == overexposed.Topic)
+            .ThenByDescending(question => question.Kind == overexposed.Kind)
+            .ThenByDescending(question => question.Level == overexposed.Level)
+            .ThenBy(FrozenItem.IsAnswerPublic)
+            .ThenBy(question => exposures.GetValueOrDefault(question.Id)?.Seen ?? 0)
             .FirstOrDefault();
+
+    private static bool IsSimilar(Question question, Question other) =>
+        GetModule(question) == GetModule(other)
+        && Math.Abs(question.Level - other.Level) <= 1
+        && IsLong(question) == IsLong(other);
 
     private static string GetModule(Question question) => question.Topic.Split('/')[0];
 

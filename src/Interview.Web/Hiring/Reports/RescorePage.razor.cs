@@ -39,44 +39,6 @@ public sealed partial class RescorePage
 
     private string BackUrl => $"{Address}/questions#{Text}";
 
-    private string ActionLabel
-    {
-        get
-        {
-            if (_undone is not null)
-            {
-                return "Undo";
-            }
-
-            return Leave == "out" ? "Exclude" : "Re-score";
-        }
-    }
-
-    private string Heading
-    {
-        get
-        {
-            if (_preview is null)
-            {
-                return "Re-score a question";
-            }
-
-            if (_undone is null)
-            {
-                return $"{ActionLabel} “{_preview.Title}”";
-            }
-
-            return $"Undo the last correction of “{_preview.Title}”";
-        }
-    }
-
-    private string ErrorMessage => this switch
-    {
-        { Leave: "out" } => "This question can't be excluded: it already is, or it's the only one that counts.",
-        { By: null, Undo: null } => "Nothing would change. Choose at least one answer, different from the current key.",
-        _ => "There's nothing to re-score here. The question may have changed in the meantime.",
-    };
-
     /// <inheritdoc/>
     protected override async Task LoadResults()
     {
@@ -85,5 +47,42 @@ public sealed partial class RescorePage
         _preview = _undone is null
             ? await Corrections.Preview(User, Id, AssessmentId, request)
             : await Corrections.PreviewUndo(User, Id, AssessmentId, request.ContentHash, number);
+    }
+
+    private string GetActionLabel()
+    {
+        if (_undone is not null)
+        {
+            return "Undo";
+        }
+
+        return Leave == "out" ? "Exclude" : "Re-score";
+    }
+
+    private string GetHeading()
+    {
+        if (_preview is null)
+        {
+            return "Re-score a question";
+        }
+
+        return _undone is null
+            ? $"{GetActionLabel()} “{_preview.Title}”"
+            : $"Undo the last correction of “{_preview.Title}”";
+    }
+
+    private string DescribeMissingPreview()
+    {
+        if (Leave == "out")
+        {
+            return "This question can't be excluded: it already is, or it's the only one that counts.";
+        }
+
+        if (By is null && Undo is null)
+        {
+            return "Nothing would change. Choose at least one answer, different from the current key.";
+        }
+
+        return "There's nothing to re-score here. The question may have changed in the meantime.";
     }
 }

@@ -22,26 +22,31 @@ internal static class ResultExportEndpoints
     {
         context.Response.Headers.CacheControl = "no-store";
         var tables = await exports.Load(context.GetMemberId(), organization, assessment, context.RequestAborted);
-        if (tables?.FirstOrDefault(exportTable => table is null || exportTable.Name == table) is not { } named
-            || Serialize(tables.Value, format, named) is not var (bytes, type))
+        if (tables is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var csvTable = tables.Value.FirstOrDefault(exportTable => table is null || exportTable.Name == table);
+        if (csvTable is null || Serialize(tables.Value, format, csvTable) is not { } file)
         {
             return TypedResults.NotFound();
         }
 
         var outcome = await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Results);
         return outcome == TeamOutcome.Succeeded
-            ? TypedResults.File(bytes, type, $"{table ?? "results"}.{format}")
+            ? TypedResults.File(file.Bytes, file.Type, $"{table ?? "results"}.{format}")
             : TypedResults.NotFound();
     }
 
     /// <summary>The file and its media type, or null for an unknown format.</summary>
     public static (byte[] Bytes, string Type)? Serialize(
-        ImmutableArray<ExportTable> tables, string format, ExportTable named)
+        ImmutableArray<ExportTable> tables, string format, ExportTable csvTable)
     {
         const string Workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
         return format switch
         {
-            "csv" => (ExportTableWriter.ToCsv(named), "text/csv; charset=utf-8"),
+            "csv" => (ExportTableWriter.ToCsv(csvTable), "text/csv; charset=utf-8"),
             "xlsx" => (ExportTableWriter.ToWorkbook(tables), Workbook),
             "json" => (ExportTableWriter.ToJson(tables), "application/json"),
             _ => null,

@@ -14,46 +14,58 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
 
     /// <summary>Lists all of an assessment's issues, starting with the viewer's own work.</summary>
     internal static IEnumerable<ScoringIssue> List(
-        AssessmentOverview overview, IReadOnlyDictionary<string, Exposure> seen)
+        AssessmentOverview overview, IReadOnlyDictionary<string, Exposure> exposures)
     {
         var questions = overview.Statistics.Items
-            .OrderBy(item => item is { CommonMistake: null, Misscored: 0 }
-                && seen.GetValueOrDefault(item.Question.Id)?.Leak is null)
-            .Select(item => FindForItem(item, seen.GetValueOrDefault(item.Question.Id)))
+            .OrderByDescending(item => IsSerious(item, exposures.GetValueOrDefault(item.Question.Id)))
+            .Select(item => FindForItem(item, exposures.GetValueOrDefault(item.Question.Id)))
             .OfType<ScoringIssue>()
             .ToList();
+        List<ScoringIssue> issues = [.. ListGradingIssues(overview), .. questions.Take(MaxSeparateQuestions)];
         var more = questions.Count - MaxSeparateQuestions;
-        return
-        [
-            .. ListGradingIssues(overview),
-            .. questions.Take(MaxSeparateQuestions),
-            .. more > 0
-                ? [new($"Look at {PluralText.Format(more, "more question", "more questions")}", "", "/questions")]
-                : Array.Empty<ScoringIssue>(),
-        ];
+        if (more > 0)
+        {
+            issues.Add(new($"Look at {PluralText.Format(more, "more question", "more questions")}", "", "/questions"));
+        }
+
+        return issues;
     }
+
+    private static bool IsSerious(ItemReport item, Exposure? exposure) =>
+        item.CommonMistake is not null || item.Misscored > 0 || exposure?.Leak is not null;
 
     private static ScoringIssue? FindForItem(ItemReport item, Exposure? exposure)
     {
+        if (item.Correction is { IsLeftOut: true })
+        {
+            return null;
+        }
+
         var title = $"“{item.Question.Title}”";
         var page = $"/questions#{item.ContentHash}";
-        return item switch
+        if (item.Misscored > 0)
         {
-            { Correction.IsLeftOut: true } => null,
-            { Misscored: > 0 } => new(
-                $"Review the scores of {title}",
-                $"{MisscoredText.Describe(item)} No score changes until an owner or a curator agrees.",
-                page),
-            _ when exposure?.Leak is { } leak => new($"{title} may have leaked", ExposureText.Describe(leak), page),
-            { CommonMistake: not null } =>
-                new($"Check the answer key for {title}", "Your strongest candidates agree on another answer.", page),
-            _ => ItemConcern.Describe(item) is { } concern ? new($"Look at {title}", concern, page) : null,
-        };
+            var reason = $"{MisscoredText.Describe(item)} No score changes until an owner or a curator agrees.";
+            return new($"Review the scores of {title}", reason, page);
+        }
+
+        if (exposure?.Leak is { } leak)
+        {
+            return new($"{title} may have leaked", ExposureText.Describe(leak), page);
+        }
+
+        if (item.CommonMistake is not null)
+        {
+            return new($"Check the answer key for {title}", "Your strongest candidates agree on another answer.", page);
+        }
+
+        return ItemConcern.Describe(item) is { } concern ? new($"Look at {title}", concern, page) : null;
     }
 
     private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentOverview overview)
     {
         var isForReader = overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader);
+        var ungraded = overview.Unfinished - overview.Disputed;
         if (isForReader)
         {
             yield return new(
@@ -63,10 +75,10 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
                     : "Those candidates' scores aren't final yet.",
                 "/mark");
         }
-        else if (overview.Unfinished - overview.Disputed is > 0 and var unmarked)
+        else if (ungraded > 0)
         {
             yield return new(
-                $"{PluralText.Format(unmarked, "answer needs", "answers need")} grading",
+                $"{PluralText.Format(ungraded, "answer needs", "answers need")} grading",
                 "Those candidates' scores aren't final yet.",
                 "/marking");
         }

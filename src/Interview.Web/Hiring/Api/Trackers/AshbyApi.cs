@@ -19,8 +19,8 @@ internal static class AshbyApi
     }
 
     private static async Task<IResult> List(
-        CallerIdentity caller, TrackerInvitationHandler inviting, CancellationToken cancel) =>
-        CreateSuccess((await inviting.ListOpen(caller, cancel)).Select(assessment => new
+        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel) =>
+        CreateSuccess((await handler.ListOpen(caller, cancel)).Select(assessment => new
         {
             assessment_type_id = assessment.Id,
             name = assessment.Terms.Title,
@@ -29,7 +29,7 @@ internal static class AshbyApi
 
     private static async Task<IResult> Start(
         StartRequest body,
-        TrackerInvitationHandler inviting,
+        TrackerInvitationHandler handler,
         TrackedResults results,
         SiteUrl site,
         TimeProvider time,
@@ -44,16 +44,20 @@ internal static class AshbyApi
             $"{body.Candidate?.FirstName} {body.Candidate?.LastName}".Trim(),
             body.Candidate?.Email,
             ExternalId: application);
-        var start = await inviting.Start(Tracker.Ashby, body.Assessment, person, address: null, context);
+        var start = await handler.Start(Tracker.Ashby, body.Assessment, person, address: null, context);
         if (start.Problem is { } problem)
         {
             return CreateError(problem, start.Status == StatusCodes.Status409Conflict ? start.Status : null);
         }
 
         var home = new Uri(site.ToAbsolute("/", context.Request));
-        return await results.Find(CallerIdentity.Of(context), start.Candidate, context.RequestAborted) is { } result
-            ? CreateSuccess(start.Candidate, AshbyUpdate.Of(result, time.GetUtcNow(), home))
-            : CreateError("The team has deleted this candidate.");
+        var result = await results.Find(CallerIdentity.Of(context), start.Candidate, context.RequestAborted);
+        if (result is null)
+        {
+            return CreateError("The team has deleted this candidate.");
+        }
+
+        return CreateSuccess(start.Candidate, AshbyUpdate.Of(result, time.GetUtcNow(), home));
     }
 
     /// <summary>
@@ -76,10 +80,11 @@ internal static class AshbyApi
         }
 
         var outcome = await candidates.Withdraw(caller.Key, caller.Team, id);
-        return CreateSuccess(id, outcome == TeamOutcome.Succeeded
-            ? AshbyUpdate.CreateCanceled(id, time.GetUtcNow())
-            : AshbyUpdate.CreateCanceled(
-                id, time.GetUtcNow(), "The candidate had started. The result stays in Interview."));
+        var now = time.GetUtcNow();
+        var update = outcome == TeamOutcome.Succeeded
+            ? AshbyUpdate.CreateCanceled(id, now)
+            : AshbyUpdate.CreateCanceled(id, now, "The candidate had started. The result stays in Interview.");
+        return CreateSuccess(id, update);
     }
 
     private static Ok<object> CreateSuccess(Guid candidate, AshbyUpdate update) =>

@@ -37,11 +37,7 @@ internal sealed record AshbyUpdate([property: JsonPropertyName("assessment_id")]
         var update = new AshbyUpdate(result.Candidate.Id, now.ToUnixTimeMilliseconds())
         {
             Status = new("status", "Status", "string", result.Status),
-            Metadata =
-            [
-                .. result.Facts.Select(fact => new AshbyValue(
-                    fact.Id, fact.Label, fact.Value is string ? "string" : "numeric_duration_minutes", fact.Value)),
-            ],
+            Metadata = [.. result.Facts.Select(ToValue)],
         };
         if (result.Percent is not { } percent)
         {
@@ -53,6 +49,12 @@ internal sealed record AshbyUpdate([property: JsonPropertyName("assessment_id")]
             Report = new("report", "Report", "url", new Uri(site, result.Report).AbsoluteUri),
             Result = new("score", "Score (%)", "numeric_score", percent),
         };
+    }
+
+    private static AshbyValue ToValue(TrackedFact fact)
+    {
+        var type = fact.Value is string ? "string" : "numeric_duration_minutes";
+        return new AshbyValue(fact.Id, fact.Label, type, fact.Value);
     }
 }
 

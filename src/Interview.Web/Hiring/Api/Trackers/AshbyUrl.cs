@@ -13,7 +13,8 @@ internal sealed record AshbyUrl(Uri Update)
     /// <exception cref="SettingException">The value isn't a valid URL.</exception>
     public static AshbyUrl Read(IConfiguration configuration)
     {
-        var text = configuration[Setting] is { Length: > 0 } set ? set : DefaultUrl;
+        var configured = configuration[Setting];
+        var text = string.IsNullOrEmpty(configured) ? DefaultUrl : configured;
         if (Uri.TryCreate($"{text.TrimEnd('/')}/assessment.update", UriKind.Absolute, out var address)
             && address.Scheme is "http" or "https")
         {

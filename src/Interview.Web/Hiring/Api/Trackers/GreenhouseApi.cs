@@ -22,12 +22,12 @@ internal static partial class GreenhouseApi
     }
 
     private static async Task<IResult> List(
-        CallerIdentity caller, TrackerInvitationHandler inviting, CancellationToken cancel) =>
-        TypedResults.Ok((await inviting.ListOpen(caller, cancel))
+        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel) =>
+        TypedResults.Ok((await handler.ListOpen(caller, cancel))
             .Select(assessment => new { partner_test_id = assessment.Id, partner_test_name = assessment.Terms.Title }));
 
     private static async Task<IResult> SendTest(
-        SentTest test, TrackerInvitationHandler inviting, WebhookUrlPolicy addresses, HttpContext context)
+        SentTest test, TrackerInvitationHandler handler, WebhookUrlPolicy addresses, HttpContext context)
     {
         if (test.Url is not { Length: <= MaxUrlLength } || addresses.Parse(test.Url) is not { } address)
         {
@@ -38,7 +38,7 @@ internal static partial class GreenhouseApi
             GetFullName(test.Candidate),
             test.Candidate?.Email,
             ExternalId: ParseApplicationId(test.Candidate?.Profile) ?? address.AbsolutePath);
-        var start = await inviting.Start(Tracker.Greenhouse, test.Test, person, address.AbsoluteUri, context);
+        var start = await handler.Start(Tracker.Greenhouse, test.Test, person, address.AbsoluteUri, context);
         return start.Problem is { } problem
             ? ApiProblems.Create(start.Status, problem)
             : TypedResults.Ok(new { partner_interview_id = start.Candidate });
@@ -51,19 +51,19 @@ internal static partial class GreenhouseApi
         SiteUrl site,
         HttpContext context)
     {
-        if (Guid.TryParse(id, out var candidate)
-            && await results.Find(caller, candidate, context.RequestAborted) is { } result)
+        if (!Guid.TryParse(id, out var candidate)
+            || await results.Find(caller, candidate, context.RequestAborted) is not { } result)
         {
-            return TypedResults.Ok(new
-            {
-                partner_status = result.Status.ToLowerInvariant(),
-                partner_profile_url = result.Percent is null ? null : site.ToAbsolute(result.Report, context.Request),
-                partner_score = result.Percent,
-                metadata = result.Facts.ToDictionary(fact => fact.Label, fact => fact.Value, StringComparer.Ordinal),
-            });
+            return ApiProblems.NotFound("candidate");
         }
 
-        return ApiProblems.NotFound("candidate");
+        return TypedResults.Ok(new
+        {
+            partner_status = result.Status.ToLowerInvariant(),
+            partner_profile_url = result.Percent is null ? null : site.ToAbsolute(result.Report, context.Request),
+            partner_score = result.Percent,
+            metadata = result.Facts.ToDictionary(fact => fact.Label, fact => fact.Value, StringComparer.Ordinal),
+        });
     }
 
     /// <summary>Logs only the name of the call, because the rest may identify a candidate.</summary>
@@ -78,9 +78,12 @@ internal static partial class GreenhouseApi
     private static string GetFullName(Person? person)
     {
         var name = string.IsNullOrWhiteSpace(person?.PreferredName) ? person?.FirstName : person.PreferredName.Trim();
-        return name?.EndsWith($" {person?.LastName}", StringComparison.OrdinalIgnoreCase) == true
-            ? name
-            : $"{name} {person?.LastName}".Trim();
+        if (name is not null && name.EndsWith($" {person?.LastName}", StringComparison.OrdinalIgnoreCase))
+        {
+            return name;
+        }
+
+        return $"{name} {person?.LastName}".Trim();
     }
 
     /// <summary>The application ID appears only in its URL.</summary>

@@ -24,7 +24,8 @@ internal sealed class TrackedResults(TrackedCandidates tracked, Candidates candi
         }
 
         var report = CandidateUrls.GetPage(team, assessment, candidate);
-        return await results.Find(key, team, assessment, candidate, cancel) is { Candidate.IsFinal: true } result
+        var result = await results.Find(key, team, assessment, candidate, cancel);
+        return result is { Candidate.IsFinal: true }
             ? new TrackedResult(invited, report, ComputePercent(result.Candidate), [.. ListFacts(invited, result)])
             : new TrackedResult(invited, report, Percent: null, [.. ListFacts(invited)]);
     }

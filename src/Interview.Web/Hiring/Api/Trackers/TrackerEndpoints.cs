@@ -32,10 +32,16 @@ internal static class TrackerEndpoints
         .MapGroup(GetPathSegment(tracker))
         .ExcludeFromDescription()
         .AddEndpointFilter(async (call, next) =>
-            await call.HttpContext.RequestServices.GetRequiredService<TrackerConnections>()
-                .IsTrackerKey(tracker, CallerIdentity.Of(call.HttpContext).Key, call.HttpContext.RequestAborted)
-                ? await next(call)
-                : ApiProblems.Create(
+        {
+            var context = call.HttpContext;
+            var connections = context.RequestServices.GetRequiredService<TrackerConnections>();
+            if (!await connections.IsTrackerKey(tracker, CallerIdentity.Of(context).Key, context.RequestAborted))
+            {
+                return ApiProblems.Create(
                     StatusCodes.Status403Forbidden,
-                    $"Use the key that an owner gets by connecting {tracker} on the team's page."));
+                    $"Use the key that an owner gets by connecting {tracker} on the team's page.");
+            }
+
+            return await next(call);
+        });
 }

@@ -42,29 +42,53 @@ internal sealed class TrackerInvitationHandler(
             return TrackerStartResult.Reject(StatusCodes.Status404NotFound, "There is no such assessment.");
         }
 
-        if (CandidateValidator.Validate(person, 0).FirstOrDefault() is { } mistake)
+        if (CandidateValidator.Validate(person, 0).FirstOrDefault() is { } error)
         {
-            return TrackerStartResult.Reject(StatusCodes.Status400BadRequest, mistake.Detail);
+            return TrackerStartResult.Reject(StatusCodes.Status400BadRequest, error.Detail);
         }
 
         var invited = CandidateValidator.ToNewCandidate(person);
         var application = new Application(tracker, invited.ExternalId!, invited.Email, address);
-        var before = await tracked.Link(caller.Key, caller.Team, found.Id, application);
-        var known = await candidates.Find(caller.Key, caller.Team, found.Id, before?.Candidate ?? Guid.Empty);
-        var needsNewLink = known?.Status is InvitationStatus.Undelivered or InvitationStatus.Expired;
-        return before?.State switch
-        {
-            TrackingState.Followed when !needsNewLink => new TrackerStartResult(before.Candidate),
-            TrackingState.OtherApplication or null => AlreadyInvited,
-            _ when !IsAccepting(found) => TrackerStartResult.Reject(
-                StatusCodes.Status404NotFound, "This assessment is closed, or closes within an hour."),
-            _ when !invitations.CanSend => TrackerStartResult.RejectUnprocessable("This site doesn't send emails."),
-            TrackingState.Followed => await Resend(found, known!, context),
-            _ => await Invite(found, invited, application, before, context),
-        };
+        return await EnsureInvited(found, invited, application, context);
     }
 
     private bool IsAccepting(Assessment assessment) => assessment.Terms.ClosesAt - time.GetUtcNow() > MinTimeToStart;
+
+    private async Task<TrackerStartResult> EnsureInvited(
+        Assessment assessment, NewCandidate person, Application application, HttpContext context)
+    {
+        var (key, team) = CallerIdentity.Of(context);
+        var before = await tracked.Link(key, team, assessment.Id, application);
+        var known = await candidates.Find(key, team, assessment.Id, before?.Candidate ?? Guid.Empty);
+        if (before is null || before.State == TrackingState.OtherApplication)
+        {
+            return AlreadyInvited;
+        }
+
+        var needsNewLink = known?.Status is InvitationStatus.Undelivered or InvitationStatus.Expired;
+        if (before.State == TrackingState.Followed && !needsNewLink)
+        {
+            return new TrackerStartResult(before.Candidate);
+        }
+
+        if (!IsAccepting(assessment))
+        {
+            return TrackerStartResult.Reject(
+                StatusCodes.Status404NotFound, "This assessment is closed, or closes within an hour.");
+        }
+
+        if (!invitations.CanSend)
+        {
+            return TrackerStartResult.RejectUnprocessable("This site doesn't send emails.");
+        }
+
+        if (before.State == TrackingState.Followed)
+        {
+            return await Resend(assessment, known!, context);
+        }
+
+        return await Invite(assessment, person, application, before, context);
+    }
 
     private async Task<TrackerStartResult> Resend(Assessment assessment, Candidate candidate, HttpContext context)
     {
@@ -88,11 +112,11 @@ internal sealed class TrackerInvitationHandler(
         Assessment assessment, NewCandidate person, Application application, Tracking before, HttpContext context)
     {
         var (key, team) = CallerIdentity.Of(context);
-        var inviting = new InvitationRequest([person]) { WantsEmails = true };
+        var request = new InvitationRequest([person]) { WantsEmails = true };
         InvitationAnswer? answer = null;
         if (await teams.Find(key, team) is { } found)
         {
-            answer = (await invitations.Invite(key, found, assessment, inviting, context.Request)).Value;
+            answer = (await invitations.Invite(key, found, assessment, request, context.Request)).Value;
         }
 
         if (answer is { Links: [var link] } && EmailStatusLabels.DescribeFailure(answer.Emails) is { } reason)

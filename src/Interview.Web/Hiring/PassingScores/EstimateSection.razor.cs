@@ -1,0 +1,56 @@
+using Interview.Data.Teams.Lines;
+using Interview.Web.Shared;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Hiring.PassingScores;
+
+public sealed partial class EstimateSection
+{
+    private EstimateOverview? _estimates;
+
+    /// <summary>The question's number, from 1. Defaults to the first without an estimate.</summary>
+    [Parameter] public string? Question { get; set; }
+
+    protected override async Task OnInitializedAsync() =>
+        _estimates = await Estimates.GetSheet(User, TeamId, AssessmentId);
+
+    /// <summary>The index of the first question without the user's estimate, or the number of questions.</summary>
+    private static int FindNextIndex(EstimateOverview sheet) =>
+        sheet.Slots.TakeWhile(slot => slot.Own is not null).Count();
+
+    private static bool HasOwnEstimates(EstimateOverview sheet) => sheet.Slots.Any(slot => slot.Own is not null);
+
+    private static string DescribeStatus(EstimateOverview sheet, bool isDone)
+    {
+        if (!sheet.Others.IsEmpty)
+        {
+            return DescribeDisputes(sheet);
+        }
+
+        if (!isDone)
+        {
+            return "No one sees your estimates until everyone is done, and you don't see theirs.";
+        }
+
+        if (sheet.Done < ScoreScale.MinJudges)
+        {
+            return $"You're done. {ScoreScale.MinJudges - sheet.Done} more must estimate.";
+        }
+
+        return "You're done. The others' estimates stay hidden until everyone who has started is done, too.";
+    }
+
+    private static string DescribeDisputes(EstimateOverview sheet)
+    {
+        var count = sheet.Slots.Count(slot => slot.IsDisputed);
+        if (count == 0)
+        {
+            return "Everyone is done, and no two of you differ by 3 or more.";
+        }
+
+        return $"On {PluralText.Format(count, "question", "questions")}, two of you differ by 3 or more. "
+            + "Talk it over, and change your estimate if you're convinced.";
+    }
+
+    private int? GetRequestedIndex() => FormText.ParseInt(Question) - 1;
+}

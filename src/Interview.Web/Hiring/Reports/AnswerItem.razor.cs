@@ -1,0 +1,52 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Leaks;
+using Interview.Questions;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Open;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Hiring.Reports;
+
+public sealed partial class AnswerItem
+{
+    private ModelAnswerMatch? _match;
+    private string? _response;
+    private Grade? _grade;
+
+    [Parameter, EditorRequired] public required AttemptItem Item { get; set; }
+    [Inject] private ModelAnswerMatches Matches { get; set; } = null!;
+
+    private string State => Item.Score switch { null => "part", >= 1 => "right", > 0 => "part", _ => "wrong" };
+
+    private string IconName => State switch { "right" => "check", "part" => "part", _ => "cross" };
+
+    private string ResultLabel => Item switch
+    {
+        { IsLeftOut: true } => "Excluded",
+        { Response: null, Uncounted.Late: not null } => "Arrived late",
+        { Response: null } => "Not answered",
+        { IsBeingJudged: true } => "Being judged",
+        { Score: null } => "Needs grading",
+        { Score: >= 1 } => "Correct",
+        { Score: > 0 } => "Partly correct",
+        _ => "Missed",
+    };
+
+    protected override void OnParametersSet()
+    {
+        _match = Matches.Find(Item.Question, Item.Response);
+        _response = Item.Response is null ? null : Item.Question.Read(Item.Response).Response;
+        var hasAnswerKey = Item.Question is not (OpenQuestion or CodeQuestion);
+        _grade = _response is not null && hasAnswerKey ? Item.Question.Mark(_response) : null;
+    }
+
+    private string GetAnswerHtml()
+    {
+        if (_response is not null)
+        {
+            return Item.Question.Describe(_response).Html;
+        }
+
+        return Item.Response is null ? "none" : "It doesn't fit the corrected question.";
+    }
+}
