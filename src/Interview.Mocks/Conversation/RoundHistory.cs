@@ -28,7 +28,8 @@ internal static class RoundHistory
             && other.Answered.Select(mock.FindPrompt).Any(asked => Matches(asked?.Question, asked?.Run)));
         return inRounds + seen.Count(asked => asked.Mock == slug && Matches(asked.Question, asked.Run));
 
-        bool Matches(string? question, string? run) => question == prompt.Question || run == prompt.Run;
+        bool Matches(string? question, string? run) =>
+            question == prompt.Question || (run is not null && run == prompt.Run);
     }
 
     /// <summary>Says that the interview or the next curveball is a repeat, if it is.</summary>

@@ -193,7 +193,7 @@ internal static class Arithmetic
         }
 
         var power = Math.Pow(number, exponent);
-        if (double.IsInfinity(power) && double.IsFinite(number + exponent))
+        if (double.IsInfinity(power) && double.IsFinite(number) && double.IsFinite(exponent))
         {
             throw m.Error("OverflowError", "Numerical result out of range");
         }

@@ -240,10 +240,7 @@ internal static class Intrinsics
             return Signed(m, [a[0], number]);
         }
 
-        throw m.NoOperator(
-            value,
-            sign == "~" ? "__invert__" : "__pos__",
-            $"bad operand type for unary {sign}: '{m.GetClass(value).Name}'");
+        throw m.NoOperator(value, method, $"bad operand type for unary {sign}: '{m.GetClass(value).Name}'");
     }
 
     private static BigInteger ApplySign(string sign, BigInteger number) => sign switch
