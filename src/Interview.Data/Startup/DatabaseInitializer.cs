@@ -20,20 +20,7 @@ internal abstract class DatabaseInitializer(
             await Open(db, cancel);
             try
             {
-                var applied = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
-                ThrowIfNewer($"{this}", applied, db);
-                if (db.Database.GetMigrations().Except(applied, StringComparer.Ordinal).Any())
-                {
-                    if (applied is [.., var from] && db.Database.GetMigrations().Last() is var to && from != to)
-                    {
-                        await upgrade.Run(from, to, () => Migrate(db, cancel), cancel);
-                    }
-                    else
-                    {
-                        await db.Database.MigrateAsync(cancel);
-                    }
-                }
-
+                await ApplyPendingMigrations(db, cancel);
                 await origin.RecordIfNew(db, cancel);
                 await NumericAnswerRepair.Repair(db, questions, cancel);
                 await ShortInterviewDrafts.Move(db, cancel);
@@ -89,4 +76,25 @@ internal abstract class DatabaseInitializer(
     protected abstract string Explain(Exception reason);
 
     private static string ToSingleLine(string text) => text.ReplaceLineEndings(" ");
+
+    private async Task ApplyPendingMigrations(InterviewDb db, CancellationToken cancel)
+    {
+        var applied = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
+        ThrowIfNewer($"{this}", applied, db);
+        var known = db.Database.GetMigrations().ToList();
+        if (!known.Except(applied, StringComparer.Ordinal).Any())
+        {
+            return;
+        }
+
+        var isUpgrade = applied.Count > 0 && applied[^1] != known[^1];
+        if (isUpgrade)
+        {
+            await upgrade.Run(from: applied[^1], to: known[^1], () => Migrate(db, cancel), cancel);
+        }
+        else
+        {
+            await db.Database.MigrateAsync(cancel);
+        }
+    }
 }

@@ -41,8 +41,11 @@ internal static class LegacyLiveInterviewPanels
 
         panel.ExceptWith(scorecards.Select(card => card.MemberId));
         panel.UnionWith(submitted.Select(card => card.MemberId));
-        panel.ExceptWith(await db.PanelMembers.Where(row => row.InterviewId == interview.Id)
-            .Select(row => row.MemberId).ToListAsync(cancel));
+        var existingMembers = await db.PanelMembers
+            .Where(row => row.InterviewId == interview.Id)
+            .Select(row => row.MemberId)
+            .ToListAsync(cancel);
+        panel.ExceptWith(existingMembers);
         db.PanelMembers.AddRange(panel.Select(member =>
             new PanelMemberRow { InterviewId = interview.Id, MemberId = member, AddedAt = interview.CreatedAt }));
         await db.SaveChangesAsync(cancel);

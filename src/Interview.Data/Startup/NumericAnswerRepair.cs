@@ -21,26 +21,27 @@ internal static class NumericAnswerRepair
     /// <param name="frozen">Provides the question snapshots. Not called if there's nothing to repair.</param>
     public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
     {
-        var waiting = db.Contents.Where(content => content.ReaderVersion == 0);
-        if (!await waiting.AnyAsync(cancel))
+        var unrepaired = db.Contents.Where(content => content.ReaderVersion == 0);
+        if (!await unrepaired.AnyAsync(cancel))
         {
             return;
         }
 
         await using var transaction = await db.Database.BeginTransactionAsync(cancel);
-        foreach (var misread in await ListMisgraded(db, await LoadNumericQuestions(db, frozen, cancel), cancel))
+        var questions = await LoadNumericQuestions(db, frozen, cancel);
+        foreach (var misgraded in await ListMisgraded(db, questions, cancel))
         {
-            if (misread.IsCandidates)
+            if (misgraded.IsFromCandidate)
             {
-                await Flag(db, misread, cancel);
+                await Flag(db, misgraded, cancel);
             }
             else
             {
-                await Replace(db, misread, cancel);
+                await Replace(db, misgraded, cancel);
             }
         }
 
-        await waiting.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReaderVersion, 1), cancel);
+        await unrepaired.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReaderVersion, 1), cancel);
         await transaction.CommitAsync(cancel);
     }
 
@@ -83,19 +84,23 @@ internal static class NumericAnswerRepair
         await foreach (var row in wrong.AsAsyncEnumerable().WithCancellation(cancel))
         {
             var attempt = row.Attempt;
-            var mode = row.Mode ?? QuizMode.SingleTry;
-            if (Regrade(questions[attempt.ContentHash], attempt) is var (response, score)
-                && AnswerRules.ComputeCredit(mode, score, attempt.Try, attempt.Hints) is var credit
-                && credit > attempt.Score)
+            if (Regrade(questions[attempt.ContentHash], attempt) is not { } regraded)
             {
-                var isCandidates =
+                continue;
+            }
+
+            var mode = row.Mode ?? QuizMode.SingleTry;
+            var credit = AnswerRules.ComputeCredit(mode, regraded.Score, attempt.Try, attempt.Hints);
+            if (credit > attempt.Score)
+            {
+                var isFromCandidate =
                     row.Quiz?.StartsWith(GradedAttempts.QuizSlugPrefix, StringComparison.Ordinal) == true;
-                found.Add(
-                    new MisgradedAnswer(attempt with { Response = response, Score = credit }, mode, isCandidates));
+                var corrected = attempt with { Response = regraded.Response, Score = credit };
+                found.Add(new MisgradedAnswer(corrected, mode, isFromCandidate));
             }
         }
 
-        return [.. found.OrderByDescending(misread => misread.Corrected.Try)];
+        return [.. found.OrderByDescending(misgraded => misgraded.Corrected.Try)];
     }
 
     /// <summary>
@@ -115,26 +120,30 @@ internal static class NumericAnswerRepair
         }
     }
 
-    private static Task<int> Flag(InterviewDb db, MisgradedAnswer misread, CancellationToken cancel) => db.Attempts
-        .Where(attempt => attempt.Id == misread.Corrected.Id)
-        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misread.Corrected.Response), cancel);
+    private static Task<int> Flag(InterviewDb db, MisgradedAnswer misgraded, CancellationToken cancel) => db.Attempts
+        .Where(attempt => attempt.Id == misgraded.Corrected.Id)
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misgraded.Corrected.Response), cancel);
 
     /// <summary>
     /// Replaces a misgraded attempt. In practice, the last try counts and a correct try would have been the last, so
     /// it's also appended after any later tries.
     /// </summary>
-    private static async Task Replace(InterviewDb db, MisgradedAnswer misread, CancellationToken cancel)
+    private static async Task Replace(InterviewDb db, MisgradedAnswer misgraded, CancellationToken cancel)
     {
-        var corrected = misread.Corrected;
+        var corrected = misgraded.Corrected;
         await AnswerRevision.Update(db, corrected.UserId);
         await db.Attempts.Where(attempt => attempt.Id == corrected.Id).ExecuteDeleteAsync(cancel);
         await AttemptLog.Add(db, corrected);
-        if (misread.Mode == QuizMode.Practice
-            && await db.Attempts
-                .Where(attempt => attempt.SessionId == corrected.SessionId && attempt.Place == corrected.Place)
-                .OrderByDescending(attempt => attempt.Try)
-                .FirstAsync(cancel) is var last
-            && last.Score < corrected.Score)
+        if (misgraded.Mode != QuizMode.Practice)
+        {
+            return;
+        }
+
+        var last = await db.Attempts
+            .Where(attempt => attempt.SessionId == corrected.SessionId && attempt.Place == corrected.Place)
+            .OrderByDescending(attempt => attempt.Try)
+            .FirstAsync(cancel);
+        if (last.Score < corrected.Score)
         {
             await AttemptLog.Add(
                 db,
@@ -143,5 +152,5 @@ internal static class NumericAnswerRepair
     }
 
     /// <summary>A corrected attempt and the kind of session it came from.</summary>
-    private sealed record MisgradedAnswer(AttemptRow Corrected, QuizMode Mode, bool IsCandidates);
+    private sealed record MisgradedAnswer(AttemptRow Corrected, QuizMode Mode, bool IsFromCandidate);
 }

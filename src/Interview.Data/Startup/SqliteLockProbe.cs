@@ -16,7 +16,7 @@ internal static class SqliteLockProbe
     /// <remarks>Leaving WAL mode requires exclusive access. The app turns WAL back on at startup.</remarks>
     public static bool IsInUse(SqliteFile file)
     {
-        var alone = new SqliteConnectionStringBuilder(file.ConnectionString)
+        var settings = new SqliteConnectionStringBuilder(file.ConnectionString)
         {
             Mode = SqliteOpenMode.ReadWrite,
             Pooling = false,
@@ -24,7 +24,7 @@ internal static class SqliteLockProbe
         };
         try
         {
-            using var connection = new SqliteConnection(alone.ConnectionString);
+            using var connection = new SqliteConnection(settings.ConnectionString);
             connection.Open();
             using var command = connection.CreateCommand();
             command.CommandText = "PRAGMA journal_mode = DELETE";

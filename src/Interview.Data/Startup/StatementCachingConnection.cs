@@ -32,7 +32,7 @@ internal sealed class StatementCachingConnection(string connectionString) : Sqli
     private sealed class CachedCommand : SqliteCommand
     {
         private readonly StatementCachingConnection _connection;
-        private SqliteCommand? _planned;
+        private SqliteCommand? _rented;
 
         public CachedCommand(StatementCachingConnection connection)
         {
@@ -56,7 +56,7 @@ internal sealed class StatementCachingConnection(string connectionString) : Sqli
             try
             {
                 var reader = command.ExecuteReader(behavior);
-                _planned = command;
+                _rented = command;
                 return reader;
             }
             catch
@@ -69,10 +69,10 @@ internal sealed class StatementCachingConnection(string connectionString) : Sqli
         /// <inheritdoc/>
         protected override void Dispose(bool disposing)
         {
-            if (_planned is { } planned)
+            if (_rented is { } rented)
             {
-                _planned = null;
-                _connection.Return(planned);
+                _rented = null;
+                _connection.Return(rented);
             }
 
             base.Dispose(disposing);

@@ -18,7 +18,8 @@ internal sealed class TeamAuthorizer(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        if (await Authorize(db, user, organization, right, cancel) is not { } work)
+        var work = await Authorize(db, user, organization, right, cancel);
+        if (work is null)
         {
             return default;
         }
@@ -31,7 +32,8 @@ internal sealed class TeamAuthorizer(
         Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
         transactions.Run<T?>(async db =>
         {
-            if (await Authorize(db, user, organization, right, CancellationToken.None) is not { } work)
+            var work = await Authorize(db, user, organization, right, CancellationToken.None);
+            if (work is null)
             {
                 return default;
             }

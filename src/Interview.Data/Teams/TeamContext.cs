@@ -13,7 +13,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     public IReadOnlyList<Guid>? VisibleAssessments { get; init; }
 
     /// <summary>Determines whether the member has access to one of the team's assessments.</summary>
-    public bool CanSee(Guid assessment) => VisibleAssessments?.Contains(assessment) != false;
+    public bool CanSee(Guid assessment) => VisibleAssessments is null || VisibleAssessments.Contains(assessment);
 
     /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
     public Task Lock() => Lock(Db, Organization);
@@ -29,10 +29,18 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     /// <summary>Logs the action, including what changed and why, and saves all pending changes.</summary>
     public async Task WriteAuditEntry(TeamAction act, Guid subject, AuditDetails details)
     {
-        var (assessment, number) = details.Assessment is null
-            ? await ResolveSubject(subject)
-            : (details.Assessment, details.Candidate ?? (await ResolveSubject(subject)).Number);
-        AddAuditEntry(act, subject, details with { Assessment = assessment, Candidate = number });
+        if (details.Assessment is null)
+        {
+            var (assessment, number) = await ResolveSubject(subject);
+            details = details with { Assessment = assessment, Candidate = number };
+        }
+        else if (details.Candidate is null)
+        {
+            var (_, number) = await ResolveSubject(subject);
+            details = details with { Candidate = number };
+        }
+
+        AddAuditEntry(act, subject, details);
         await Db.SaveChangesAsync();
     }
 

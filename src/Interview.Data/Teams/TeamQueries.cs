@@ -16,7 +16,7 @@ internal static class TeamQueries
     {
         var organization = work.Organization;
         var own = work.Db.Assessments.Where(row => row.OrganizationId == organization);
-        return work.VisibleAssessments is { } given ? own.Where(row => given.Contains(row.Id)) : own;
+        return work.VisibleAssessments is { } visible ? own.Where(row => visible.Contains(row.Id)) : own;
     }
 
     /// <summary>Queries one assessment.</summary>
@@ -80,14 +80,15 @@ internal static class TeamQueries
     /// <summary>Returns the next candidate number, reserved until the transaction ends.</summary>
     public static async Task<int> ReserveNextNumber(InterviewDb db, Guid assessment)
     {
+        // An update that changes nothing locks the assessment.
         await db.Assessments.Where(row => row.Id == assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version));
-        var present = await db.Candidates
+        var highestExisting = await db.Candidates
             .Where(row => row.AssessmentId == assessment).MaxAsync(row => (int?)row.Number);
 
         // The audit log refers to deleted candidates by number, so don't reuse their numbers.
-        var logged = await db.AuditEntries
+        var highestLogged = await db.AuditEntries
             .Where(row => row.AssessmentId == assessment).MaxAsync(row => row.CandidateNumber);
-        return 1 + Math.Max(present ?? 0, logged ?? 0);
+        return 1 + Math.Max(highestExisting ?? 0, highestLogged ?? 0);
     }
 }

@@ -36,9 +36,7 @@ public sealed class AssessmentLinks
         var now = _time.GetNow();
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash, cancel);
-        var assessment = await (candidate is { AssessmentId: var id }
-            ? db.Assessments.Where(row => row.Id == id)
-            : db.Assessments.Where(row => row.OpenKeyHash == hash)).SingleOrDefaultAsync(cancel);
+        var assessment = await QueryLinkedAssessment(db, candidate, hash).SingleOrDefaultAsync(cancel);
         if (assessment is null)
         {
             return null;
@@ -49,6 +47,7 @@ public sealed class AssessmentLinks
         var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == attempt, cancel);
         var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
+        var deadline = candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline;
         return new AssessmentOffer(
             candidate?.Id,
             organization.Name,
@@ -57,8 +56,7 @@ public sealed class AssessmentLinks
             set.Definition.Questions,
             GetState(assessment.Terms, candidate, session, browser, now))
         {
-            Deadline = assessment.Terms.ClampDeadline(
-                candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline),
+            Deadline = assessment.Terms.ClampDeadline(deadline),
             Person = candidate is { Name: { } name, Email: { } email } ? new NewCandidate(name, email) : null,
             ReopenedMinutes = candidate?.ReopenedMinutes,
             Kinds = set.ListKinds(),
@@ -91,7 +89,8 @@ public sealed class AssessmentLinks
             var number = await TeamQueries.ReserveNextNumber(db, assessmentId);
 
             // Read after that lock, so that a change of the terms can't miss the new invitation.
-            if (await linked.SingleOrDefaultAsync() is not { } assessment)
+            var assessment = await linked.SingleOrDefaultAsync();
+            if (assessment is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -104,18 +103,36 @@ public sealed class AssessmentLinks
             return await IssueLink(db, assessment, number, person, browser, now);
         }, cancel);
 
-    private static AttemptState GetState(
-        AssessmentTerms terms, CandidateRow? candidate, SessionRow? session, Guid? browser, DateTimeOffset now) =>
-        session switch
+    private static IQueryable<AssessmentRow> QueryLinkedAssessment(InterviewDb db, CandidateRow? candidate, string hash)
+    {
+        if (candidate is null)
         {
-            _ when candidate is { Name: null } => AttemptState.Withdrawn,
-            null when terms.IsOpenAt(now, candidate?.Deadline) => AttemptState.Ready,
-            null => AttemptState.Shut,
-            _ when session.EndedAt(now) is not null =>
-                candidate?.ReopenedMinutes is null ? AttemptState.Over : AttemptState.Reopened,
-            _ when candidate?.BrowserId == browser => AttemptState.Here,
-            _ => AttemptState.Elsewhere,
-        };
+            return db.Assessments.Where(row => row.OpenKeyHash == hash);
+        }
+
+        return db.Assessments.Where(row => row.Id == candidate.AssessmentId);
+    }
+
+    private static AttemptState GetState(
+        AssessmentTerms terms, CandidateRow? candidate, SessionRow? session, Guid? browser, DateTimeOffset now)
+    {
+        if (candidate is { Name: null })
+        {
+            return AttemptState.Withdrawn;
+        }
+
+        if (session is null)
+        {
+            return terms.IsOpenAt(now, candidate?.Deadline) ? AttemptState.Ready : AttemptState.Shut;
+        }
+
+        if (session.EndedAt(now) is not null)
+        {
+            return candidate?.ReopenedMinutes is null ? AttemptState.Over : AttemptState.Reopened;
+        }
+
+        return candidate?.BrowserId == browser ? AttemptState.Here : AttemptState.Elsewhere;
+    }
 
     /// <summary>
     /// Issues a link. An email address can sign up twice, because a refusal would reveal who has applied.
@@ -150,6 +167,7 @@ public sealed class AssessmentLinks
     /// <summary>Finds this browser's sign-up with an address, or else that address's withdrawn invitation.</summary>
     private static async Task<Guid?> FindEarlierInvitation(IQueryable<CandidateRow> invited, Guid browser, string email)
     {
+        // A withdrawn invitation has no key, so it sorts last.
         var rows = await invited
             .Where(row => row.KeyHash == null || (row.IsFromOpenLink && row.BrowserId == browser))
             .OrderBy(row => row.KeyHash == null)

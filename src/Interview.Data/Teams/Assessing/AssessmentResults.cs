@@ -45,8 +45,8 @@ public sealed class AssessmentResults
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
         var run = await db.Sessions.SingleAsync(sessionRow => sessionRow.Id == session, cancel);
-        var terms = run.AcceptsText(now) ? assessment.Terms with { Shows = CandidateView.Nothing } : assessment.Terms;
-        var showsPoints = terms.Shows != CandidateView.Nothing && attempt.Items.All(item => item.Score is not null);
+        var view = run.AcceptsText(now) ? CandidateView.Nothing : assessment.Terms.Shows;
+        var showsPoints = view != CandidateView.Nothing && attempt.IsScored;
         var result = new AssessmentResult(
             showsPoints ? attempt.Points : null, showsPoints ? attempt.MaxPoints : null, [])
         {
@@ -57,7 +57,7 @@ public sealed class AssessmentResults
             HasLateText = attempt.Items.Any(item => item.Uncounted?.Late is not null),
             RanOutOfTime = run.EndedAt(now) == run.Deadline,
         };
-        if (terms.Shows != CandidateView.Answers || now < terms.ClosesAt)
+        if (view != CandidateView.Answers || now < assessment.Terms.ClosesAt)
         {
             return result;
         }

@@ -52,14 +52,14 @@ public sealed class AssessmentSeats
         }
 
         // Draw before the transaction, because a write blocks other writers.
-        var asked = await _questions.Draw(reader, assessment, cancel);
+        var plannedQuestions = await _questions.Draw(reader, assessment, cancel);
         return await _transactions.Run(async db =>
         {
             var result = await ApplyInBrowser(db, key, invitation => invitation.Start(browser, extraMinutes));
             if (result.Value?.Session is { } session && !await db.Sessions.AnyAsync(row => row.Id == session.Id))
             {
                 db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
-                await SessionStarter.Write(db, session, asked);
+                await SessionStarter.Write(db, session, plannedQuestions);
             }
 
             return result.Map(invitation => invitation.Row.Id);
@@ -105,13 +105,18 @@ public sealed class AssessmentSeats
             return null;
         }
 
+        if (deadline == known?.Deadline)
+        {
+            return known;
+        }
+
         var changes =
             from candidate in db.Candidates
             join row in db.Evidence on candidate.Id equals row.CandidateId
             where candidate.SessionId == seat.Session && Evidence.ClockChanges.Contains(row.Kind)
             orderby row.Id descending
             select new Evidence(row.At, row.Kind, row.Size);
-        return deadline == known?.Deadline ? known : new(deadline, await changes.FirstOrDefaultAsync(cancel));
+        return new AttemptClock(deadline, await changes.FirstOrDefaultAsync(cancel));
     }
 
     /// <summary>

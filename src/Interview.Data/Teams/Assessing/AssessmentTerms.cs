@@ -18,6 +18,8 @@ public sealed record AssessmentTerms
     /// <summary>The maximum <see cref="DaysToStart"/>.</summary>
     public const int MaxDaysToStart = 365;
 
+    private const int MaxMinutes = 24 * 60;
+
     /// <summary>The extra time that a team can offer, in percent of the time limit.</summary>
     public static readonly ImmutableArray<int> ExtraPercents = [25, 50, 100];
 
@@ -83,14 +85,19 @@ public sealed record AssessmentTerms
             return null;
         }
 
-        return (now < OpensAt ? OpensAt : now).AddDays(days);
+        var earliestStart = now < OpensAt ? OpensAt : now;
+        return earliestStart.AddDays(days);
     }
 
     /// <summary>
     /// Returns a reissued link's deadline: the days to start reset, unless the old deadline is later.
     /// </summary>
-    public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now) =>
-        deadline <= (ComputeDeadline(now) ?? now) || deadline <= OpensAt ? ComputeDeadline(now) : deadline;
+    public DateTimeOffset? RenewDeadline(DateTimeOffset? deadline, DateTimeOffset now)
+    {
+        var renewed = ComputeDeadline(now);
+        var isTooEarly = deadline <= (renewed ?? now) || deadline <= OpensAt;
+        return isTooEarly ? renewed : deadline;
+    }
 
     /// <summary>
     /// Determines whether an invitation can get this deadline: in the future, while the assessment is open.
@@ -109,19 +116,7 @@ public sealed record AssessmentTerms
         ExtraPercents.Where(percent => percent <= ExtraPercentMost).Select(PercentToMinutes).Distinct();
 
     /// <summary>Whether the terms are valid and consistent.</summary>
-    internal bool AreValid => EmailedNames.IsPlain(Title)
-        && Title.Length <= QuestionSets.MaxTitleLength
-        && OpensAt < ClosesAt
-        && ClosesAt < KeepUntil
-        && DaysToStart is null or (>= 1 and <= MaxDaysToStart)
-        && Minutes is >= 1 and <= 24 * 60
-        && Enum.IsDefined(Shows)
-        && (Help is not { } help || Enum.IsDefined(help))
-        && new[] { ContactName, ContactEmail }.All(
-            text => text.Length == 0 || (text.Length <= MaxContactLength && EmailedNames.IsPlain(text)))
-        && EmailedNames.IsText(Welcome, MaxWelcomeLength)
-        && EmailedNames.IsText(EmailText, MaxEmailTextLength)
-        && (ExtraPercentMost == 0 || ExtraPercents.Contains(ExtraPercentMost));
+    internal bool AreValid => HasValidText() && HasValidSchedule() && HasValidChoices();
 
     /// <summary>Determines whether a candidate can start at the given time.</summary>
     internal bool IsOpenAt(DateTimeOffset now, DateTimeOffset? deadline = null) =>
@@ -133,4 +128,26 @@ public sealed record AssessmentTerms
     internal bool HasSameRules(AssessmentTerms other) =>
         (Minutes, Help, RecordsFocus, RecordsPastes)
         == (other.Minutes, other.Help, other.RecordsFocus, other.RecordsPastes);
+
+    private static bool IsValidContact(string text) =>
+        text.Length == 0 || (text.Length <= MaxContactLength && EmailedNames.IsPlain(text));
+
+    private bool HasValidText() =>
+        EmailedNames.IsPlain(Title)
+        && Title.Length <= QuestionSets.MaxTitleLength
+        && IsValidContact(ContactName)
+        && IsValidContact(ContactEmail)
+        && EmailedNames.IsText(Welcome, MaxWelcomeLength)
+        && EmailedNames.IsText(EmailText, MaxEmailTextLength);
+
+    private bool HasValidSchedule() =>
+        OpensAt < ClosesAt
+        && ClosesAt < KeepUntil
+        && DaysToStart is null or (>= 1 and <= MaxDaysToStart)
+        && Minutes is >= 1 and <= MaxMinutes;
+
+    private bool HasValidChoices() =>
+        Enum.IsDefined(Shows)
+        && (Help is null || Enum.IsDefined(Help.Value))
+        && (ExtraPercentMost == 0 || ExtraPercents.Contains(ExtraPercentMost));
 }

@@ -52,9 +52,10 @@ public sealed class Assessments
     public Task<IReadOnlyList<Assessment>?> ListPage(
         Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
-            await SelectAssessments(work.Db, work.QueryAssessments()
-                .Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
-                .ToListAsync(cancel), cancel);
+        {
+            var rows = work.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
+            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+        }, cancel);
 
     /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
     public Task<Assessment?> Find(
@@ -191,9 +192,10 @@ public sealed class Assessments
             Terms = terms,
             HasOneReviewer = true,
         });
-        var asks = $"version {version} of “{(await QuestionSets.QuerySet(work, set).SingleAsync()).Title}”";
+        var setRow = await QuestionSets.QuerySet(work, set).SingleAsync();
+        var detail = $"version {version} of “{setRow.Title}”";
         await work.WriteAuditEntry(
-            TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = asks });
+            TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = detail });
         return id;
     }
 

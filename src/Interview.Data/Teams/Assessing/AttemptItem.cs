@@ -48,15 +48,26 @@ public sealed record AttemptItem(
     public bool IsBeingJudged { get; init; }
 
     /// <summary>The criteria that reviewers grade by; empty if the answer is graded automatically.</summary>
-    public ImmutableArray<RichText> Rubric => Question switch
+    public ImmutableArray<RichText> Rubric
     {
-        OpenQuestion open => [.. open.Rubric.Select(point => point.Text)],
-        _ when Verdict == Judge.Verdict.Unknown => [new RichText(CodePassesText, CodePassesText)],
-        _ => [],
-    };
+        get
+        {
+            if (Question is OpenQuestion open)
+            {
+                return [.. open.Rubric.Select(point => point.Text)];
+            }
+
+            if (Verdict == Judge.Verdict.Unknown)
+            {
+                return [new RichText(CodePassesText, CodePassesText)];
+            }
+
+            return [];
+        }
+    }
 
     /// <summary>Whether reviewers grade this answer. They also decide how much late text is worth.</summary>
-    public bool TakesMarks => (Response is not null || Uncounted is not null) && !IsLeftOut && !Rubric.IsEmpty;
+    public bool TakesMarks => HasText && !IsLeftOut && !Rubric.IsEmpty;
 
     /// <summary>The number of additional reviewer grades that the answer needs.</summary>
     public int MarksMissing { get; init; }
@@ -79,6 +90,8 @@ public sealed record AttemptItem(
     /// <summary>Whether the question was drawn from a pool, so other candidates may have gotten another.</summary>
     internal bool IsDrawn => Slot?.Part is DrawnPart;
 
+    private bool HasText => Response is not null || Uncounted is not null;
+
     /// <summary>Returns the grade that a member gave this answer, or null.</summary>
-    internal RubricGrade? FindGradeBy(Guid member) => Marks.FirstOrDefault(given => given.Reviewer == member)?.Mark;
+    internal RubricGrade? FindGradeBy(Guid member) => Marks.FirstOrDefault(grade => grade.Reviewer == member)?.Mark;
 }

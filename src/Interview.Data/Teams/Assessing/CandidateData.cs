@@ -61,8 +61,8 @@ public sealed class CandidateData
             foreach (var row in await rows.ToListAsync())
             {
                 await Delete(work.Db, row, work.Now);
-                var facts = new AuditDetails { Assessment = row.AssessmentId, Candidate = row.Number };
-                await work.WriteAuditEntry(TeamAction.DeletedCandidate, row.Id, facts);
+                var details = new AuditDetails { Assessment = row.AssessmentId, Candidate = row.Number };
+                await work.WriteAuditEntry(TeamAction.DeletedCandidate, row.Id, details);
             }
 
             return TeamOutcome.Succeeded;
@@ -87,16 +87,16 @@ public sealed class CandidateData
 
         return due.Count;
 
-        Task DeleteCandidate(Guid candidate) => _transactions.Run(async work =>
+        Task DeleteCandidate(Guid candidate) => _transactions.Run(async writer =>
         {
-            var row = await work.Candidates.SingleOrDefaultAsync(candidateRow => candidateRow.Id == candidate);
+            var row = await writer.Candidates.SingleOrDefaultAsync(candidateRow => candidateRow.Id == candidate);
             if (row is not null)
             {
-                var assessment = await work.Assessments.SingleAsync(other => other.Id == row.AssessmentId);
-                var team = new TeamContext(work, Guid.Empty, assessment.OrganizationId, TeamRole.Viewer, now);
+                var assessment = await writer.Assessments.SingleAsync(other => other.Id == row.AssessmentId);
+                var team = new TeamContext(writer, Guid.Empty, assessment.OrganizationId, TeamRole.Viewer, now);
                 await LogScheduledDeletion(team, assessment);
                 await CandidateIdentity.PreserveLinks(team, row.Id);
-                await Delete(work, row, now);
+                await Delete(writer, row, now);
             }
         }, cancel);
     }
@@ -124,8 +124,8 @@ public sealed class CandidateData
         {
             await db.LockSession(session);
             var assessment = await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId);
-            if (await _attempts.Load(db, assessment, session, now, CancellationToken.None) is [var attempt]
-                && !attempt.IsTrial)
+            var attempts = await _attempts.Load(db, assessment, session, now, CancellationToken.None);
+            if (attempts is [var attempt] && !attempt.IsTrial)
             {
                 await CopyAnonymously(db, assessment, attempt);
             }
@@ -200,23 +200,28 @@ public sealed class CandidateData
     private static string? GetSavedChoice(AttemptItem item) =>
         item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
 
-    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow asked, AttemptItem item) => new()
+    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow asked, AttemptItem item)
     {
-        Id = Guid.NewGuid(),
-        UserId = session.UserId,
-        SessionId = session.Id,
-        Place = asked.Place,
-        QuestionId = asked.QuestionId,
-        ContentHash = asked.ContentHash,
-        Seed = asked.Seed,
-        Try = 1,
-        Response = GetSavedChoice(item) ?? AttemptRow.GaveUp,
-        Score = GetSavedChoice(item) is null ? item.Score ?? 0 : item.Scoring.Saved.Score,
-        Certainty = null,
-        At = session.StartedAt,
-        Hints = 0,
-        TookMs = (int)Math.Min(item.Took.TotalMilliseconds, int.MaxValue),
-        MovesSchedule = false,
-        Verdict = item is { Question: CodeQuestion, Score: null } ? StoredVerdicts.Unknown : null,
-    };
+        var savedChoice = GetSavedChoice(item);
+        var isUngradedCode = item is { Question: CodeQuestion, Score: null };
+        return new AttemptRow
+        {
+            Id = Guid.NewGuid(),
+            UserId = session.UserId,
+            SessionId = session.Id,
+            Place = asked.Place,
+            QuestionId = asked.QuestionId,
+            ContentHash = asked.ContentHash,
+            Seed = asked.Seed,
+            Try = 1,
+            Response = savedChoice ?? AttemptRow.GaveUp,
+            Score = savedChoice is null ? (item.Score ?? 0) : item.Scoring.Saved.Score,
+            Certainty = null,
+            At = session.StartedAt,
+            Hints = 0,
+            TookMs = (int)Math.Min(item.Took.TotalMilliseconds, int.MaxValue),
+            MovesSchedule = false,
+            Verdict = isUngradedCode ? StoredVerdicts.Unknown : null,
+        };
+    }
 }

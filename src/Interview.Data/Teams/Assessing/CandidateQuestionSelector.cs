@@ -18,13 +18,10 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var seed = SetSampler.GenerateSeed();
-        var drawn = SetSampler.PickBalanced(set, seed, await LoadExpectedScores(db, assessment, set, cancel));
+        var expectedScores = await LoadExpectedScores(db, assessment, set, cancel);
+        var drawn = SetSampler.PickBalanced(set, seed, expectedScores);
         var varied = await LoadQuestionsWithVariants(db, drawn.SelectMany(items => items), cancel);
-        var taken = await LoadUsedSeeds(db, assessment, varied, cancel);
-        var seeds = varied.ToDictionary(
-            question => question.Id,
-            question => VariantSelector.Draw(question, seed, [.. taken[question.ContentHash]]).Seed,
-            StringComparer.Ordinal);
+        var seeds = await DrawVariantSeeds(db, assessment, varied, seed, cancel);
         return
         [
             .. drawn.SelectMany((items, place) => items.Select(item => new SessionStarter.PlannedQuestion(
@@ -48,17 +45,22 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         var quiz = GradedAttempts.GetQuizSlug(assessment.Id);
         var hashes = set.Definition.Sections.SelectMany(section => section.Parts).OfType<DrawnPart>()
             .SelectMany(draw => SetSampler.GetPool(set, draw))
-            .Where(item => item.Kind is not ("open" or "code")).Select(item => item.ContentHash).ToList();
-        var answers = hashes.Count == 0
-            ? []
-            : await db.Sessions
-                .Where(session => session.Quiz == quiz && session.FinishedAt != null)
-                .Join(db.Attempts, session => (Guid?)session.Id, attempt => attempt.SessionId, (_, attempt) => attempt)
-                .Where(attempt => hashes.Contains(attempt.ContentHash) && !db.Attempts.Any(later =>
-                    later.SessionId == attempt.SessionId && later.Place == attempt.Place && later.Try > attempt.Try))
-                .GroupBy(attempt => attempt.ContentHash)
-                .Select(same => new { same.Key, Count = same.Count(), Share = same.Average(attempt => attempt.Score) })
-                .ToListAsync(cancel);
+            .Where(item => item.Kind is not ("open" or "code"))
+            .Select(item => item.ContentHash)
+            .ToList();
+        if (hashes.Count == 0)
+        {
+            return item => DrawBalancing.Expected(item.Level, answers: 0, share: 0);
+        }
+
+        var answers = await db.Sessions
+            .Where(session => session.Quiz == quiz && session.FinishedAt != null)
+            .Join(db.Attempts, session => (Guid?)session.Id, attempt => attempt.SessionId, (_, attempt) => attempt)
+            .Where(attempt => hashes.Contains(attempt.ContentHash) && !db.Attempts.Any(later =>
+                later.SessionId == attempt.SessionId && later.Place == attempt.Place && later.Try > attempt.Try))
+            .GroupBy(attempt => attempt.ContentHash)
+            .Select(group => new { group.Key, Count = group.Count(), Share = group.Average(attempt => attempt.Score) })
+            .ToListAsync(cancel);
         var known =
             answers.ToDictionary(entry => entry.Key, entry => (entry.Count, entry.Share), StringComparer.Ordinal);
         return item =>
@@ -68,22 +70,36 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         };
     }
 
+    /// <summary>Draws a variant of each question, and returns the seeds by question ID.</summary>
+    private static async Task<Dictionary<string, ulong>> DrawVariantSeeds(
+        InterviewDb db, AssessmentRow assessment, List<Question> varied, ulong seed, CancellationToken cancel)
+    {
+        if (varied.Count == 0)
+        {
+            return new Dictionary<string, ulong>(StringComparer.Ordinal);
+        }
+
+        var usedSeeds = await LoadUsedSeeds(db, assessment, varied, cancel);
+        return varied.ToDictionary(
+            question => question.Id,
+            question => VariantSelector.Draw(question, seed, [.. usedSeeds[question.ContentHash]]).Seed,
+            StringComparer.Ordinal);
+    }
+
     /// <summary>Loads the seeds given to earlier candidates, keyed by content hash.</summary>
     private static async Task<ILookup<string, ulong>> LoadUsedSeeds(
         InterviewDb db, AssessmentRow assessment, List<Question> varied, CancellationToken cancel)
     {
         var quiz = GradedAttempts.GetQuizSlug(assessment.Id);
         var hashes = varied.ConvertAll(question => question.ContentHash);
-        var asked = hashes.Count == 0
-            ? []
-            : await db.Sessions
-                .Where(session => session.Quiz == quiz)
-                .Join(
-                    db.SessionItems.Where(item => hashes.Contains(item.ContentHash)),
-                    session => session.Id,
-                    item => item.SessionId,
-                    (_, item) => new { item.ContentHash, item.Seed })
-                .ToListAsync(cancel);
+        var asked = await db.Sessions
+            .Where(session => session.Quiz == quiz)
+            .Join(
+                db.SessionItems.Where(item => hashes.Contains(item.ContentHash)),
+                session => session.Id,
+                item => item.SessionId,
+                (_, item) => new { item.ContentHash, item.Seed })
+            .ToListAsync(cancel);
         return asked.ToLookup(item => item.ContentHash, item => unchecked((ulong)item.Seed), StringComparer.Ordinal);
     }
 

@@ -69,15 +69,16 @@ public sealed class Candidates
                 row.IsColleague || row.ReopenedMinutes != null || !ended.Any(session => session.Id == row.SessionId));
             var found = search.Length == 0 ? all : await FilterBySearch(all, search, cancel);
             var count = await found.CountAsync(cancel);
-            var shown = Math.Clamp(page, 1, Math.Max(1, (count + PageSize - 1) / PageSize));
+            var pageCount = Math.Max(1, (count + PageSize - 1) / PageSize);
+            var shownPage = Math.Clamp(page, 1, pageCount);
             var missed = InvitationRecord.Query(work.Db, all, work.Now)
                 .Where(invitation => invitation.Status == InvitationStatus.Undelivered)
                 .Select(invitation => invitation.Row.Email!);
             var total = search.Length == 0 ? count : await all.CountAsync(cancel);
             var undelivered = await missed.ToListAsync(cancel);
             return new CandidateList(
-                await LoadCandidates(work, found.Skip((shown - 1) * PageSize).Take(PageSize), cancel),
-                shown,
+                await LoadCandidates(work, found.Skip((shownPage - 1) * PageSize).Take(PageSize), cancel),
+                shownPage,
                 count,
                 total,
                 undelivered.Count,
@@ -88,9 +89,11 @@ public sealed class Candidates
     public Task<Candidate?> Find(
         Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
-            (await LoadCandidates(
-                work, work.QueryCandidate(candidate).Where(row => row.AssessmentId == assessment), cancel))
-                .SingleOrDefault(), cancel);
+        {
+            var rows = work.QueryCandidate(candidate).Where(row => row.AssessmentId == assessment);
+            var found = await LoadCandidates(work, rows, cancel);
+            return found.SingleOrDefault();
+        }, cancel);
 
     /// <summary>
     /// Creates invitations without emailing or deduplicating them. Creates none if any person is invalid.
@@ -114,7 +117,8 @@ public sealed class Candidates
                 return TeamOutcome.NotFound;
             }
 
-            var links = await Add(work, assessment, new(people), [.. people.Select(_ => LinkKey.Generate())]);
+            var keys = people.Select(_ => LinkKey.Generate()).ToList();
+            var links = await Add(work, assessment, new InvitationRequest(people), keys);
             return new(TeamOutcome.Succeeded, links);
         }, cancel);
 

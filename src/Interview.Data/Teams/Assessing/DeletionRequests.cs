@@ -28,8 +28,9 @@ public sealed class DeletionRequests
             var now = _time.GetNow();
             var result = await InvitationStore.Apply(
                 db, db.QueryCandidateByLink(key), now, invitation => invitation.RequestDeletion());
-            if (result.Value is { AuditEntries.IsEmpty: false, Row: var candidate })
+            if (result.Value is { AuditEntries.IsEmpty: false } changed)
             {
+                var candidate = changed.Row;
                 var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
                 var work = new TeamContext(db, candidate.Id, assessment.OrganizationId, TeamRole.Viewer, now);
                 await TeamNotifications.NotifyOthers(work, NoticeKinds.DeletionAsked, assessment.Id);

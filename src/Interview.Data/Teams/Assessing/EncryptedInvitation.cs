@@ -15,17 +15,19 @@ internal sealed record EncryptedInvitation(byte[] Email, byte[] Key)
         TeamContext work, List<Guid> candidates, IReadOnlyList<EncryptedInvitation>? invitations)
     {
         var state = EmailState.NoServer;
+        var keys = new Dictionary<Guid, byte[]>();
         if (invitations is not null)
         {
             var isReserved = await InvitationEmails.TryReserveQuota(work, invitations.Count);
             state = isReserved ? EmailState.Waiting : EmailState.OverLimit;
-        }
-
-        var keys = new Dictionary<Guid, byte[]>();
-        foreach (var (id, (email, key)) in candidates.Zip(state == EmailState.Waiting ? invitations! : []))
-        {
-            work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.MaxLifetime, candidate: id));
-            keys[id] = key;
+            if (isReserved)
+            {
+                foreach (var (id, (email, key)) in candidates.Zip(invitations))
+                {
+                    work.Db.Emails.Add(EmailQueue.CreateRow(email, work.Now, EmailQueue.MaxLifetime, candidate: id));
+                    keys[id] = key;
+                }
+            }
         }
 
         await InvitationStore.Apply(

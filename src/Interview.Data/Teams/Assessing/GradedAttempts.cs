@@ -42,8 +42,11 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <summary>Loads and grades the given attempts.</summary>
     /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
     public async Task<List<GradedAttempt>> Load(
-        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel) =>
-        (await LoadStored(db, assessment, sessionIds, only: null, cancel)).Grade(drawsVariants: true);
+        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel)
+    {
+        var stored = await LoadStored(db, assessment, sessionIds, only: null, cancel);
+        return stored.Grade(drawsVariants: true);
+    }
 
     /// <summary>Loads the given attempts as stored.</summary>
     /// <param name="sessionIds">The IDs of the finished sessions to load.</param>
@@ -57,11 +60,17 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var hashes = only is null ? null : set.Items.Where(only).Select(item => item.ContentHash).ToList();
-        var sittings = hashes is [] ? [] : await LoadMetadata(db, sessionIds, cancel);
-        var answers =
-            (hashes is [] ? [] : await LoadAnswers(db, sessionIds, hashes, cancel)).ToLookup(answer => answer.Session);
+        var sittings = new List<AttemptMetadata>();
+        var answers = new List<SavedAnswer>();
+        if (hashes is null || hashes.Count > 0)
+        {
+            sittings = await LoadMetadata(db, sessionIds, cancel);
+            answers = await LoadAnswers(db, sessionIds, hashes, cancel);
+        }
+
+        var answersBySession = answers.ToLookup(answer => answer.Session);
         var corrections = await db.Corrections.Where(row => row.AssessmentId == assessment.Id).ToListAsync(cancel);
-        return await Assemble(db, assessment, set, sittings, answers, corrections, cancel);
+        return await Assemble(db, assessment, set, sittings, answersBySession, corrections, cancel);
     }
 
     /// <summary>Reads the finished attempts of many assessments with a fixed number of queries.</summary>
@@ -91,14 +100,14 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         var answers = (await LoadAnswers(db, finished, hashes, cancel)).ToLookup(answer => answer.Session);
         var corrections = (await db.Corrections.Where(row => ids.Contains(row.AssessmentId)).ToListAsync(cancel))
             .ToLookup(row => row.AssessmentId);
-        var sheets = new List<StoredAttempts>();
+        var stored = new List<StoredAttempts>();
         foreach (var row in rows)
         {
             var id = row.Assessment.Id;
-            sheets.Add(await Assemble(db, row.Assessment, row.Set, sittings[id], answers, corrections[id], cancel));
+            stored.Add(await Assemble(db, row.Assessment, row.Set, sittings[id], answers, corrections[id], cancel));
         }
 
-        return sheets;
+        return stored;
     }
 
     /// <summary>Loads a set's question as it was published.</summary>
@@ -112,8 +121,13 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         InterviewDb db, IQueryable<Guid> sessionIds, List<string>? hashes, CancellationToken cancel)
     {
         var items = db.SessionItems.Where(item => sessionIds.Contains(item.SessionId));
+        if (hashes is not null)
+        {
+            items = items.Where(item => hashes.Contains(item.ContentHash));
+        }
+
         return (
-            from item in hashes is null ? items : items.Where(item => hashes.Contains(item.ContentHash))
+            from item in items
             from attempt in db.Attempts
                 .Where(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place).DefaultIfEmpty()
             select new SavedAnswer(
@@ -138,9 +152,9 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     {
         var sessions =
             await db.Sessions.Where(row => sessionIds.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(cancel);
-        var taken = db.Candidates.Where(row => sessionIds.Contains(row.SessionId!.Value));
-        var candidates = await taken.ToDictionaryAsync(row => row.SessionId!.Value, cancel);
-        var reviews = (await taken
+        var candidateRows = db.Candidates.Where(row => sessionIds.Contains(row.SessionId!.Value));
+        var candidates = await candidateRows.ToDictionaryAsync(row => row.SessionId!.Value, cancel);
+        var reviews = (await candidateRows
             .Join(
                 db.Reviews,
                 candidate => candidate.Id,

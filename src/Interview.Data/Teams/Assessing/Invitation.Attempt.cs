@@ -46,9 +46,12 @@ internal sealed partial record Invitation
             },
             Session = session,
         };
-        return extra > Row.ExtraMinutes
-            ? started.Audit(TeamAction.ChoseExtraTime, new() { Detail = $"{extra}" })
-            : started;
+        if (extra > Row.ExtraMinutes)
+        {
+            return started.Audit(TeamAction.ChoseExtraTime, new() { Detail = $"{extra}" });
+        }
+
+        return started;
     }
 
     /// <summary>Continues a running attempt in this browser, or restarts the clock of a reopened one.</summary>
@@ -64,7 +67,12 @@ internal sealed partial record Invitation
             return RefuseForStatus();
         }
 
-        return Row.BrowserId == browser ? this : SetBrowser(browser).Record(EvidenceKind.MovedDevice, Now, size: 0);
+        if (Row.BrowserId == browser)
+        {
+            return this;
+        }
+
+        return SetBrowser(browser).Record(EvidenceKind.MovedDevice, Now, size: 0);
     }
 
     /// <summary>Adds time to a running attempt.</summary>
@@ -80,8 +88,13 @@ internal sealed partial record Invitation
             return TeamOutcome.InvalidMinutes;
         }
 
+        if (minutes == 0)
+        {
+            return this;
+        }
+
         var extended = this with { Session = Session! with { Deadline = Session.Deadline?.AddMinutes(minutes) } };
-        return minutes == 0 ? this : extended
+        return extended
             .Record(EvidenceKind.Extended, Now, minutes)
             .Audit(TeamAction.ExtendedAttempt, new() { Detail = $"{minutes}" });
     }
@@ -105,7 +118,12 @@ internal sealed partial record Invitation
         }
 
         var row = Row with { ReopenedMinutes = minutes == 0 ? null : minutes };
-        return row == Row ? this : With(row).Audit(TeamAction.ReopenedAttempt, new() { Detail = $"{minutes}" });
+        if (row == Row)
+        {
+            return this;
+        }
+
+        return With(row).Audit(TeamAction.ReopenedAttempt, new() { Detail = $"{minutes}" });
     }
 
     /// <summary>Gives back the time that was lost to an outage. An attempt that timed out in it continues.</summary>
@@ -118,7 +136,12 @@ internal sealed partial record Invitation
 
         var hasTeamActed = Row.Decision != Decision.Open || Row.ReopenedMinutes is not null;
         var isClosed = Status == InvitationStatus.Withdrawn || (Status == InvitationStatus.Finished && hasTeamActed);
-        if (isClosed || Session is null || OutageCompensation.Compute(Session, outage) is not { } compensation)
+        if (isClosed || Session is null)
+        {
+            return this;
+        }
+
+        if (OutageCompensation.Compute(Session, outage) is not { } compensation)
         {
             return this;
         }
@@ -131,9 +154,15 @@ internal sealed partial record Invitation
     }
 
     /// <summary>Marks the end of the attempt as published, and its result as due.</summary>
-    public Invitation PublishEnd() => Row.IsFinished || Session?.EndedAt(Now) is null
-        ? this
-        : With(Row with { IsFinished = true, ResultDueAt = Now });
+    public Invitation PublishEnd()
+    {
+        if (Row.IsFinished || Session?.EndedAt(Now) is null)
+        {
+            return this;
+        }
+
+        return With(Row with { IsFinished = true, ResultDueAt = Now });
+    }
 
     /// <summary>Marks the attempt for rescoring and republishing, because an answer was saved after its end.</summary>
     public Invitation RetractEnd() => With(Row with { IsFinished = false, ResultDueAt = null });

@@ -17,16 +17,35 @@ internal sealed partial record Invitation(
     public Evidence? Evidence { get; private init; }
 
     /// <summary>The status. <see cref="InvitationRecord.Query"/> computes the same in SQL, for lists.</summary>
-    public InvitationStatus Status => Row switch
+    public InvitationStatus Status
     {
-        { KeyHash: null } or { Name: null } => InvitationStatus.Withdrawn,
-        _ when Session?.EndedAt(Now) is not null => InvitationStatus.Finished,
-        { SessionId: not null } => InvitationStatus.Started,
-        _ when Terms.ClampDeadline(Row.Deadline) <= Now => InvitationStatus.Expired,
-        { EmailState: EmailState.Refused or EmailState.GivenUp or EmailState.NoServer or EmailState.OverLimit } =>
-            InvitationStatus.Undelivered,
-        _ => InvitationStatus.Invited,
-    };
+        get
+        {
+            if (Row.KeyHash is null || Row.Name is null)
+            {
+                return InvitationStatus.Withdrawn;
+            }
+
+            if (Session?.EndedAt(Now) is not null)
+            {
+                return InvitationStatus.Finished;
+            }
+
+            if (Row.SessionId is not null)
+            {
+                return InvitationStatus.Started;
+            }
+
+            if (Terms.ClampDeadline(Row.Deadline) <= Now)
+            {
+                return InvitationStatus.Expired;
+            }
+
+            var hasEmailFailed = Row.EmailState
+                is EmailState.Refused or EmailState.GivenUp or EmailState.NoServer or EmailState.OverLimit;
+            return hasEmailFailed ? InvitationStatus.Undelivered : InvitationStatus.Invited;
+        }
+    }
 
     /// <summary>Creates the row of a new invitation.</summary>
     public static CandidateRow CreateRow(
@@ -55,7 +74,12 @@ internal sealed partial record Invitation(
             return RefuseForStatus();
         }
 
-        return Row.BrowserId == browser ? ReplaceLink(LinkKey.Hash(key)) : TeamOutcome.NotFound;
+        if (Row.BrowserId != browser)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        return ReplaceLink(LinkKey.Hash(key));
     }
 
     /// <summary>Replaces the link and restarts the deadline. It's how a team reverses a withdrawal.</summary>
@@ -78,7 +102,12 @@ internal sealed partial record Invitation(
             return TeamOutcome.AlreadyStarted;
         }
 
-        return Row.KeyHash is null ? this : ReplaceLink(hash: null).Audit(TeamAction.WithdrewCandidate);
+        if (Row.KeyHash is null)
+        {
+            return this;
+        }
+
+        return ReplaceLink(hash: null).Audit(TeamAction.WithdrewCandidate);
     }
 
     /// <summary>Changes the extra time and the deadline before the start. Null keeps a value.</summary>
@@ -125,10 +154,15 @@ internal sealed partial record Invitation(
     /// <summary>Publishes a status that no command caused, such as an expiry.</summary>
     public Invitation PublishStatus() => With(Row with { PublishedStatus = Status });
 
-    public Invitation RequestDeletion() =>
-        Row.DeletionAskedAt is null
-            ? With(Row with { DeletionAskedAt = Now }).Audit(TeamAction.AskedForDeletion)
-            : this;
+    public Invitation RequestDeletion()
+    {
+        if (Row.DeletionAskedAt is not null)
+        {
+            return this;
+        }
+
+        return With(Row with { DeletionAskedAt = Now }).Audit(TeamAction.AskedForDeletion);
+    }
 
     /// <summary>Removes the person from the team's records, but keeps their answers.</summary>
     public Invitation Anonymize()
@@ -146,10 +180,15 @@ internal sealed partial record Invitation(
     }
 
     /// <summary>Repeats an action that a restored backup lacks. The caller restores its audit entry.</summary>
-    public Invitation Replay(AuditEntryRow entry, string? linkHash) =>
-        entry.Act == TeamAction.AskedForDeletion
-            ? With(Row with { DeletionAskedAt = entry.At })
-            : ReplaceLink(linkHash);
+    public Invitation Replay(AuditEntryRow entry, string? linkHash)
+    {
+        if (entry.Act == TeamAction.AskedForDeletion)
+        {
+            return With(Row with { DeletionAskedAt = entry.At });
+        }
+
+        return ReplaceLink(linkHash);
+    }
 
     private TeamOutcome RefuseForStatus() => Status switch
     {

@@ -28,7 +28,8 @@ public static class InvitationEmails
         {
             // The lock serializes concurrent quota checks.
             await work.Db.LockUser(owner);
-            if (count > limit - await CountRecentlySent(work, owner, act))
+            var remaining = limit - await CountRecentlySent(work, owner, act);
+            if (count > remaining)
             {
                 return false;
             }

@@ -76,6 +76,7 @@ internal static partial class InvitationStore
             await db.LockSession(session);
         }
 
+        // An update that changes nothing locks the rows.
         await rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ExtraMinutes, row => row.ExtraMinutes));
         var found = await (
             from row in rows
@@ -90,10 +91,15 @@ internal static partial class InvitationStore
     /// Returns the status to publish now. <see cref="InvitationStatusPublisher"/> sends "finished" later, after the
     /// result.
     /// </summary>
-    private static InvitationStatus? GetStatusToPublish(Invitation before, Invitation after) =>
-        after.Status == before.Status || after.Status == InvitationStatus.Finished
-            ? after.Row.PublishedStatus
-            : after.Status;
+    private static InvitationStatus? GetStatusToPublish(Invitation before, Invitation after)
+    {
+        if (after.Status == before.Status || after.Status == InvitationStatus.Finished)
+        {
+            return after.Row.PublishedStatus;
+        }
+
+        return after.Status;
+    }
 
     /// <summary>An outage can be given back in parts. Its latest entry covers them all.</summary>
     private static async Task DeleteMergedOutages(InterviewDb db, Invitation invitation)

@@ -27,9 +27,11 @@ internal sealed record StoredAttempts(
     {
         get
         {
-            var left = Set.Items.Where(item => GetCorrections(item.ContentHash) is [.., { IsLeftOut: true }])
-                .Select(item => (SetPart)new FixedPart(item.Question)).ToHashSet();
-            return SetSlot.ListForSet(Set).RemoveAll(slot => left.Contains(slot.Part));
+            var excluded = Set.Items
+                .Where(item => GetCorrections(item.ContentHash) is [.., { IsLeftOut: true }])
+                .Select(item => (SetPart)new FixedPart(item.Question))
+                .ToHashSet();
+            return SetSlot.ListForSet(Set).RemoveAll(slot => excluded.Contains(slot.Part));
         }
     }
 
@@ -45,24 +47,25 @@ internal sealed record StoredAttempts(
         var frozen = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
         return Attempts.ConvertAll(attempt =>
         {
-            var free = slots.ToList();
+            var freeSlots = slots.ToList();
             var items = new List<AttemptItem>();
-            var took = 0L;
+            var tookMs = 0L;
             foreach (var (index, answer) in attempt.Answers.Index())
             {
-                took += answer.TookMs ?? 0;
-                if (attempt.Answers.ElementAtOrDefault(index + 1)?.Place != answer.Place)
+                tookMs += answer.TookMs ?? 0;
+                var isLastTry = attempt.Answers.ElementAtOrDefault(index + 1)?.Place != answer.Place;
+                if (isLastTry)
                 {
                     var section = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
-                    var slot = SetSlot.Take(free, section, frozen[answer.ContentHash]);
-                    var item = BuildItem(answer, Set.Definition.Sections[section], slot, took, drawsVariants);
+                    var slot = SetSlot.Take(freeSlots, section, frozen[answer.ContentHash]);
+                    var item = BuildItem(answer, Set.Definition.Sections[section], slot, tookMs, drawsVariants);
                     items.Add(ReviewScoring.ApplyGrades(item, attempt.Sitting, Assessment.HasOneReviewer));
-                    took = 0;
+                    tookMs = 0;
                 }
             }
 
-            return new GradedAttempt(
-                attempt.Sitting, items.Exists(item => item.IsLeftOut) ? ApplyExclusions(items) : [.. items]);
+            var hasExclusions = items.Exists(item => item.IsLeftOut);
+            return new GradedAttempt(attempt.Sitting, hasExclusions ? ApplyExclusions(items) : [.. items]);
         });
     }
 
@@ -72,26 +75,34 @@ internal sealed record StoredAttempts(
     /// </summary>
     private static ImmutableArray<AttemptItem> ApplyExclusions(List<AttemptItem> items)
     {
-        var kept = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);
-        var lost = items.Where(item => item is { IsLeftOut: true, IsDrawn: true }).Sum(item => item.Points);
-        return
-        [
-            .. items.Select(item => item.IsLeftOut
-                ? item with { Points = 0, Score = item.Score ?? 0, IsBeingJudged = false }
-                : item with { Points = kept > 0 ? item.Points * (kept + lost) / kept : 0 }),
-        ];
+        var keptPoints = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);
+        var lostPoints = items.Where(item => item is { IsLeftOut: true, IsDrawn: true }).Sum(item => item.Points);
+        return [.. items.Select(Reweight)];
+
+        AttemptItem Reweight(AttemptItem item)
+        {
+            if (item.IsLeftOut)
+            {
+                return item with { Points = 0, Score = item.Score ?? 0, IsBeingJudged = false };
+            }
+
+            var points = keptPoints > 0 ? item.Points * (keptPoints + lostPoints) / keptPoints : 0;
+            return item with { Points = points };
+        }
     }
 
     private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
     {
         var asked = Texts[answer.ContentHash];
         var corrections = GetCorrections(answer.ContentHash);
+        var needsVariant = drawsVariant || !corrections.IsEmpty;
         var saved = new ScoredAnswer(
-            drawsVariant || !corrections.IsEmpty ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
+            needsVariant ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
             answer.Response == AttemptRow.GaveUp ? null : answer.Response,
             answer.Score ?? 0);
         var scoring = new AnswerScoring(saved, answer.Reread, corrections);
         var (question, response, score) = scoring.Result;
+        var isUndecided = answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown;
         return new AttemptItem(
             answer.Place,
             section.Title,
@@ -99,7 +110,7 @@ internal sealed record StoredAttempts(
             answer.ContentHash,
             slot?.Points ?? section.Points,
             response,
-            answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown ? null : score,
+            isUndecided ? null : score,
             TimeSpan.FromMilliseconds(tookMs))
         {
             Scoring = scoring,

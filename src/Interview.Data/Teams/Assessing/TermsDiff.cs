@@ -31,7 +31,7 @@ internal static class TermsDiff
         $"up to {terms.ExtraPercentMost}% extra time",
         $"deleted on {FormatTime(terms.KeepUntil)}",
         $"candidates see: {terms.Shows}".ToLowerInvariant(),
-        $"allowed help: {(terms.Help is { } help ? $"{help}" : "not said")}",
+        $"allowed help: {terms.Help?.ToString() ?? "not said"}",
         terms.RecordsFocus ? "leaving the page is recorded" : "leaving the page isn't recorded",
         terms.RecordsPastes ? "pasting is recorded" : "pasting isn't recorded",
         terms.Reminds ? "a reminder" : "no reminder",

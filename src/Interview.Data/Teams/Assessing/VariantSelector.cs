@@ -27,12 +27,15 @@ internal static partial class VariantSelector
             return question;
         }
 
-        var usual = GenerateVariants(family, 0).Select(CountDigits).Order().ElementAt(VariantsToTry / 2);
-        var times = taken.CountBy(family.IndexOf).ToDictionary();
+        var medianDigits = GenerateVariants(family, 0).Select(CountDigits).Order().ElementAt(VariantsToTry / 2);
+        var useCounts = taken.CountBy(family.IndexOf).ToDictionary();
         return GenerateVariants(family, seed)
-            .OrderBy(variant => variant.Level == question.Level && Math.Abs(CountDigits(variant) - usual) <= 1 ? 0 : 1)
-            .ThenBy(variant => times.GetValueOrDefault(family.IndexOf(variant.Seed)))
+            .OrderByDescending(HasTypicalDifficulty)
+            .ThenBy(variant => useCounts.GetValueOrDefault(family.IndexOf(variant.Seed)))
             .First();
+
+        bool HasTypicalDifficulty(Question variant) =>
+            variant.Level == question.Level && Math.Abs(CountDigits(variant) - medianDigits) <= 1;
     }
 
     private static IEnumerable<Question> GenerateVariants(Family family, ulong first) =>

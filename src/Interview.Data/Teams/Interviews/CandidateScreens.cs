@@ -71,13 +71,15 @@ public sealed class CandidateScreens
         Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
-            if (await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel) is not { } found)
+            var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
+            if (found is null)
             {
                 return null;
             }
 
             var canRun = await LiveInterviewPanels.QueryControlled(work).AnyAsync(row => row.Id == interview, cancel);
-            return await Load(work.Db, found, cancel) with
+            var screen = await Load(work.Db, found, cancel);
+            return screen with
             {
                 Board = await LoadBoard(work.Db, interview, cancel),
                 Key = canRun ? found.Key : null,
@@ -88,13 +90,19 @@ public sealed class CandidateScreens
     public async Task<CandidateScreen?> Find(string key, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        if (await QueryByKey(db, key).SingleOrDefaultAsync(cancel) is not { } interview)
+        var interview = await QueryByKey(db, key).SingleOrDefaultAsync(cancel);
+        if (interview is null)
         {
             return null;
         }
 
         var screen = await Load(db, interview, cancel);
-        return screen.ShowsBoard ? screen with { Board = await LoadBoard(db, interview.Id, cancel) } : screen;
+        if (!screen.ShowsBoard)
+        {
+            return screen;
+        }
+
+        return screen with { Board = await LoadBoard(db, interview.Id, cancel) };
     }
 
     /// <summary>Returns what the holder of a link is told about the team and their data, or null.</summary>
@@ -189,7 +197,9 @@ public sealed class CandidateScreens
         }
 
         screen = screen with { ShowsBoard = interview.ShowsBoard };
-        if (LiveInterviewItem.Deserialize(interview.Items).ElementAtOrDefault(interview.ShownPlace ?? -1) is not { } item)
+        var items = LiveInterviewItem.Deserialize(interview.Items);
+        var item = interview.ShownPlace is { } place ? items.ElementAtOrDefault(place) : null;
+        if (item is null)
         {
             return screen;
         }

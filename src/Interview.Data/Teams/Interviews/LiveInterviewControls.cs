@@ -53,17 +53,18 @@ public sealed class LiveInterviewControls
         TeamContext work, Guid interview, Func<LiveInterviewRow, Task<TeamOutcome>> change)
     {
         await work.Lock();
-        if (await LiveInterviewPanels.QueryControlled(work).SingleOrDefaultAsync(row => row.Id == interview) is not { } row)
+        var found = await LiveInterviewPanels.QueryControlled(work).SingleOrDefaultAsync(row => row.Id == interview);
+        if (found is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        if (row.CanceledAt is null)
+        if (found.CanceledAt is not null)
         {
-            return await change(row);
+            return TeamOutcome.InterviewCanceled;
         }
 
-        return TeamOutcome.InterviewCanceled;
+        return await change(found);
     }
 
     internal static async Task<TeamOutcome> End(TeamContext work, LiveInterviewRow interview)

@@ -29,7 +29,8 @@ public sealed class LiveInterviewKits
         Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read<TeamResult<LiveInterviewKit>>(user, organization, TeamRight.Read, async work =>
         {
-            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
+            var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+            if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -39,9 +40,12 @@ public sealed class LiveInterviewKits
                 return await Draw(work, row, version);
             }
 
-            return await _sets.Freeze(work, set, cancel) is { Faults.IsEmpty: true } draft
-                ? Draw(row, draft.Set, draft.Questions)
-                : TeamOutcome.SetHasErrors;
+            if (await _sets.Freeze(work, set, cancel) is not { Faults.IsEmpty: true } draft)
+            {
+                return TeamOutcome.SetHasErrors;
+            }
+
+            return Draw(row, draft.Set, draft.Questions);
         }, cancel);
 
     /// <summary>Returns the questions of an interview.</summary>
@@ -49,7 +53,8 @@ public sealed class LiveInterviewKits
         Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
-            if (await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel) is not { } found)
+            var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
+            if (found is null)
             {
                 return null;
             }
@@ -77,7 +82,8 @@ public sealed class LiveInterviewKits
             return await _sets.EnsurePublished(work, set);
         }
 
-        return await FindLatestVersion(work, set) is { } version ? version : TeamOutcome.SetNotPublished;
+        var version = await FindLatestVersion(work, set);
+        return version is null ? TeamOutcome.SetNotPublished : version.Value;
     }
 
     internal async Task<LiveInterviewKit> Draw(TeamContext work, QuestionSetRow set, int version)

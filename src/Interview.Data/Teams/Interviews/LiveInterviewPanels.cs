@@ -38,7 +38,12 @@ internal static class LiveInterviewPanels
             .Where(row => row.CanceledAt == null && owed.Contains(row.Id))
             .Select(row => row.CandidateId)
             .ToListAsync(cancel);
-        return candidates.Count == 0 ? [] : [.. await CandidateIdentity.ListRecords(work, candidates)];
+        if (candidates.Count == 0)
+        {
+            return [];
+        }
+
+        return [.. await CandidateIdentity.ListRecords(work, candidates)];
     }
 
     public static async Task<bool> AreAllMembers(TeamContext work, List<Guid> ids)

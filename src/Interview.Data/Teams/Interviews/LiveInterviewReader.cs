@@ -55,12 +55,12 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
 
     private static Scorecard? ReadScorecard(Interviewer? interviewer, DateTimeOffset? firstSubmission)
     {
-        if (interviewer?.Card is not { Content: { } json } card)
+        if (interviewer?.Card is not { Content: not null } card)
         {
             return null;
         }
 
-        return JsonSerializer.Deserialize<Scorecard>(json)! with
+        return JsonSerializer.Deserialize<Scorecard>(card.Content)! with
         {
             By = interviewer.Email,
             Version = card.AmendmentCount + 1,
@@ -101,6 +101,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         // An interviewer meets the candidate, so hiding the name from them would achieve nothing.
         var isNamed = isOnPanel || !ungraded.Contains(row.Id) || work.Role.Allows(TeamRight.Curate);
         var canSeeRecord = work.CanSee(row.AssessmentId);
+        var showsEmail = isNamed && canSeeRecord && row.Email != "";
         return new InterviewedCandidate(
             row.Id,
             row.AssessmentId,
@@ -108,7 +109,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             isNamed && row.Name is not null ? row.Name : $"Candidate {row.Number}",
             canSeeRecord && !isBlind ? row.Decision : null)
         {
-            Email = isNamed && canSeeRecord && row.Email != "" ? row.Email : null,
+            Email = showsEmail ? row.Email : null,
         };
     }
 

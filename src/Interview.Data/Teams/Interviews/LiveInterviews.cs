@@ -39,7 +39,8 @@ public sealed class LiveInterviews
         return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Review, async work =>
         {
             await work.Lock();
-            if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } setRow)
+            var setRow = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync();
+            if (setRow is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -85,11 +86,13 @@ public sealed class LiveInterviews
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
             var query = QueryRecords(work).Where(row => row.Id == records);
-            if (await query.SingleOrDefaultAsync() is not { Terms: var before })
+            var assessment = await query.SingleOrDefaultAsync();
+            if (assessment is null)
             {
                 return TeamOutcome.NotFound;
             }
 
+            var before = assessment.Terms;
             if (date <= work.Now || date <= before.ClosesAt)
             {
                 return TeamOutcome.InvalidTerms;
@@ -115,8 +118,8 @@ public sealed class LiveInterviews
     private static async Task<Guid?> FindRecord(TeamContext work, NewLiveInterview request, List<Guid> records)
     {
         var minDate = work.Now.AddDays(MinRemainingDays);
-        var lasting = work.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
-        var rows = work.Db.Candidates.Where(row => records.Contains(row.Id) && lasting.Contains(row.AssessmentId));
+        var retained = work.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
+        var rows = work.Db.Candidates.Where(row => records.Contains(row.Id) && retained.Contains(row.AssessmentId));
         if (request.Candidate is not null)
         {
             // A new address needs a record of its own.
@@ -134,6 +137,7 @@ public sealed class LiveInterviews
             return null;
         }
 
+        // Records with an attempt come first, and then the newest.
         return await rows.OrderByDescending(row => row.SessionId != null).ThenByDescending(row => row.Id)
             .Select(row => (Guid?)row.Id)
             .FirstOrDefaultAsync();
@@ -163,7 +167,21 @@ public sealed class LiveInterviews
     {
         var records = await QueryRecords(work)
             .FirstOrDefaultAsync(row => row.SetId == set.Id && row.Version == version && row.Terms.ClosesAt > work.Now);
-        records ??= work.Db.Assessments.Add(new AssessmentRow
+        if (records is null)
+        {
+            records = CreateInterviewOnlyAssessment(work, set, version);
+            work.Db.Assessments.Add(records);
+        }
+
+        // There's no test to invite them to, so they have no invitation link.
+        var number = await TeamQueries.ReserveNextNumber(work.Db, records.Id);
+        var candidate = Invitation.CreateRow(records, number, person, key: null, work.Now);
+        await InvitationStore.Add(work.Db, [candidate]);
+        return candidate.Id;
+    }
+
+    private static AssessmentRow CreateInterviewOnlyAssessment(TeamContext work, QuestionSetRow set, int version) =>
+        new()
         {
             Id = Guid.CreateVersion7(work.Now),
             OrganizationId = work.Organization,
@@ -179,14 +197,7 @@ public sealed class LiveInterviews
                 KeepUntil = work.Now.AddDays(OpenDays + RetentionDays),
                 Minutes = 0,
             },
-        }).Entity;
-
-        // There's no test to invite them to, so they have no invitation link.
-        var number = await TeamQueries.ReserveNextNumber(work.Db, records.Id);
-        var candidate = Invitation.CreateRow(records, number, person, key: null, work.Now);
-        await InvitationStore.Add(work.Db, [candidate]);
-        return candidate.Id;
-    }
+        };
 
     private async Task<TeamOutcome?> FindRefusal(TeamContext work, NewLiveInterview request)
     {
@@ -212,7 +223,12 @@ public sealed class LiveInterviews
             return TeamOutcome.InvalidPanel;
         }
 
-        return request.Mock is { } mock && _kits.ListStages(mock).Count == 0 ? TeamOutcome.InvalidChoice : null;
+        if (request.Mock is { } mock && _kits.ListStages(mock).Count == 0)
+        {
+            return TeamOutcome.InvalidChoice;
+        }
+
+        return null;
     }
 
     private async Task<TeamResult<Guid>> Add(

@@ -41,10 +41,27 @@ public sealed record Scorecard(ImmutableArray<ScorecardAnswer> Answers, Recommen
 public sealed record ScorecardAnswer(ImmutableArray<int>? Found, string Notes = "", bool IsPartial = false)
 {
     /// <summary>Returns the points earned, or null if the question wasn't scored.</summary>
-    public double? GetPoints(LiveInterviewItem item) => item.Points * Found?.Length / item.Criteria / (IsPartial ? 2 : 1);
+    public double? GetPoints(LiveInterviewItem item)
+    {
+        if (Found is not { } found)
+        {
+            return null;
+        }
 
-    internal bool IsValidFor(LiveInterviewItem item) => Found is not { } found
-        || found.Intersect(Enumerable.Range(0, item.Criteria)).Count() == found.Length;
+        var points = item.Points * found.Length / item.Criteria;
+        return IsPartial ? points / 2 : points;
+    }
+
+    /// <summary>Determines whether each rubric point exists, and is listed only once.</summary>
+    internal bool IsValidFor(LiveInterviewItem item)
+    {
+        if (Found is not { } found)
+        {
+            return true;
+        }
+
+        return found.Intersect(Enumerable.Range(0, item.Criteria)).Count() == found.Length;
+    }
 }
 
 /// <summary>Whether an interviewer would hire. The numbers are stored.</summary>

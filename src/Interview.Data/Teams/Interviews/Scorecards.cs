@@ -52,7 +52,8 @@ public sealed class Scorecards
             return TeamOutcome.NotOnPanel;
         }
 
-        if (scorecard.Version != (stored?.AmendmentCount + 1 ?? 0))
+        var storedVersion = stored is null ? 0 : stored.AmendmentCount + 1;
+        if (scorecard.Version != storedVersion)
         {
             return TeamOutcome.EditConflict;
         }
@@ -70,6 +71,11 @@ public sealed class Scorecards
 
         // The member may have opted out in data format 5.
         await query.ExecuteDeleteAsync();
+        return await Add(work, interview, scorecard);
+    }
+
+    private static async Task<TeamOutcome> Add(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
+    {
         work.Db.Scorecards.Add(new ScorecardRow
         {
             InterviewId = interview.Id,

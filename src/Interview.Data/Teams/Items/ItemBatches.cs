@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
+using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -58,14 +59,7 @@ public sealed class ItemBatches
         }
 
         var updated = updates.ConvertAll(edit => edit.Question);
-        var idsByText = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var id in rows.Keys.Except(updated.Select(question => question.Id), StringComparer.Ordinal))
-        {
-            idsByText.TryAdd(OwnQuestions.GetTextWithoutId(rows[id].Source, id), id);
-        }
-
-        var added = edits.Where(edit => edit.Basis is null).Select(edit => edit.Question)
-            .Where(question => idsByText.TryAdd(OwnQuestions.GetTextWithoutId(question), question.Id));
+        var (added, idsByText) = DeduplicateNewQuestions(edits, rows, updated);
         var outcome = await TeamItems.Save(work, [.. updated, .. added], comment);
         if (outcome != TeamOutcome.Succeeded)
         {
@@ -74,14 +68,43 @@ public sealed class ItemBatches
 
         if (!await TeamItems.RequiresApproval(work))
         {
-            updated.ForEach(question => Audit(work, TeamAction.PublishedItem, question));
+            foreach (var question in updated)
+            {
+                Audit(work, TeamAction.PublishedItem, question);
+            }
+
             await work.Db.SaveChangesAsync();
         }
 
-        return new(outcome, [.. edits.Select(edit =>
-            edit.Basis is null ? idsByText[OwnQuestions.GetTextWithoutId(edit.Question)] : edit.Question.Id)]);
+        return new(outcome, [.. edits.Select(GetSavedId)]);
 
         string? GetStoredHash(ItemEdit edit) => rows.GetValueOrDefault(edit.Question.Id)?.ContentHash;
+
+        string GetSavedId(ItemEdit edit) =>
+            edit.Basis is null ? idsByText[OwnQuestions.GetTextWithoutId(edit.Question)] : edit.Question.Id;
+    }
+
+    /// <summary>Returns the new questions that aren't copies, and the ID under which each text is saved.</summary>
+    private static (List<Question> Added, Dictionary<string, string> IdsByText) DeduplicateNewQuestions(
+        ImmutableArray<ItemEdit> edits, Dictionary<string, OwnQuestionRow> rows, List<Question> updated)
+    {
+        var idsByText = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var id in rows.Keys.Except(updated.Select(question => question.Id), StringComparer.Ordinal))
+        {
+            idsByText.TryAdd(OwnQuestions.GetTextWithoutId(rows[id].Source, id), id);
+        }
+
+        var added = new List<Question>();
+        foreach (var question in edits.Where(edit => edit.Basis is null).Select(edit => edit.Question))
+        {
+            var isNewText = idsByText.TryAdd(OwnQuestions.GetTextWithoutId(question), question.Id);
+            if (isNewText)
+            {
+                added.Add(question);
+            }
+        }
+
+        return (added, idsByText);
     }
 
     private static async Task<TeamOutcome> SetState(
@@ -102,10 +125,11 @@ public sealed class ItemBatches
         }
 
         var step = state == ItemState.Retired ? ItemStep.Retired : ItemStep.Published;
+        var action = state == ItemState.Retired ? TeamAction.RetiredItem : TeamAction.PublishedItem;
         foreach (var question in questions.Where(question => rows[question.Id].State != state))
         {
             ItemEvents.AddUnsaved(work, rows[question.Id].Id, question.ContentHash, step, "");
-            Audit(work, state == ItemState.Retired ? TeamAction.RetiredItem : TeamAction.PublishedItem, question);
+            Audit(work, action, question);
         }
 
         await query.ExecuteUpdateAsync(update => update.SetProperty(row => row.State, state));

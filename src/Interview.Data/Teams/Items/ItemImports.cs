@@ -121,7 +121,7 @@ public sealed class ItemImports
     // The earlier text gets its earlier state back, so it doesn't need a second approval.
     private static void Restore(TeamContext work, OwnQuestionRow previous, bool isRetired)
     {
-        work.Db.Entry(new OwnQuestionRow
+        var row = new OwnQuestionRow
         {
             Id = previous.Id,
             OwnerKind = previous.OwnerKind,
@@ -130,7 +130,8 @@ public sealed class ItemImports
             ContentHash = previous.ContentHash,
             ChangedAt = work.Now,
             State = isRetired ? ItemState.Retired : previous.State,
-        }).State = EntityState.Modified;
+        };
+        work.Db.Entry(row).State = EntityState.Modified;
         ItemEvents.AddUnsaved(work, previous.Id, previous.ContentHash, ItemStep.Written, "Undid an import.");
     }
 
@@ -138,14 +139,14 @@ public sealed class ItemImports
     private static async Task<int> Remove(TeamContext work, List<OwnQuestionRow> rows)
     {
         var used = await ListUsed(work, rows.ConvertAll(row => OwnQuestions.FormatId(row.Id)));
-        var isUsed = rows.ToLookup(row => used.Contains(OwnQuestions.FormatId(row.Id)));
-        foreach (var row in isUsed[true])
+        var usedRows = rows.FindAll(row => used.Contains(OwnQuestions.FormatId(row.Id)));
+        foreach (var row in usedRows)
         {
             ItemEvents.AddUnsaved(work, row.Id, row.ContentHash, ItemStep.Retired, "Undid an import.");
         }
 
-        var retired = isUsed[true].Select(row => row.Id).ToList();
-        var deleted = isUsed[false].Select(row => row.Id).ToList();
+        var retired = usedRows.ConvertAll(row => row.Id);
+        var deleted = rows.Select(row => row.Id).Except(retired).ToList();
         await TeamItems.QueryRows(work).Where(row => retired.Contains(row.Id))
             .ExecuteUpdateAsync(update => update.SetProperty(row => row.State, ItemState.Retired));
         await TeamItems.QueryRows(work).Where(row => deleted.Contains(row.Id)).ExecuteDeleteAsync();

@@ -24,12 +24,22 @@ internal static class ItemWorkflow
             return TeamOutcome.CommentTooLong;
         }
 
-        return step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment) ? TeamOutcome.CommentRequired : null;
+        if (step == ItemStep.Commented && string.IsNullOrWhiteSpace(comment))
+        {
+            return TeamOutcome.CommentRequired;
+        }
+
+        return null;
     }
 
     /// <summary>Returns the state after a step in a team that skips approval, or null if it isn't allowed.</summary>
-    public static ItemState? GetNextStateWithoutApproval(ItemState state, ItemStep step, TeamRole role) =>
-        step == ItemStep.Published && state != ItemState.Published && role.Allows(TeamRight.Curate)
-            ? ItemState.Published
-            : GetNextState(state, step, role);
+    public static ItemState? GetNextStateWithoutApproval(ItemState state, ItemStep step, TeamRole role)
+    {
+        if (step == ItemStep.Published && state != ItemState.Published && role.Allows(TeamRight.Curate))
+        {
+            return ItemState.Published;
+        }
+
+        return GetNextState(state, step, role);
+    }
 }

@@ -40,13 +40,13 @@ public sealed class TeamItems
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
-            if (await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel) is not { } row
-                || ToItem(row) is not { } item)
+            var found = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel);
+            if (found is null || ToItem(found) is not { } item)
             {
                 return null;
             }
 
-            return item with { Events = [.. await ItemEvents.List(work, row.Id, cancel)] };
+            return item with { Events = [.. await ItemEvents.List(work, found.Id, cancel)] };
         }, cancel);
 
     /// <summary>Returns the source of a question version that was sent for review, or null if not found.</summary>
@@ -133,7 +133,8 @@ public sealed class TeamItems
             }
 
             var key = OwnQuestions.ParseKey(id);
-            if (await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key) is not { State: { } state } item)
+            var item = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key);
+            if (item?.State is not { } state)
             {
                 return TeamOutcome.NotFound;
             }
@@ -186,14 +187,14 @@ public sealed class TeamItems
     internal static async Task<TeamOutcome> Save(
         TeamContext work, IReadOnlyCollection<Question> questions, string comment = "")
     {
-        var texts = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
-        if (texts.Any(same => same.Key is null || same.Count() > 1))
+        var byKey = questions.ToLookup(question => OwnQuestions.ParseKey(question.Id));
+        if (byKey.Any(group => group.Key is null || group.Count() > 1))
         {
             return TeamOutcome.InvalidQuestionId;
         }
 
         await work.Lock();
-        var keys = texts.Select(text => text.Key!.Value).ToList();
+        var keys = byKey.Select(group => group.Key!.Value).ToList();
         var known = await QueryRows(work)
             .Where(row => keys.Contains(row.Id))
             .Select(row => new { row.Id, row.ContentHash, row.State })
@@ -213,7 +214,7 @@ public sealed class TeamItems
         var state = await RequiresApproval(work) ? ItemState.Draft : ItemState.Published;
         foreach (var key in keys)
         {
-            var question = texts[key].Single();
+            var question = byKey[key].Single();
             var stored = known.GetValueOrDefault(key);
             var isWaiting = stored?.State is ItemState.Draft or ItemState.InReview;
             if (stored?.ContentHash != question.ContentHash || (isWaiting && state == ItemState.Published))
@@ -293,7 +294,7 @@ public sealed class TeamItems
 
     private static void WriteRow(TeamContext work, Guid key, Question question, ItemState state, bool isNew)
     {
-        work.Db.Entry(new OwnQuestionRow
+        var row = new OwnQuestionRow
         {
             Id = key,
             OwnerKind = OwnerKind.Organization,
@@ -302,7 +303,8 @@ public sealed class TeamItems
             ContentHash = question.ContentHash,
             ChangedAt = work.Now,
             State = state,
-        }).State = isNew ? EntityState.Added : EntityState.Modified;
+        };
+        work.Db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
     }
 
     private async Task<TeamOutcome> SaveStep(
@@ -332,8 +334,14 @@ public sealed class TeamItems
         return TeamOutcome.Succeeded;
     }
 
-    private TeamItem? ToItem(OwnQuestionRow row) =>
-        _own.ToQuestion(row) is { } question && row.State is { } state
-            ? new TeamItem(question, state, row.ChangedAt)
-            : null;
+    private TeamItem? ToItem(OwnQuestionRow row)
+    {
+        var question = _own.ToQuestion(row);
+        if (question is null || row.State is null)
+        {
+            return null;
+        }
+
+        return new TeamItem(question, row.State.Value, row.ChangedAt);
+    }
 }

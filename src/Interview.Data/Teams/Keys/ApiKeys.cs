@@ -39,7 +39,8 @@ public sealed class ApiKeys
                 return TeamOutcome.InvalidKeyName;
             }
 
-            if (scopes == ApiScopes.None || (scopes & ~AllScopes) != ApiScopes.None)
+            var hasUnknownScopes = (scopes & ~AllScopes) != ApiScopes.None;
+            if (scopes == ApiScopes.None || hasUnknownScopes)
             {
                 return TeamOutcome.InvalidScopes;
             }
@@ -54,9 +55,9 @@ public sealed class ApiKeys
         _authorizer.Read<IReadOnlyList<ApiKey>>(user, organization, TeamRight.Manage, async work =>
         {
             var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
-            var makers = await CreatorLookup.Load(work, cancel);
+            var creators = await CreatorLookup.Load(work, cancel);
             return rows.ConvertAll(
-                row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, makers.GetCreator(row.Id)));
+                row => new ApiKey(row.Id, row.Name, row.Scopes, row.CreatedAt, creators.GetCreator(row.Id)));
         }, cancel);
 
     /// <summary>Revokes an API key.</summary>
@@ -68,10 +69,11 @@ public sealed class ApiKeys
     {
         var hash = LinkKey.Hash(key);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var paused = SuspendedKeys.QueryCreationEntries(db);
+        var suspended = SuspendedKeys.QueryCreationEntries(db);
         return await db.ApiKeys
             .Where(row => row.KeyHash == hash)
-            .Where(row => !paused.Any(made => made.OrganizationId == row.OrganizationId && made.Subject == row.Id))
+            .Where(row => !suspended.Any(
+                entry => entry.OrganizationId == row.OrganizationId && entry.Subject == row.Id))
             .Select(row => new ApiCaller(row.Id, row.OrganizationId, row.Scopes))
             .SingleOrDefaultAsync(cancel);
     }
@@ -105,7 +107,8 @@ public sealed class ApiKeys
     internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid key)
     {
         var own = QueryActive(work).Where(row => row.Id == key);
-        if (await own.Select(row => row.Name).SingleOrDefaultAsync() is not { } name)
+        var name = await own.Select(row => row.Name).SingleOrDefaultAsync();
+        if (name is null)
         {
             return TeamOutcome.NotFound;
         }

@@ -94,7 +94,8 @@ public sealed class IdempotentInvitations
     {
         // The lock lets a concurrent request for the same person see this invitation.
         await work.Lock();
-        if (await FindStoredResponse(work, batch.Request.Name) is not { } stored)
+        var stored = await FindStoredResponse(work, batch.Request.Name);
+        if (stored is null)
         {
             return null;
         }
@@ -108,9 +109,13 @@ public sealed class IdempotentInvitations
     private static async Task<InvitationAnswer> Add(TeamContext work, Guid assessment, Batch batch)
     {
         var inviting = batch.Request;
-        if (!inviting.InvitesAgain && await ListAlreadyInvited(work, assessment, inviting.People) is [_, ..] known)
+        if (!inviting.InvitesAgain)
         {
-            return new InvitationAnswer(Links: null, IsRepeated: false) { Known = known, Assessment = assessment };
+            var known = await ListAlreadyInvited(work, assessment, inviting.People);
+            if (known.Count > 0)
+            {
+                return new InvitationAnswer(Links: null, IsRepeated: false) { Known = known, Assessment = assessment };
+            }
         }
 
         var links = await Candidates.Add(work, assessment, inviting, batch.Keys);
@@ -137,12 +142,17 @@ public sealed class IdempotentInvitations
             .Select(row => row.Email!)
             .ToListAsync();
         var seen = invited.ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return
-        [
-            .. people.Select(person => person.Email.Trim())
-                .Where(address => address.Length > 0 && !seen.Add(address))
-                .Distinct(StringComparer.OrdinalIgnoreCase),
-        ];
+        var repeated = new List<string>();
+        foreach (var address in people.Select(person => person.Email.Trim()).Where(address => address.Length > 0))
+        {
+            var isNew = seen.Add(address);
+            if (!isNew)
+            {
+                repeated.Add(address);
+            }
+        }
+
+        return [.. repeated.Distinct(StringComparer.OrdinalIgnoreCase)];
     }
 
     private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? request)
@@ -157,9 +167,12 @@ public sealed class IdempotentInvitations
         var since = work.Now - Retention;
         await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
         var known = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
-        return known is null
-            ? null
-            : JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(known.Answer, request));
+        if (known is null)
+        {
+            return null;
+        }
+
+        return JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(known.Answer, request));
     }
 
     private static void StoreResponse(TeamContext work, string? request, StoredResponse answer)
@@ -186,10 +199,14 @@ public sealed class IdempotentInvitations
         }
 
         var keys = inviting.People.Select(_ => LinkKey.Generate()).ToList();
-        var emails = inviting is { WantsEmails: true, Write: { } write }
-            ? inviting.People.Zip(keys, (candidate, key) => EncryptedInvitation.Of(_emails, write(candidate, key), key))
-                .ToList()
-            : null;
+        List<EncryptedInvitation>? emails = null;
+        if (inviting.WantsEmails && inviting.Write is { } write)
+        {
+            var encrypted = inviting.People.Zip(
+                keys, (candidate, key) => EncryptedInvitation.Of(_emails, write(candidate, key), key));
+            emails = [.. encrypted];
+        }
+
         var body = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
         return new Batch(inviting, body, keys, emails);
     }

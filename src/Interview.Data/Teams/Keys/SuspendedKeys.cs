@@ -11,19 +11,21 @@ namespace Interview.Data.Teams.Keys;
 internal static class SuspendedKeys
 {
     /// <summary>Queries the audit entries that record the creation of suspended keys.</summary>
-    public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(made =>
-        made.Act == TeamAction.CreatedKey
-        && db.Accounts.Any(maker => maker.Id == made.By && maker.BlockedAt != null)
-        && !db.AuditEntries.Any(kept => kept.OrganizationId == made.OrganizationId
+    public static IQueryable<AuditEntryRow> QueryCreationEntries(InterviewDb db) => db.AuditEntries.Where(creation =>
+        creation.Act == TeamAction.CreatedKey
+        && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt != null)
+        && !db.AuditEntries.Any(kept => kept.OrganizationId == creation.OrganizationId
             && kept.Act == TeamAction.KeptLeftover
-            && kept.Subject == made.Subject
+            && kept.Subject == creation.Subject
             && db.Accounts.Any(owner => owner.Id == kept.By && owner.BlockedAt == null)));
 
     /// <summary>Revokes the suspended keys of a user who's being deleted, which would otherwise reactivate.</summary>
-    public static async Task Withdraw(InterviewDb db, Guid maker, DateTimeOffset now)
+    public static async Task Withdraw(InterviewDb db, Guid creator, DateTimeOffset now)
     {
-        var keys =
-            await QueryCreationEntries(db).Where(made => made.By == maker).Select(made => made.Subject).ToListAsync();
+        var keys = await QueryCreationEntries(db)
+            .Where(creation => creation.By == creator)
+            .Select(creation => creation.Subject)
+            .ToListAsync();
         await db.ApiKeys.Where(row => keys.Contains(row.Id))
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await db.Webhooks.Where(row => keys.Contains(row.Id)).ExecuteDeleteAsync();

@@ -22,12 +22,13 @@ public sealed record Exposure(int Seen, ImmutableArray<TimedAnswer> Answers, Lea
         var drift = Drift.Find(
             [.. answers.Select(entry =>
                 new Drift.Answer(entry.Answer.Score, entry.Others, entry.Answer.Took.TotalSeconds))]);
-        return new Exposure(
-            seen,
-            [.. answers.Select(entry => entry.Answer)],
-            drift is null
-                ? null
-                : new Leak(answers[drift.From].Answer.At, ToLeakPeriod(drift.Earlier), ToLeakPeriod(drift.Later)));
+        Leak? leak = null;
+        if (drift is not null)
+        {
+            leak = new Leak(answers[drift.From].Answer.At, ToLeakPeriod(drift.Earlier), ToLeakPeriod(drift.Later));
+        }
+
+        return new Exposure(seen, [.. answers.Select(entry => entry.Answer)], leak);
     }
 
     private static LeakPeriod ToLeakPeriod(Drift.Period period) =>

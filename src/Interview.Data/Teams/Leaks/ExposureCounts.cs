@@ -27,7 +27,8 @@ internal sealed class ExposureCounts : IDisposable
             .GroupBy(id => id, (id, asked) => new { Id = id, Count = asked.Count() })
             .ToDictionaryAsync(entry => entry.Id, entry => entry.Count, StringComparer.Ordinal, cancel);
         var options = new MemoryCacheEntryOptions { Size = counts.Count + 1 };
-        return _teams.Set(work.Organization, new Entry(version, counts), options).Counts;
+        _teams.Set(work.Organization, new Entry(version, counts), options);
+        return counts;
     }
 
     public void Dispose() => _teams.Dispose();

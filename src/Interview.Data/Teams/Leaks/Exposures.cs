@@ -27,19 +27,24 @@ public sealed class Exposures
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, organization, TeamRight.Read, async work =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
             {
                 return null;
             }
 
             var db = work.Db;
-            var quizzes = (await db.Assessments.Where(assessmentRow => assessmentRow.OrganizationId == organization)
-                .Select(assessmentRow => assessmentRow.Id).ToListAsync(cancel)).ConvertAll(GradedAttempts.GetQuizSlug);
+            var assessmentIds = await db.Assessments
+                .Where(assessmentRow => assessmentRow.OrganizationId == organization)
+                .Select(assessmentRow => assessmentRow.Id)
+                .ToListAsync(cancel);
+            var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);
             var attempts = db.Sessions.Where(session => quizzes.Contains(session.Quiz)
                 && !db.Candidates.Any(
                     candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
             var seen = await _counts.Load(work, attempts, cancel);
-            var scored = (await TeamQueries.LoadSet(db, row, cancel)).Items
+            var set = await TeamQueries.LoadSet(db, row, cancel);
+            var scored = set.Items
                 .Where(item => item.Kind is not ("open" or "code")).Select(item => item.Question).ToList();
             var answers = await LoadAnswers(work, attempts, scored, cancel);
             return seen.ToDictionary(
@@ -69,17 +74,25 @@ public sealed class Exposures
                 (session, row) => new { session.Id, session.StartedAt, row.QuestionId, row.Try, row.Score, row.TookMs })
             .ToListAsync(cancel);
         var wanted = questions.ToHashSet(StringComparer.Ordinal);
-        return tries.Where(item => wanted.Contains(item.QuestionId))
-            .GroupBy(item => (item.StartedAt, item.Id)).OrderBy(attempt => attempt.Key)
-            .SelectMany(attempt => WithRestScores(
-            [
-                .. attempt.GroupBy(item => item.QuestionId, StringComparer.Ordinal)
-                    .Select(same => (same.Key, new TimedAnswer(
-                        attempt.Key.StartedAt,
-                        same.MaxBy(item => item.Try)!.Score,
-                        TimeSpan.FromMilliseconds(same.Sum(item => (long)(item.TookMs ?? 0)))))),
-            ]))
-            .ToLookup(entry => entry.Question, entry => (entry.Answer, entry.Others), StringComparer.Ordinal);
+        var triesByAttempt = tries
+            .Where(item => wanted.Contains(item.QuestionId))
+            .GroupBy(item => (item.StartedAt, item.Id))
+            .OrderBy(attempt => attempt.Key);
+        var entries = new List<(string Question, TimedAnswer Answer, double Others)>();
+        foreach (var attempt in triesByAttempt)
+        {
+            var answers = new List<(string Question, TimedAnswer Answer)>();
+            foreach (var questionTries in attempt.GroupBy(item => item.QuestionId, StringComparer.Ordinal))
+            {
+                var lastScore = questionTries.MaxBy(item => item.Try)!.Score;
+                var took = TimeSpan.FromMilliseconds(questionTries.Sum(item => (long)(item.TookMs ?? 0)));
+                answers.Add((questionTries.Key, new TimedAnswer(attempt.Key.StartedAt, lastScore, took)));
+            }
+
+            entries.AddRange(WithRestScores(answers));
+        }
+
+        return entries.ToLookup(entry => entry.Question, entry => (entry.Answer, entry.Others), StringComparer.Ordinal);
     }
 
     private static IEnumerable<(string Question, TimedAnswer Answer, double Others)> WithRestScores(

@@ -36,19 +36,17 @@ internal sealed class ModelAnswerIndex(ImmutableArray<Question> questions)
     private static ModelAnswerMatch? Compare(ModelAnswer model, int shared, int answerSize)
     {
         var isCode = model.Question is CodeQuestion;
-        if (shared < (isCode ? MinCodeShingles : MinProseShingles))
+        var minShingles = isCode ? MinCodeShingles : MinProseShingles;
+        if (shared < minShingles)
         {
             return null;
         }
 
         // One paragraph of a model answer is a match, but one idiom of a solution isn't.
-        var overlap = (double)shared / (isCode ? model.Hashes.Count : Math.Min(model.Hashes.Count, answerSize));
-        if (overlap >= (isCode ? MinCodeOverlap : MinProseOverlap))
-        {
-            return new(model.Question, overlap);
-        }
-
-        return null;
+        var comparedSize = isCode ? model.Hashes.Count : Math.Min(model.Hashes.Count, answerSize);
+        var overlap = (double)shared / comparedSize;
+        var minOverlap = isCode ? MinCodeOverlap : MinProseOverlap;
+        return overlap >= minOverlap ? new ModelAnswerMatch(model.Question, overlap) : null;
     }
 
     private static IEnumerable<ModelAnswer> ListModelAnswers(Question question)
@@ -63,9 +61,15 @@ internal sealed class ModelAnswerIndex(ImmutableArray<Question> questions)
     }
 
     /// <summary>Leaves out what every candidate is given: the starter code or the prompt.</summary>
-    private static HashSet<int> GetAddedShingles(Question question, string text) => question is CodeQuestion exercise
-        ? [.. Shingles.FromPython(text).Except(Shingles.FromPython(exercise.Start))]
-        : [.. Shingles.FromProse(text).Except(Shingles.FromProse(question.Prompt.Plain))];
+    private static HashSet<int> GetAddedShingles(Question question, string text)
+    {
+        if (question is CodeQuestion exercise)
+        {
+            return [.. Shingles.FromPython(text).Except(Shingles.FromPython(exercise.Start))];
+        }
+
+        return [.. Shingles.FromProse(text).Except(Shingles.FromProse(question.Prompt.Plain))];
+    }
 
     private sealed record ModelAnswer(Question Question, HashSet<int> Hashes);
 }

@@ -23,8 +23,15 @@ public sealed class ModelAnswerMatches
     }
 
     /// <summary>Finds the model answer that a response matches, or returns null.</summary>
-    public ModelAnswerMatch? Find(Question question, string? response) =>
-        response is not null && HasModelAnswer(question) ? GetIndex().Find(question, response) : null;
+    public ModelAnswerMatch? Find(Question question, string? response)
+    {
+        if (response is null || !HasModelAnswer(question))
+        {
+            return null;
+        }
+
+        return GetIndex().Find(question, response);
+    }
 
     /// <summary>
     /// Returns the given candidates who have an answer that matches a model answer. Reads only their answers.
@@ -35,7 +42,8 @@ public sealed class ModelAnswerMatches
         var ids = candidates.ToList();
         var stored = await _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
             {
                 return null;
             }

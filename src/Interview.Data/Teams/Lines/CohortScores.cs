@@ -38,21 +38,10 @@ internal sealed class CohortScores
     /// <summary>
     /// Computes statistics per slot. A drawn slot is one column, regardless of which question filled it.
     /// </summary>
-    public static TestStatistics ComputeStatistics(
-        ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts) => TestStatistics.Of(
-        [.. slots.Select(slot => slot.Points)],
-        attempts.ConvertAll<IReadOnlyList<double>>(attempt =>
-        {
-            // An excluded drawn question is given the attempt's average score.
-            var shares = new double[slots.IsEmpty ? 0 : slots[^1].Number + 1];
-            Array.Fill(shares, attempt.MaxPoints is > 0 and var highest ? Math.Min(1, attempt.Points / highest) : 0);
-            foreach (var item in attempt.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))
-            {
-                shares[item.Slot!.Number] = item.Score ?? 0;
-            }
-
-            return [.. slots.Select(slot => shares[slot.Number] * slot.Points)];
-        }));
+    public static TestStatistics ComputeStatistics(ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts) =>
+        TestStatistics.Of(
+            [.. slots.Select(slot => slot.Points)],
+            attempts.ConvertAll<IReadOnlyList<double>>(attempt => ListPointsBySlot(slots, attempt)));
 
     /// <summary>
     /// Returns the points added for drawing harder questions than other candidates, or subtracted for easier ones.
@@ -61,14 +50,36 @@ internal sealed class CohortScores
         -attempt.Items.Sum(item => item.IsDrawn ? item.Points * _ease.GetValueOrDefault(item.ContentHash) : 0);
 
     /// <summary>Returns the score group, or null if there is no passing score or an answer is still unscored.</summary>
-    public ScoreGroup? FindGroup(GradedAttempt attempt) =>
-        (attempt.IsScored ? Compare(attempt) : null) switch
+    public ScoreGroup? FindGroup(GradedAttempt attempt)
+    {
+        if (!attempt.IsScored)
+        {
+            return null;
+        }
+
+        return Compare(attempt) switch
         {
             null => null,
             > 0 => ScoreGroup.Above,
             0 => ScoreGroup.Close,
             _ => ScoreGroup.Below,
         };
+    }
+
+    private static List<double> ListPointsBySlot(ImmutableArray<SetSlot> slots, GradedAttempt attempt)
+    {
+        // An excluded drawn question is given the attempt's average score.
+        var maxPoints = attempt.MaxPoints;
+        var averageShare = maxPoints > 0 ? Math.Min(1, attempt.Points / maxPoints) : 0;
+        var shares = new double[slots.IsEmpty ? 0 : slots[^1].Number + 1];
+        Array.Fill(shares, averageShare);
+        foreach (var item in attempt.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))
+        {
+            shares[item.Slot!.Number] = item.Score ?? 0;
+        }
+
+        return [.. slots.Select(slot => shares[slot.Number] * slot.Points)];
+    }
 
     /// <summary>
     /// Returns how much higher each drawn answer scored than the answers to the questions that everyone got.
@@ -86,8 +97,16 @@ internal sealed class CohortScores
     /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of either
     /// end. Zero still fails, and a perfect score still passes.
     /// </summary>
-    private int? Compare(GradedAttempt attempt) =>
-        TypedPassingScore is { } typed && (attempt.Points <= 0 || attempt.Points >= attempt.MaxPoints)
-            ? Math.Round(attempt.Points, 2).CompareTo(typed)
-            : Precision.SideOf(attempt.Points + ComputeAdjustment(attempt));
+    private int? Compare(GradedAttempt attempt)
+    {
+        if (TypedPassingScore is { } typed && IsZeroOrPerfect(attempt))
+        {
+            return Math.Round(attempt.Points, 2).CompareTo(typed);
+        }
+
+        return Precision.SideOf(attempt.Points + ComputeAdjustment(attempt));
+    }
+
+    private static bool IsZeroOrPerfect(GradedAttempt attempt) =>
+        attempt.Points <= 0 || attempt.Points >= attempt.MaxPoints;
 }

@@ -35,9 +35,16 @@ public sealed class Estimates
     public Task<EstimateOverview?> GetSheet(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Review, async work =>
-            await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
-                ? await BuildSheet(work, await LoadWithoutAttempts(work, row, cancel), cancel)
-                : null, cancel);
+        {
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
+            {
+                return null;
+            }
+
+            var stored = await LoadWithoutAttempts(work, row, cancel);
+            return await BuildSheet(work, stored, cancel);
+        }, cancel);
 
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
     public Task<TeamOutcome> Save(
@@ -50,7 +57,8 @@ public sealed class Estimates
                 return TeamOutcome.InvalidEstimate;
             }
 
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -71,7 +79,8 @@ public sealed class Estimates
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             await work.Lock();
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -138,8 +147,29 @@ public sealed class Estimates
         }
     }
 
-    private static string? DescribePassingScore(CutScore? line) =>
-        line is null ? null : string.Create(CultureInfo.InvariantCulture, $"{line.Points:0.#} points");
+    private static string? DescribePassingScore(CutScore? score) =>
+        score is null ? null : string.Create(CultureInfo.InvariantCulture, $"{score.Points:0.#} points");
+
+    private static int? FindEstimate(MemberEstimates? member, SetSlot slot)
+    {
+        if (member is not null && member.Estimates.TryGetValue(slot.Number, out var estimate))
+        {
+            return estimate;
+        }
+
+        return null;
+    }
+
+    /// <summary>Lists the questions that can fill a part of the set, by level.</summary>
+    private static List<FrozenItem> ListPool(FrozenSet set, SetPart part)
+    {
+        if (part is DrawnPart draw)
+        {
+            return [.. SetSampler.GetPool(set, draw).OrderBy(item => item.Level)];
+        }
+
+        return [.. set.Items.Where(item => part == new FixedPart(item.Question))];
+    }
 
     /// <summary>Loads the set and its corrections without any attempts.</summary>
     private Task<StoredAttempts> LoadWithoutAttempts(TeamContext work, AssessmentRow row, CancellationToken cancel) =>
@@ -172,9 +202,9 @@ public sealed class Estimates
         return pending;
     }
 
-    private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts sheets, CancellationToken cancel)
+    private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts stored, CancellationToken cancel)
     {
-        var estimates = await StoredEstimates.Load(work.Db, sheets.Assessment.Id, cancel);
+        var estimates = await StoredEstimates.Load(work.Db, stored.Assessment.Id, cancel);
         var members = await work.Db.Members.Where(member => member.OrganizationId == work.Organization)
             .Join(
                 work.Db.Accounts,
@@ -182,19 +212,18 @@ public sealed class Estimates
                 account => account.Id,
                 (_, account) => new { account.Id, account.Email })
             .ToDictionaryAsync(member => member.Id, member => member.Email, cancel);
-        var done = estimates.ListComplete(sheets.Slots);
+        var done = estimates.ListComplete(stored.Slots);
         var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
         var busy = estimates.Judges.Except(done).Count(judge => members.ContainsKey(judge.Member));
-        var others = own is not null && busy == 0 && done.Count >= CutScore.MinJudges
-            ? done.FindAll(judge => judge != own)
-            : [];
+        var canSeeOthers = own is not null && busy == 0 && done.Count >= CutScore.MinJudges;
+        var others = canSeeOthers ? done.FindAll(judge => judge != own) : [];
         var slots = new List<SlotEstimate>();
-        foreach (var slot in sheets.Slots)
+        foreach (var slot in stored.Slots)
         {
             slots.Add(new SlotEstimate(
                 slot,
-                await LoadQuestions(work.Db, sheets, slot.Part, cancel),
-                own?.Estimates.TryGetValue(slot.Number, out var estimate) == true ? estimate : null,
+                await LoadQuestions(work.Db, stored, slot.Part, cancel),
+                FindEstimate(own, slot),
                 [.. others.Select(judge => judge.Estimates[slot.Number])]));
         }
 
@@ -203,18 +232,24 @@ public sealed class Estimates
     }
 
     private async Task<ImmutableArray<Question>> LoadQuestions(
-        InterviewDb db, StoredAttempts sheets, SetPart part, CancellationToken cancel)
+        InterviewDb db, StoredAttempts stored, SetPart part, CancellationToken cancel)
     {
-        var pool = part is DrawnPart draw
-            ? [.. SetSampler.GetPool(sheets.Set, draw).OrderBy(item => item.Level)]
-            : sheets.Set.Items.Where(item => part == new FixedPart(item.Question)).ToList();
+        var pool = ListPool(stored.Set, part);
         var questions = new List<Question>();
-        var spread = Enumerable.Range(0, MaxExamples).Select(entry => entry * (pool.Count - 1) / (MaxExamples - 1));
-        foreach (var index in spread.Distinct())
+        var evenlySpacedIndexes = Enumerable.Range(0, MaxExamples)
+            .Select(example => example * (pool.Count - 1) / (MaxExamples - 1))
+            .Distinct();
+        foreach (var index in evenlySpacedIndexes)
         {
-            questions.Add(sheets.GetCorrections(pool[index].ContentHash) is [.., var last]
-                ? last.Text
-                : await _attempts.LoadQuestion(db, pool[index], cancel));
+            var corrections = stored.GetCorrections(pool[index].ContentHash);
+            if (corrections.IsEmpty)
+            {
+                questions.Add(await _attempts.LoadQuestion(db, pool[index], cancel));
+            }
+            else
+            {
+                questions.Add(corrections[^1].Text);
+            }
         }
 
         return [.. questions];

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
 using Interview.Practice.Hiring;
+using Interview.Practice.Statistics;
 
 namespace Interview.Data.Teams.Lines;
 
@@ -46,14 +47,22 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
         return new ScoreScale(
             scores.MaxPoints, precision.Margin, precision.MinDifference, test.Count, slots.Length)
         {
-            Reliability = test is { Count: >= MinForReliability, InternalConsistency: { } percent }
-                ? Math.Max(0, percent / 100)
-                : null,
+            Reliability = GetReliability(test),
             Line = precision.Line?.Points,
             Lines = [.. precision.Line?.Lines.Order() ?? Enumerable.Empty<double>()],
             IsTyped = scores.TypedPassingScore is not null,
             Judges = done.Count,
             FollowsScores = done.Exists(judge => judge.FollowsScores),
         };
+    }
+
+    private static double? GetReliability(TestStatistics test)
+    {
+        if (test.Count < MinForReliability || test.InternalConsistency is not { } percent)
+        {
+            return null;
+        }
+
+        return Math.Max(0, percent / 100);
     }
 }

@@ -25,10 +25,13 @@ public sealed record TrialGroup(int Finished, ImmutableArray<double> Points, Tim
         var trials = attempts.FindAll(attempt => attempt.IsTrial);
         var points = trials.Where(attempt => attempt.IsScored).Select(attempt => attempt.Points).Order().ToList();
         var seconds = new Sample([.. trials.Select(attempt => attempt.Metadata.Took.TotalSeconds)]);
-        return new TrialGroup(
-            trials.Count,
-            points.Count >= MinSize ? [.. points] : [],
-            trials.Count >= MinSize ? TimeSpan.FromSeconds(seconds.Median!.Value) : null,
-            points.Count >= MinSize && passingScore is not null ? points.Count(item => item >= passingScore) : null);
+        TimeSpan? medianTime = trials.Count >= MinSize ? TimeSpan.FromSeconds(seconds.Median!.Value) : null;
+        if (points.Count < MinSize)
+        {
+            return new TrialGroup(trials.Count, Points: [], medianTime, Reaching: null);
+        }
+
+        int? passing = passingScore is null ? null : points.Count(score => score >= passingScore);
+        return new TrialGroup(trials.Count, [.. points], medianTime, passing);
     }
 }

@@ -25,7 +25,8 @@ public sealed class TypedPassingScores
         {
             await work.Lock();
             var query = work.QueryAssessment(assessment);
-            if (await query.SingleOrDefaultAsync() is not { } row)
+            var row = await query.SingleOrDefaultAsync();
+            if (row is null)
             {
                 return TeamOutcome.NotFound;
             }

@@ -58,9 +58,16 @@ public sealed class BlindGrading
     public Task<IReadOnlyList<GradingBatch>?> ListByQuestion(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<GradingBatch>?>(user, organization, TeamRight.Review, async work =>
-            await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
-                ? GroupByQuestion(await _written.Load(work.Db, row, work.Now, cancel), user)
-                : null, cancel);
+        {
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
+            {
+                return null;
+            }
+
+            var attempts = await _written.Load(work.Db, row, work.Now, cancel);
+            return GroupByQuestion(attempts, user);
+        }, cancel);
 
     /// <summary>Saves or updates a member's grade for one answer, unless it needs no more grades.</summary>
     /// <param name="user">The member, who becomes one of the assessment's graders.</param>
@@ -74,7 +81,8 @@ public sealed class BlindGrading
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync() is not { } row)
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+            if (row is null)
             {
                 return TeamOutcome.NotFound;
             }
@@ -86,7 +94,8 @@ public sealed class BlindGrading
                 return TeamOutcome.GradeNotNeeded;
             }
 
-            if (ListGradable(graded, user).FirstOrDefault(item => item.Place == mark.Place) is not { } answer)
+            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Place == mark.Place);
+            if (answer is null)
             {
                 return TeamOutcome.GradeNotNeeded;
             }
@@ -111,11 +120,14 @@ public sealed class BlindGrading
                 graded => ListGradable(graded, member),
                 (graded, item) => new BlindAnswer(graded.Session, item with { Score = null }, item.FindGradeBy(member)))
             .GroupBy(answer => answer.Item.ContentHash, StringComparer.Ordinal)
-            .OrderBy(same => same.Min(answer => answer.Item.Slot?.Number))
-            .ThenBy(same => same.Key, StringComparer.Ordinal)
-            .Select(same => new GradingBatch(
-                same.Key, [.. same.OrderBy(answer => (answer.Own is null, ComputeShuffleKey(member, answer)))])),
+            .OrderBy(group => group.Min(answer => answer.Item.Slot?.Number))
+            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .Select(group => new GradingBatch(group.Key, [.. ShuffleWithGradedFirst(group, member)])),
     ];
+
+    private static IOrderedEnumerable<BlindAnswer> ShuffleWithGradedFirst(
+        IEnumerable<BlindAnswer> answers, Guid member) =>
+        answers.OrderByDescending(answer => answer.Own is not null).ThenBy(answer => ComputeShuffleKey(member, answer));
 
     /// <summary>
     /// Gives each member and question a different order, so no candidate always follows the same one.

@@ -24,7 +24,8 @@ internal static class GradeStore
         var items = attempt.Items.ToDictionary(item => item.Place);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
         var all = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
-            .UnionBy(before, mark => mark.Place).OrderBy(mark => mark.Place);
+            .UnionBy(before, mark => mark.Place)
+            .OrderBy(mark => mark.Place);
         var own = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
         comment ??= await own.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
         await own.ExecuteDeleteAsync();
@@ -78,18 +79,18 @@ internal static class GradeStore
     private static async Task RequestThirdGrade(
         TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
     {
-        var disputed = (
+        var disagreeingReviewers = (
             from item in attempt.Items
             join mark in marks on item.Place equals mark.Place
-            let others = item.Marks.RemoveAll(given => given.Reviewer == work.User)
+            let others = item.Marks.RemoveAll(grade => grade.Reviewer == work.User)
             where others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
             select others[0].Reviewer).ToList();
-        if (disputed.Count > 0)
+        if (disagreeingReviewers.Count > 0)
         {
             var assessment = attempt.Candidate!.AssessmentId;
-            var markers = await Graders.QueryIds(work.Db, assessment).ToListAsync();
-            await TeamNotifications.NotifyGradesDue(
-                work, assessment, markers.FindAll(id => disputed.Exists(first => first != id)));
+            var graders = await Graders.QueryIds(work.Db, assessment).ToListAsync();
+            var thirdGraders = graders.FindAll(id => disagreeingReviewers.Exists(reviewer => reviewer != id));
+            await TeamNotifications.NotifyGradesDue(work, assessment, thirdGraders);
         }
     }
 

@@ -20,9 +20,10 @@ internal static class Graders
     /// <summary>Returns the members expected to grade: the graders, or curators and owners if there are none.</summary>
     public static async Task<List<Guid>> ListResponsible(InterviewDb db, Guid assessment, CancellationToken cancel)
     {
-        if (await QueryIds(db, assessment).ToListAsync(cancel) is [_, ..] markers)
+        var graders = await QueryIds(db, assessment).ToListAsync(cancel);
+        if (graders.Count > 0)
         {
-            return markers;
+            return graders;
         }
 
         return await QueryEligible(db, assessment).Where(member => member.Role != TeamRole.Reviewer)
@@ -67,7 +68,8 @@ internal static class Graders
     /// <summary>Sets whether a member grades. Returns false if nothing changed.</summary>
     public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool marks)
     {
-        if (await QueryIds(db, assessment).ContainsAsync(member) == marks)
+        var isGrader = await QueryIds(db, assessment).ContainsAsync(member);
+        if (isGrader == marks)
         {
             return false;
         }

@@ -22,9 +22,15 @@ public sealed class GradingTeams
     public Task<GradingReport?> GetReport(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
-            await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is { } row
-                ? await BuildReport(work, row, cancel)
-                : null, cancel);
+        {
+            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (row is null)
+            {
+                return null;
+            }
+
+            return await BuildReport(work, row, cancel);
+        }, cancel);
 
     /// <summary>
     /// Adds or removes a grader. Any eligible member can add another, but can remove only themselves.
@@ -38,7 +44,8 @@ public sealed class GradingTeams
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if ((!isWanted && marker != user)
+            var removesAnother = !isWanted && marker != user;
+            if (removesAnother
                 || !await work.QueryAssessment(assessment).AnyAsync()
                 || !await Graders.QueryEligible(work.Db, assessment).AnyAsync(member => member.UserId == marker))
             {
@@ -65,7 +72,8 @@ public sealed class GradingTeams
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));
             if (updated == 0)
             {
-                return await work.QueryAssessment(assessment).AnyAsync() ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+                var exists = await work.QueryAssessment(assessment).AnyAsync();
+                return exists ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
             }
 
             await FinalResultPublisher.FlagAssessment(work, assessment);
@@ -78,14 +86,17 @@ public sealed class GradingTeams
     /// Returns the first two grades of each answer. If the viewer is a grader, skips answers they haven't graded yet.
     /// </summary>
     private static List<(ReviewerGrade One, ReviewerGrade Other)> ListGradePairs(
-        IEnumerable<AttemptItem> answers, Guid? blind) =>
+        IEnumerable<AttemptItem> answers, Guid? blindGrader) =>
     [
         .. answers
-            .Where(item => blind is not { } reader || item.MarksMissing == 0 || item.FindGradeBy(reader) is not null)
-            .Select(item => item.Marks.RemoveAll(given => given.Mark.IsThird))
+            .Where(item => CanSeeGrades(item, blindGrader))
+            .Select(item => item.Marks.RemoveAll(grade => grade.Mark.IsThird))
             .Where(marks => marks.Length >= 2)
             .Select(marks => (marks[0], marks[1])),
     ];
+
+    private static bool CanSeeGrades(AttemptItem item, Guid? blindGrader) =>
+        blindGrader is null || item.MarksMissing == 0 || item.FindGradeBy(blindGrader.Value) is not null;
 
     private static double? ComputeLeniency(List<(ReviewerGrade One, ReviewerGrade Other)> pairs, Guid member) => pairs
         .Concat(pairs.Select(pair => (One: pair.Other, Other: pair.One)))
@@ -96,7 +107,7 @@ public sealed class GradingTeams
     {
         var attempts = await _written.Load(work.Db, assessment, work.Now, cancel);
         var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesMarks).ToList();
-        var markers = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
+        var graders = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
         var members = await Graders.QueryEligible(work.Db, assessment.Id)
             .OrderBy(member => member.JoinedAt)
             .Join(
@@ -105,22 +116,19 @@ public sealed class GradingTeams
                 account => account.Id,
                 (_, account) => new { account.Id, account.Email })
             .ToListAsync(cancel);
-        var blind = markers.Contains(work.User) ? work.User : (Guid?)null;
-        var pairs = ListGradePairs(answers, blind);
-        return new GradingReport(
-            assessment.HasOneReviewer,
-            [
-                .. members.Select(member => new GraderProgress(
-                    member.Id,
-                    member.Email,
-                    markers.Contains(member.Id),
-                    answers.Count(item => item.FindGradeBy(member.Id) is not null),
-                    attempts.Sum(attempt => attempt.ListAwaitingGrade(member.Id).Count()),
-                    ComputeLeniency(pairs, member.Id))),
-            ],
-            [
-                .. answers.OrderBy(item => item.Slot?.Number).GroupBy(item => item.ContentHash, StringComparer.Ordinal)
-                    .Select(same => QuestionGrading.Of([.. same], ListGradePairs(same, blind))),
-            ]);
+        var blindGrader = graders.Contains(work.User) ? work.User : (Guid?)null;
+        var pairs = ListGradePairs(answers, blindGrader);
+        var progress = members.Select(member => new GraderProgress(
+            member.Id,
+            member.Email,
+            graders.Contains(member.Id),
+            answers.Count(item => item.FindGradeBy(member.Id) is not null),
+            attempts.Sum(attempt => attempt.ListAwaitingGrade(member.Id).Count()),
+            ComputeLeniency(pairs, member.Id)));
+        var questions = answers
+            .OrderBy(item => item.Slot?.Number)
+            .GroupBy(item => item.ContentHash, StringComparer.Ordinal)
+            .Select(group => QuestionGrading.Of([.. group], ListGradePairs(group, blindGrader)));
+        return new GradingReport(assessment.HasOneReviewer, [.. progress], [.. questions]);
     }
 }

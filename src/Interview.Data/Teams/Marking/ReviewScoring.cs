@@ -23,25 +23,44 @@ internal static class ReviewScoring
         [
             .. sitting.Reviews
                 .SelectMany(review => review.Marks, (review, mark) => new ReviewerGrade(review.Reviewer, mark))
-                .Where(given => given.Mark.Place == item.Place),
+                .Where(grade => grade.Mark.Place == item.Place),
         ];
-        var found = marks.Select(given => (IReadOnlyCollection<int>)given.Mark.Found).ToList();
-        var points = item.Rubric.Length;
-
-        // One grade is enough for code, and for candidates whom the team has already decided on.
-        var isSingle = hasOneReviewer
-            || item.Question is not OpenQuestion
-            || sitting.Candidate is not { Decision: Decision.Open };
-        var needed = isSingle ? 1
-            : found is [var first, var other] && DoubleGrading.NeedThird(first, other, points) ? 3
-            : 2;
+        var found = marks.Select(grade => (IReadOnlyCollection<int>)grade.Mark.Found).ToList();
+        var needed = CountNeededGrades(item, sitting, found, hasOneReviewer);
         return item with
         {
             Marks = marks,
             MarksMissing = item.TakesMarks ? Math.Max(0, needed - marks.Length) : 0,
-            Score = marks.IsEmpty ? item.Response is null ? item.Score : null
-                : marks.Any(given => given.Mark.IsThird) ? DoubleGrading.Majority(found, points)
-                : DoubleGrading.Mean(found, points),
+            Score = ComputeScore(item, marks, found),
         };
+    }
+
+    private static int CountNeededGrades(
+        AttemptItem item, AttemptMetadata sitting, List<IReadOnlyCollection<int>> found, bool hasOneReviewer)
+    {
+        // One grade is enough for code, and for candidates whom the team has already decided on.
+        var isOneEnough = hasOneReviewer
+            || item.Question is not OpenQuestion
+            || sitting.Candidate is not { Decision: Decision.Open };
+        if (isOneEnough)
+        {
+            return 1;
+        }
+
+        var needsThird = found.Count == 2 && DoubleGrading.NeedThird(found[0], found[1], item.Rubric.Length);
+        return needsThird ? 3 : 2;
+    }
+
+    private static double? ComputeScore(
+        AttemptItem item, ImmutableArray<ReviewerGrade> marks, List<IReadOnlyCollection<int>> found)
+    {
+        if (marks.IsEmpty)
+        {
+            return item.Response is null ? item.Score : null;
+        }
+
+        var points = item.Rubric.Length;
+        var hasThirdGrade = marks.Any(grade => grade.Mark.IsThird);
+        return hasThirdGrade ? DoubleGrading.Majority(found, points) : DoubleGrading.Mean(found, points);
     }
 }

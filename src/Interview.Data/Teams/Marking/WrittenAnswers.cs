@@ -17,19 +17,23 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
     public async Task<HashSet<Guid>> ListBlindCandidates(
         TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
+        if (!work.Role.Allows(TeamRight.Review))
+        {
+            return [];
+        }
+
         var hidden = new HashSet<Guid>();
-        var assessments = work.Role.Allows(TeamRight.Review)
-            ? await work.Db.Assessments.Where(
-                row => candidates.Any(candidateRow => candidateRow.AssessmentId == row.Id))
-                .ToListAsync(cancel)
-            : [];
+        var assessments = await work.Db.Assessments
+            .Where(row => candidates.Any(candidateRow => candidateRow.AssessmentId == row.Id))
+            .ToListAsync(cancel);
         foreach (var assessment in assessments)
         {
             if (await Graders.IsBlindGrader(work, assessment.Id, cancel))
             {
-                var over = GradedAttempts.QueryFinishedIds(work.Db, assessment.Id, work.Now)
+                var sessionIds = GradedAttempts.QueryFinishedIds(work.Db, assessment.Id, work.Now)
                     .Where(session => candidates.Any(candidateRow => candidateRow.SessionId == session));
-                hidden.UnionWith((await Load(work.Db, assessment, over, cancel))
+                var finished = await Load(work.Db, assessment, sessionIds, cancel);
+                hidden.UnionWith(finished
                     .Where(attempt => attempt.ListAwaitingGrade(work.User).Any())
                     .Select(attempt => attempt.Candidate!.Id));
             }
@@ -44,6 +48,9 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
     public static bool MayNeedGrading(FrozenItem item) => item.Kind is null or "open" or "code";
 
     private async Task<List<GradedAttempt>> Load(
-        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> over, CancellationToken cancel) =>
-        (await attempts.LoadStored(db, assessment, over, MayNeedGrading, cancel)).Grade(drawsVariants: true);
+        InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel)
+    {
+        var stored = await attempts.LoadStored(db, assessment, sessionIds, MayNeedGrading, cancel);
+        return stored.Grade(drawsVariants: true);
+    }
 }

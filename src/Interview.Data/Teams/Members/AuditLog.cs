@@ -26,9 +26,14 @@ public sealed class AuditLog
     public Task<IReadOnlyList<AuditEntry>?> ListPageForAssessment(
         Guid user, Guid organization, Guid assessment, int page, int size, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Manage, async work =>
-            await work.QueryAssessment(assessment).AnyAsync(cancel)
-                ? await LoadEntries(work, Paginate(QueryRows(work, assessment), page, size), cancel)
-                : null, cancel);
+        {
+            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            return await LoadEntries(work, Paginate(QueryRows(work, assessment), page, size), cancel);
+        }, cancel);
 
     /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
     public async Task<IReadOnlyList<AuditEntry>?> Export(
@@ -58,9 +63,10 @@ public sealed class AuditLog
         Guid user, Guid organization, Guid subject, Download download, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
-            if (subject != organization
-                && !await work.QueryAssessment(subject).AnyAsync()
-                && !await work.QuerySets().AnyAsync(row => row.Id == subject))
+            var canSeeSubject = subject == organization
+                || await work.QueryAssessment(subject).AnyAsync()
+                || await work.QuerySets().AnyAsync(row => row.Id == subject);
+            if (!canSeeSubject)
             {
                 return TeamOutcome.NotFound;
             }
@@ -79,7 +85,8 @@ public sealed class AuditLog
         ArgumentOutOfRangeException.ThrowIfLessThan(page, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(size, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(size, 100);
-        return rows.Skip((int)Math.Min((page - 1L) * size, int.MaxValue)).Take(size);
+        var offset = (int)Math.Min((page - 1L) * size, int.MaxValue);
+        return rows.Skip(offset).Take(size);
     }
 
     /// <summary>Queries entries, newest first. Also matches by subject, which is all that older entries have.</summary>
@@ -124,8 +131,8 @@ public sealed class AuditLog
                 Affected = row.Affected,
             };
         var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
-        return (await entries.ToListAsync(cancel))
-            .ConvertAll(entry => unscored.Contains(entry.Subject) ? HideDecision(entry) : entry);
+        var loaded = await entries.ToListAsync(cancel);
+        return loaded.ConvertAll(entry => unscored.Contains(entry.Subject) ? HideDecision(entry) : entry);
     }
 
     private static AuditEntry HideDecision(AuditEntry entry)

@@ -30,16 +30,19 @@ internal static class CompanyDomain
     public static string? Find(string? address)
     {
         var parts = address?.Split('@');
-        if (parts is [{ Length: > 0 }, { Length: > 0 } typed]
-            && ToAscii(typed.ToLowerInvariant()) is { } domain
-            && domain.Contains('.', StringComparison.Ordinal)
-            && !PublicDomains.Contains(domain)
-            && !PublicProviderNames.Contains(domain.Split('.')[0]))
+        if (parts is null || parts.Length != 2 || parts.Any(string.IsNullOrEmpty))
         {
-            return domain;
+            return null;
         }
 
-        return null;
+        var domain = ToAscii(parts[1].ToLowerInvariant());
+        if (domain is null || !domain.Contains('.', StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var isPublic = PublicDomains.Contains(domain) || PublicProviderNames.Contains(domain.Split('.')[0]);
+        return isPublic ? null : domain;
     }
 
     /// <summary>
@@ -51,7 +54,8 @@ internal static class CompanyDomain
         try
         {
             var ascii = Idn.GetAscii(domain);
-            return ascii == domain || Idn.GetUnicode(ascii) == domain ? ascii : null;
+            var roundTrips = ascii == domain || Idn.GetUnicode(ascii) == domain;
+            return roundTrips ? ascii : null;
         }
         catch (ArgumentException)
         {

@@ -33,7 +33,7 @@ internal sealed class CreatorLookup
     }
 
     /// <summary>Returns the creator of an invitation, key, webhook, or join rule.</summary>
-    public GrantCreator GetCreator(Guid thing) => GetFirstCreator(_entries[thing]);
+    public GrantCreator GetCreator(Guid subject) => GetFirstCreator(_entries[subject]);
 
     /// <summary>
     /// Returns the creator of a results link. The audit log records its assessment, time, and lifetime in days.

@@ -17,14 +17,16 @@ internal static class FirstTeamCreator
     /// <summary>Determines whether a user created the first team, or is creating it in this transaction.</summary>
     public static async Task<bool> Matches(InterviewDb db, Guid user)
     {
-        if (await Find(db) is { } creator)
+        var creator = await Find(db);
+        if (creator is not null)
         {
             return creator == user;
         }
 
         // There's no row to lock yet, so a site-wide lock orders concurrent first teams.
         await db.LockMatches();
-        return (await Find(db) ?? user) == user;
+        creator = await Find(db);
+        return creator is null || creator == user;
     }
 
     /// <summary>Copies the creator to the account log, once. Call this before deleting a team.</summary>
@@ -39,7 +41,8 @@ internal static class FirstTeamCreator
     private static async Task<Guid?> Find(InterviewDb db)
     {
         // Read the team first: if it's deleted meanwhile, the account log has the entry.
-        Guid? creator = await FindOldestTeam(db) is { } team ? await GetCreator(db, team.Id) : null;
+        var team = await FindOldestTeam(db);
+        Guid? creator = team is null ? null : await GetCreator(db, team.Id);
         return await FindPreserved(db) ?? creator;
     }
 

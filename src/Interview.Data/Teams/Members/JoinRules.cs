@@ -65,8 +65,9 @@ public sealed class JoinRules
                 return TeamOutcome.InvalidChoice;
             }
 
-            if (!await work.Db.SignIns.AnyAsync(
-                row => row.AccountId == user && row.Provider == provider && row.Domain == domain))
+            var isVerified = await work.Db.SignIns.AnyAsync(
+                row => row.AccountId == user && row.Provider == provider && row.Domain == domain);
+            if (!isVerified)
             {
                 return TeamOutcome.UnverifiedDomain;
             }
@@ -119,11 +120,12 @@ public sealed class JoinRules
             await db.SignIns.Where(row => row.Id == signIn).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Provider, provider)
                 .SetProperty(row => row.Domain, domain));
-            var joined = 0;
-            foreach (var rule in await db.JoinRules
+            var rules = await db.JoinRules
                 .Where(row => row.Provider == provider && row.Domain == domain)
                 .OrderBy(row => row.OrganizationId)
-                .ToListAsync())
+                .ToListAsync();
+            var joined = 0;
+            foreach (var rule in rules)
             {
                 if (await TryJoin(db, user, rule, _time.GetNow()))
                 {
@@ -139,9 +141,14 @@ public sealed class JoinRules
     {
         var organization = rule.OrganizationId;
         await TeamContext.Lock(db, organization);
-        if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user)
-            || await db.AuditEntries.AnyAsync(row =>
-                row.OrganizationId == organization && row.Act == TeamAction.RemovedMember && row.Subject == user))
+        if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user))
+        {
+            return false;
+        }
+
+        var wasRemoved = await db.AuditEntries.AnyAsync(
+            row => row.OrganizationId == organization && row.Act == TeamAction.RemovedMember && row.Subject == user);
+        if (wasRemoved)
         {
             return false;
         }

@@ -13,8 +13,11 @@ internal static class MemberMerge
 {
     public static async Task Move(InterviewDb db, Guid from, Guid to)
     {
-        foreach (var member in await db.Members
-            .Where(row => row.UserId == from).OrderBy(row => row.OrganizationId).ToListAsync())
+        var memberships = await db.Members
+            .Where(row => row.UserId == from)
+            .OrderBy(row => row.OrganizationId)
+            .ToListAsync();
+        foreach (var member in memberships)
         {
             await TeamContext.Lock(db, member.OrganizationId);
             await MoveMembership(db, member.OrganizationId, from, to);
@@ -68,28 +71,38 @@ internal static class MemberMerge
     {
         var members = db.Members.Where(row => row.OrganizationId == organization);
         var both = await members.Where(row => row.UserId == from || row.UserId == to).ToListAsync();
-        if (both.Find(row => row.UserId == from) is not { } other)
+        var source = both.Find(row => row.UserId == from);
+        if (source is null)
         {
             return; // removed meanwhile
         }
 
         if (both.Count == 1)
         {
-            db.Members.Add(Organizations.CreateMemberRow(organization, to, other.Role, other.JoinedAt));
+            db.Members.Add(Organizations.CreateMemberRow(organization, to, source.Role, source.JoinedAt));
             await db.SaveChangesAsync();
         }
 
         var role = both.Max(row => row.Role);
-        var given = both.ConvertAll(ViewerAccess.GetVisibleIds);
-        var seen = role != TeamRole.Viewer ? ViewerAccess.EmptyJson
-            : given.Contains(null) ? null
-            : JsonSerializer.Serialize(given.SelectMany(ids => ids!).Distinct().Order());
+        var assessmentsJson = role == TeamRole.Viewer ? CombineVisibleAssessments(both) : ViewerAccess.EmptyJson;
         await members.Where(row => row.UserId == to).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Role, role)
-            .SetProperty(row => row.Assessments, seen)
-            .SetProperty(row => row.Wanted, row => row.Wanted ?? other.Wanted));
+            .SetProperty(row => row.Assessments, assessmentsJson)
+            .SetProperty(row => row.Wanted, row => row.Wanted ?? source.Wanted));
         await db.Notices.Where(row => row.OrganizationId == organization && row.UserId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, to));
         await members.Where(row => row.UserId == from).ExecuteDeleteAsync();
+    }
+
+    /// <summary>Returns the assessments that any of the viewers can see, as JSON, or null for all.</summary>
+    private static string? CombineVisibleAssessments(List<MemberRow> viewers)
+    {
+        var visibleIds = viewers.ConvertAll(ViewerAccess.GetVisibleIds);
+        if (visibleIds.Contains(null))
+        {
+            return null;
+        }
+
+        return JsonSerializer.Serialize(visibleIds.SelectMany(ids => ids!).Distinct().Order());
     }
 }

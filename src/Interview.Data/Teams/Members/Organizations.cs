@@ -104,19 +104,20 @@ public sealed class Organizations
                 || db.Attempts.Any(row => row.UserId == user && row.SessionId == null)
                 || db.MockSessions.Any(row => row.CandidateId == user))
             .ToListAsync(cancel);
-        return studies switch
+        if (studies.Count == 0)
         {
-            [] => SiteUsage.Studying,
-            [true, ..] => SiteUsage.Both,
-            _ => SiteUsage.Hiring,
-        };
+            return SiteUsage.Studying;
+        }
+
+        // There's a row for each of the user's teams, and they all have the same value.
+        return studies[0] ? SiteUsage.Both : SiteUsage.Hiring;
     }
 
     /// <summary>Returns an organization and its members, or null if the user can't access it.</summary>
     public Task<Organization?> Find(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
-            var members = await work.Db.Members
+            var memberRows = await work.Db.Members
                 .Where(member => member.OrganizationId == organization)
                 .OrderBy(member => member.JoinedAt).ThenBy(member => member.UserId)
                 .Select(member => new
@@ -128,12 +129,13 @@ public sealed class Organizations
                         .FirstOrDefault(),
                 })
                 .ToListAsync(cancel);
-            var seen = members.Select(item => new Member(item.Row.UserId, item.Email, item.Row.Role, item.Row.JoinedAt)
-            {
-                Assessments = ViewerAccess.GetVisibleIds(item.Row),
-            });
+            var members = memberRows.Select(item =>
+                new Member(item.Row.UserId, item.Email, item.Row.Role, item.Row.JoinedAt)
+                {
+                    Assessments = ViewerAccess.GetVisibleIds(item.Row),
+                });
             var row = await work.Db.Organizations.SingleAsync(row => row.Id == organization, cancel);
-            return new Organization(organization, row.Name, work.Role, [.. seen])
+            return new Organization(organization, row.Name, work.Role, [.. members])
             {
                 ReviewsSets = row.ReviewsSets,
                 ReviewsQuestions = !row.SkipsQuestionApproval,
@@ -152,8 +154,9 @@ public sealed class Organizations
             }
 
             var team = work.Db.Organizations.Where(row => row.Id == organization);
+            var before = (await team.SingleAsync()).Name;
             var after = name.Trim();
-            var details = new AuditDetails { Detail = after, Before = (await team.SingleAsync()).Name, After = after };
+            var details = new AuditDetails { Detail = after, Before = before, After = after };
             var updated = await team.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, after));
             if (updated == 0)
             {
@@ -212,9 +215,9 @@ public sealed class Organizations
                 .Where(row => row.OrganizationId == organization && row.ExpiresAt > work.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
-            var makers = await CreatorLookup.Load(work, cancel);
+            var creators = await CreatorLookup.Load(work, cancel);
             return rows.ConvertAll(
-                row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, makers.GetCreator(row.Id)));
+                row => new MemberInvitation(row.Id, row.Role, row.ExpiresAt, creators.GetCreator(row.Id)));
         }, cancel);
 
     /// <summary>Revokes a member invitation.</summary>
@@ -254,12 +257,12 @@ public sealed class Organizations
         async db =>
         {
             var invitation = await QueryOpenInvitation(db, key).SingleOrDefaultAsync();
-            if (invitation is not { OrganizationId: var organization }
-                || !await db.Accounts.AnyAsync(account => account.Id == user))
+            if (invitation is null || !await db.Accounts.AnyAsync(account => account.Id == user))
             {
                 return (Guid?)null;
             }
 
+            var organization = invitation.OrganizationId;
             await TeamContext.Lock(db, organization);
             if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user))
             {
@@ -267,7 +270,8 @@ public sealed class Organizations
             }
 
             // If two users redeem the link concurrently, only one deletes it.
-            if (await db.MemberInvitations.Where(row => row.Id == invitation.Id).ExecuteDeleteAsync() == 0)
+            var deleted = await db.MemberInvitations.Where(row => row.Id == invitation.Id).ExecuteDeleteAsync();
+            if (deleted == 0)
             {
                 return null;
             }

@@ -73,26 +73,34 @@ public sealed class OrphanedGrants
         var kept = await work.Db.AuditEntries
             .Where(row => row.OrganizationId == work.Organization && row.Act == TeamAction.KeptLeftover)
             .ToListAsync(cancel);
-        return (await ListActive(work, cancel)).FindAll(grant =>
-            !HasRight(grant.Maker.Id, grant.Kind == GrantKind.ReportLink ? TeamRight.Curate : TeamRight.Manage)
-            && !kept.Exists(entry => entry.Subject == grant.Id && HasRight(entry.By, TeamRight.Manage)));
+        var active = await ListActive(work, cancel);
+        return active.FindAll(grant => IsOrphaned(grant) && !IsKeptByOwner(grant));
+
+        bool IsOrphaned(OrphanedGrant grant)
+        {
+            var requiredRight = grant.Kind == GrantKind.ReportLink ? TeamRight.Curate : TeamRight.Manage;
+            return !HasRight(grant.Maker.Id, requiredRight);
+        }
+
+        bool IsKeptByOwner(OrphanedGrant grant) =>
+            kept.Exists(entry => entry.Subject == grant.Id && HasRight(entry.By, TeamRight.Manage));
 
         bool HasRight(Guid person, TeamRight right) => roles.TryGetValue(person, out var role) && role.Allows(right);
     }
 
     private static async Task<List<OrphanedGrant>> ListActive(TeamContext work, CancellationToken cancel)
     {
-        var makers = await CreatorLookup.Load(work, cancel);
+        var creators = await CreatorLookup.Load(work, cancel);
         var links = await ReportLinks.QueryForTeam(work).Where(row => row.ExpiresAt > work.Now).ToListAsync(cancel);
         return
         [
             .. await LoadGrants(GrantKind.Key, ApiKeys.QueryActive(work).Select(row => row.Id)),
-            .. links.Select(link => new OrphanedGrant(link.Id, GrantKind.ReportLink, makers.GetCreator(link))),
+            .. links.Select(link => new OrphanedGrant(link.Id, GrantKind.ReportLink, creators.GetCreator(link))),
             .. await LoadGrants(GrantKind.Webhook, WebhookEndpoints.QueryWebhooks(work).Select(row => row.Id)),
             .. await LoadGrants(GrantKind.JoinRule, JoinRules.QueryForTeam(work).Select(row => row.Id)),
         ];
 
         async Task<List<OrphanedGrant>> LoadGrants(GrantKind kind, IQueryable<Guid> ids) =>
-            (await ids.ToListAsync(cancel)).ConvertAll(id => new OrphanedGrant(id, kind, makers.GetCreator(id)));
+            (await ids.ToListAsync(cancel)).ConvertAll(id => new OrphanedGrant(id, kind, creators.GetCreator(id)));
     }
 }

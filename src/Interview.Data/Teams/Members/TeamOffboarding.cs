@@ -33,13 +33,13 @@ internal static class TeamOffboarding
 
     /// <summary>Queries the member invitations whose creators are still allowed to invite.</summary>
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
-        db.MemberInvitations.Where(invitation => db.AuditEntries.Any(made =>
-            made.OrganizationId == invitation.OrganizationId
-            && made.Act == TeamAction.InvitedMember
-            && made.Subject == invitation.Id
-            && db.Accounts.Any(creator => creator.Id == made.By && creator.BlockedAt == null)
-            && db.Members.Any(member => member.OrganizationId == made.OrganizationId
-                && member.UserId == made.By
+        db.MemberInvitations.Where(invitation => db.AuditEntries.Any(creation =>
+            creation.OrganizationId == invitation.OrganizationId
+            && creation.Act == TeamAction.InvitedMember
+            && creation.Subject == invitation.Id
+            && db.Accounts.Any(creator => creator.Id == creation.By && creator.BlockedAt == null)
+            && db.Members.Any(member => member.OrganizationId == creation.OrganizationId
+                && member.UserId == creation.By
                 && ManagerRoles.Contains(member.Role))));
 
     /// <summary>
@@ -57,9 +57,10 @@ internal static class TeamOffboarding
     /// <summary>Changes a member's role. Returns false if the user isn't a member.</summary>
     public static async Task<bool> TryChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
     {
-        if (await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
+        var updated = await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Assessments, row => row.Role == role ? row.Assessments : ViewerAccess.EmptyJson)
-            .SetProperty(row => row.Role, role)) == 0)
+            .SetProperty(row => row.Role, role));
+        if (updated == 0)
         {
             return false;
         }
@@ -71,7 +72,8 @@ internal static class TeamOffboarding
     /// <summary>Removes a member from an organization. Returns false if the user isn't a member.</summary>
     public static async Task<bool> TryLeave(InterviewDb db, Guid organization, Guid member)
     {
-        if (await QueryMember(db, organization, member).ExecuteDeleteAsync() == 0)
+        var deleted = await QueryMember(db, organization, member).ExecuteDeleteAsync();
+        if (deleted == 0)
         {
             return false;
         }
@@ -89,9 +91,9 @@ internal static class TeamOffboarding
     /// </summary>
     public static async Task LeaveAll(InterviewDb db, Guid member, DateTimeOffset now)
     {
-        var left = await db.Members
+        var organizations = await db.Members
             .Where(row => row.UserId == member).Select(row => row.OrganizationId).ToListAsync();
-        foreach (var organization in left)
+        foreach (var organization in organizations)
         {
             await TeamContext.Lock(db, organization);
             await TryLeave(db, organization, member);
@@ -103,8 +105,8 @@ internal static class TeamOffboarding
             }
             else if (!others.Exists(row => row.Role == TeamRole.Owner))
             {
-                var heir = others.OrderByDescending(row => row.Role).ThenBy(row => row.JoinedAt).First().UserId;
-                await TryChangeRole(db, organization, heir, TeamRole.Owner);
+                var newOwner = others.OrderByDescending(row => row.Role).ThenBy(row => row.JoinedAt).First().UserId;
+                await TryChangeRole(db, organization, newOwner, TeamRole.Owner);
             }
         }
     }
@@ -114,10 +116,11 @@ internal static class TeamOffboarding
     {
         await FirstTeamCreator.Preserve(db);
         var assessments = db.Assessments.Where(row => row.OrganizationId == organization);
-        foreach (var quiz in (await assessments.Select(row => row.Id).ToListAsync()).Select(GradedAttempts.GetQuizSlug))
+        var assessmentIds = await assessments.Select(row => row.Id).ToListAsync();
+        foreach (var quiz in assessmentIds.Select(GradedAttempts.GetQuizSlug))
         {
-            foreach (var learner in await db.Sessions
-                .Where(row => row.Quiz == quiz).Select(row => row.UserId).ToListAsync())
+            var learners = await db.Sessions.Where(row => row.Quiz == quiz).Select(row => row.UserId).ToListAsync();
+            foreach (var learner in learners)
             {
                 await LearnerTables.DeleteRows(db, learner);
             }
@@ -141,10 +144,9 @@ internal static class TeamOffboarding
     /// <summary>Deletes invitations so that a later role can't revive them, and notifies open rooms.</summary>
     private static async Task RevokeLostAccess(InterviewDb db, Guid organization, Guid member)
     {
-        var backed = QueryAuthorizedInvitations(db);
+        var authorized = QueryAuthorizedInvitations(db);
         await db.MemberInvitations
-            .Where(
-                row => row.OrganizationId == organization && !backed.Any(invitationRow => invitationRow.Id == row.Id))
+            .Where(row => row.OrganizationId == organization && !authorized.Any(invitation => invitation.Id == row.Id))
             .ExecuteDeleteAsync();
         await MockSeats.NotifyRooms(db, db.MockSessions.Where(
             row => row.InterviewerId == member

@@ -33,14 +33,15 @@ public sealed class ViewerAccess
         {
             var own = work.Db.Members.Where(
                 row => row.OrganizationId == organization && row.UserId == member && row.Role == TeamRole.Viewer);
-            if (await own.SingleOrDefaultAsync() is not { } viewer)
+            var viewer = await own.SingleOrDefaultAsync();
+            if (viewer is null)
             {
                 return TeamOutcome.NotFound;
             }
 
             var titles = await work.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
-            var given = assessments?.Where(titles.ContainsKey).Distinct().Order().ToList();
-            var json = given is null ? null : JsonSerializer.Serialize(given);
+            var granted = assessments?.Where(titles.ContainsKey).Distinct().Order().ToList();
+            var json = granted is null ? null : JsonSerializer.Serialize(granted);
             await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
             if (json == viewer.Assessments)
             {
@@ -53,7 +54,7 @@ public sealed class ViewerAccess
                 new AuditDetails
                 {
                     Before = DescribeAssessments(GetVisibleIds(viewer)),
-                    After = DescribeAssessments(given),
+                    After = DescribeAssessments(granted),
                 });
             return TeamOutcome.Succeeded;
 
@@ -68,8 +69,13 @@ public sealed class ViewerAccess
     /// <summary>
     /// Returns the only assessments a member can see. Null means all, as it does for other roles and API keys.
     /// </summary>
-    internal static IReadOnlyList<Guid>? GetVisibleIds(MemberRow? member) =>
-        member is { Role: TeamRole.Viewer, Assessments: { } json }
-            ? JsonSerializer.Deserialize<List<Guid>>(json)
-            : null;
+    internal static IReadOnlyList<Guid>? GetVisibleIds(MemberRow? member)
+    {
+        if (member?.Role != TeamRole.Viewer || member.Assessments is null)
+        {
+            return null;
+        }
+
+        return JsonSerializer.Deserialize<List<Guid>>(member.Assessments);
+    }
 }

@@ -13,13 +13,16 @@ public sealed record Addressee(string Team, AssessmentTerms Terms, NewCandidate 
 {
     /// <summary>Loads a candidate who still has a name and an email address.</summary>
     internal static async Task<Addressee> Load(
-        InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel) => new(
-        await db.Organizations.Where(row => row.Id == assessment.OrganizationId).Select(row => row.Name)
-            .SingleAsync(cancel),
-        assessment.Terms,
-        new NewCandidate(candidate.Name!, candidate.Email!, candidate.ExtraMinutes)
+        InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel)
+    {
+        var team = await db.Organizations
+            .Where(row => row.Id == assessment.OrganizationId)
+            .Select(row => row.Name)
+            .SingleAsync(cancel);
+        var person = new NewCandidate(candidate.Name!, candidate.Email!, candidate.ExtraMinutes)
         {
             Deadline = assessment.Terms.ClampDeadline(candidate.Deadline),
-        },
-        key);
+        };
+        return new Addressee(team, assessment.Terms, person, key);
+    }
 }

@@ -34,8 +34,11 @@ public sealed class CandidateReminders
     }
 
     /// <summary>Determines whether an invitation sent now would precede its reminder by at least a day.</summary>
-    public static bool IsEarlyEnough(AssessmentTerms terms, DateTimeOffset now, DateTimeOffset? deadline = null) =>
-        now.AddDays(1) <= terms.ClampDeadline(deadline ?? terms.ComputeDeadline(now)) - LeadTime;
+    public static bool IsEarlyEnough(AssessmentTerms terms, DateTimeOffset now, DateTimeOffset? deadline = null)
+    {
+        var reminderAt = terms.ClampDeadline(deadline ?? terms.ComputeDeadline(now)) - LeadTime;
+        return now.AddDays(1) <= reminderAt;
+    }
 
     /// <summary>Queues the reminders that are due, exactly once across all servers.</summary>
     /// <returns>The number of reminders queued.</returns>
@@ -43,11 +46,11 @@ public sealed class CandidateReminders
     {
         var now = _time.GetNow();
         var sent = 0;
-        var near = now + LeadTime;
+        var latestDeadline = now + LeadTime;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
         var due = await InvitationRecord.Query(db, QueryAwaitingReminder(db), now)
-            .Where(invitation => invitation.Deadline > now && invitation.Deadline <= near)
+            .Where(invitation => invitation.Deadline > now && invitation.Deadline <= latestDeadline)
             .Where(invitation => reminding.Any(row => row.Id == invitation.Row.AssessmentId))
             .ToListAsync(cancel);
         foreach (var invitation in due)
@@ -61,7 +64,8 @@ public sealed class CandidateReminders
         {
             var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
             var addressee = await Addressee.Load(db, assessment, row, _emails.UnprotectKey(row.LockedKey), cancel);
-            if (await TryEnqueue(row, _emails.Protect(write(addressee)), deadline, cancel))
+            var email = _emails.Protect(write(addressee));
+            if (await TryEnqueue(row, email, deadline, cancel))
             {
                 sent++;
             }
@@ -84,7 +88,8 @@ public sealed class CandidateReminders
             var hash = read.KeyHash;
             var now = _time.GetNow();
             var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
-            if (await InvitationStore.ClearReminder(unchanged) == 0)
+            var cleared = await InvitationStore.ClearReminder(unchanged);
+            if (cleared == 0)
             {
                 return false;
             }

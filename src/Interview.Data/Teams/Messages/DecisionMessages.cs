@@ -34,7 +34,8 @@ public sealed class DecisionMessages
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
-            if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } own)
+            var own = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (own is null)
             {
                 return null;
             }
@@ -122,13 +123,19 @@ public sealed class DecisionMessages
             .Where(row => row.SentDecision == null || row.SentDecision != decision);
     }
 
-    private static DecidedCandidate ToDecidedCandidate(CandidateRow row) => new(
-        row.Id,
-        row.Name!,
-        row.Decision,
-        row is { SentDecision: { } sent, DecisionMessage: { } message, DecisionSentAt: { } at }
-            ? new SentDecision(sent, message, at, row.DecisionEmailState)
-            : null);
+    private static DecidedCandidate ToDecidedCandidate(CandidateRow row) =>
+        new(row.Id, row.Name!, row.Decision, GetSentDecision(row));
+
+    private static SentDecision? GetSentDecision(CandidateRow row)
+    {
+        if (row.SentDecision is null || row.DecisionMessage is null || row.DecisionSentAt is null)
+        {
+            return null;
+        }
+
+        return new SentDecision(
+            row.SentDecision.Value, row.DecisionMessage, row.DecisionSentAt.Value, row.DecisionEmailState);
+    }
 
     private static async Task Notify(TeamContext work, Guid candidate, DecisionMailing letter, byte[]? email)
     {
@@ -168,17 +175,23 @@ public sealed class DecisionMessages
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
         TeamContext work, Guid assessment, DecisionMailing letter, CancellationToken cancel)
     {
-        if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } own)
+        var own = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+        if (own is null)
         {
             return null;
         }
 
+        if (letter.Write is null)
+        {
+            return [];
+        }
+
         var emails = new Dictionary<Guid, byte[]>();
-        var rows = letter.Write is null ? [] : await QueryUnnotified(work.Db, assessment, letter).ToListAsync(cancel);
+        var rows = await QueryUnnotified(work.Db, assessment, letter).ToListAsync(cancel);
         foreach (var row in rows.Where(row => !string.IsNullOrEmpty(row.Email)))
         {
             var addressee = await Addressee.Load(work.Db, own, row, _emails.UnprotectKey(row.LockedKey), cancel);
-            emails[row.Id] = _emails.Protect(letter.Write!(addressee));
+            emails[row.Id] = _emails.Protect(letter.Write(addressee));
         }
 
         return emails;

@@ -53,7 +53,8 @@ public sealed class InvitationCopies
         var encrypted = _emails.Protect(write(key));
         return _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
-            if (await Organizations.Invite(work, role, key) is null)
+            var issuedKey = await Organizations.Invite(work, role, key);
+            if (issuedKey is null)
             {
                 return null;
             }

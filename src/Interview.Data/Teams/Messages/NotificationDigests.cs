@@ -54,8 +54,10 @@ public sealed class NotificationDigests
             // Recheck the due time, because a notice may have been added concurrently with the last email.
             if (notices.Exists(notice => TeamNotifications.ComputeDueTime(notice.Kind, lastSentAt, now) <= now))
             {
-                var email = await LoadDigest(db, notices, cancel) is { } digest ? await write(digest) : null;
-                await TryEnqueueDigest(notices, email is null ? null : _emails.Protect(email), cancel);
+                var digest = await LoadDigest(db, notices, cancel);
+                var email = digest is null ? null : await write(digest);
+                var encrypted = email is null ? null : _emails.Protect(email);
+                await TryEnqueueDigest(notices, encrypted, cancel);
             }
         }
     }
@@ -80,12 +82,12 @@ public sealed class NotificationDigests
             return null;
         }
 
-        return new Digest(user, member.OrganizationId, address,
-        [
-            .. notices.Where(notice => NotificationPreferences.GetSubscriptions(member).HasFlag(notice.Kind))
-                .CountBy(notice => (notice.Kind, notice.Subject))
-                .Select(same => new Notice(same.Key.Kind, same.Key.Subject, same.Value)),
-        ]);
+        var subscriptions = NotificationPreferences.GetSubscriptions(member);
+        var wanted = notices
+            .Where(notice => subscriptions.HasFlag(notice.Kind))
+            .CountBy(notice => (notice.Kind, notice.Subject))
+            .Select(count => new Notice(count.Key.Kind, count.Key.Subject, count.Value));
+        return new Digest(user, member.OrganizationId, address, [.. wanted]);
     }
 
     private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>

@@ -18,16 +18,29 @@ public sealed class NotificationPreferences
     }
 
     /// <summary>Returns the notifications available to a role.</summary>
-    public static NoticeKinds GetAvailable(TeamRole role) => NoticeKinds.Finished
-        | (role.Allows(TeamRight.Review) ? ForReviewers : NoticeKinds.None)
-        | (role.Allows(TeamRight.Curate) ? ForCurators : NoticeKinds.None);
+    public static NoticeKinds GetAvailable(TeamRole role)
+    {
+        var available = NoticeKinds.Finished;
+        if (role.Allows(TeamRight.Review))
+        {
+            available |= ForReviewers;
+        }
+
+        if (role.Allows(TeamRight.Curate))
+        {
+            available |= ForCurators;
+        }
+
+        return available;
+    }
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
     public Task<NoticeKinds?> GetForMember(Guid user, Guid organization, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
-            await QueryCurrentMember(work).SingleOrDefaultAsync(cancel) is { } member
-                ? GetSubscriptions(member)
-                : (NoticeKinds?)null, cancel);
+        {
+            var member = await QueryCurrentMember(work).SingleOrDefaultAsync(cancel);
+            return member is null ? (NoticeKinds?)null : GetSubscriptions(member);
+        }, cancel);
 
     /// <summary>
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
@@ -37,7 +50,8 @@ public sealed class NotificationPreferences
         _authorizer.Write(user, organization, TeamRight.Read, async work =>
         {
             var offered = GetAvailable(work.Role);
-            var stored = (wanted & offered) | (GetAvailable(TeamRole.Owner) & ~offered);
+            var forHigherRoles = GetAvailable(TeamRole.Owner) & ~offered;
+            var stored = (wanted & offered) | forHigherRoles;
             var updated = await QueryCurrentMember(work)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Wanted, stored));
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
@@ -47,8 +61,12 @@ public sealed class NotificationPreferences
     /// Returns a member's subscriptions. The default is their pending work, plus finished attempts for members who can
     /// invite.
     /// </summary>
-    internal static NoticeKinds GetSubscriptions(MemberRow member) => GetAvailable(member.Role)
-        & (member.Wanted ?? (member.Role.Allows(TeamRight.Curate) ? GetAvailable(member.Role) : ForReviewers));
+    internal static NoticeKinds GetSubscriptions(MemberRow member)
+    {
+        var available = GetAvailable(member.Role);
+        var defaults = member.Role.Allows(TeamRight.Curate) ? available : ForReviewers;
+        return available & (member.Wanted ?? defaults);
+    }
 
     private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>
         work.Db.Members.Where(row => row.OrganizationId == work.Organization && row.UserId == work.User);

@@ -34,9 +34,10 @@ public sealed class OpenReviews
                     eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack)))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var ids = sets.Select(row => row.Id).Concat(items.Select(row => row.Id)).ToList();
-            var steps = (await db.ItemEvents
+            var events = await db.ItemEvents
                 .Where(eventRow => ids.Contains(eventRow.ItemId) && eventRow.Step != ItemStep.Commented)
-                .OrderBy(eventRow => eventRow.Id).ToListAsync(cancel)).ToLookup(eventRow => eventRow.ItemId);
+                .OrderBy(eventRow => eventRow.Id).ToListAsync(cancel);
+            var steps = events.ToLookup(eventRow => eventRow.ItemId);
             found.AddRange(sets.Select(row => FindForSet(work, row, [.. steps[row.Id]])));
             found.AddRange(items.Select(row => FindForItem(work, row, [.. steps[row.Id]])));
             return [.. found.OfType<OpenReview>()];
@@ -44,13 +45,20 @@ public sealed class OpenReviews
 
     private static OpenReview? FindForSet(TeamContext work, QuestionSetRow row, List<ItemEventRow> steps)
     {
-        var isOwn = row.ChangedBy == work.User;
-        var isUnchanged = steps.LastOrDefault()?.ContentHash == LinkKey.Hash(row.Draft);
-        var kind =
-            row.IsInReview
-                ? GetApprovalNotice(isOwn)
-                : isUnchanged ? GetChangesNotice(work, isOwn, steps) : NoticeKinds.None;
+        var kind = GetSetNotice(work, row, steps);
         return kind == NoticeKinds.None ? null : new OpenReview(kind, row.Id, row.Title, IsSet: true);
+    }
+
+    private static NoticeKinds GetSetNotice(TeamContext work, QuestionSetRow row, List<ItemEventRow> steps)
+    {
+        var isOwn = row.ChangedBy == work.User;
+        if (row.IsInReview)
+        {
+            return GetApprovalNotice(isOwn);
+        }
+
+        var isUnchanged = steps.LastOrDefault()?.ContentHash == LinkKey.Hash(row.Draft);
+        return isUnchanged ? GetChangesNotice(work, isOwn, steps) : NoticeKinds.None;
     }
 
     private static NoticeKinds GetApprovalNotice(bool isOwn) => isOwn ? NoticeKinds.None : NoticeKinds.ApprovalDue;
@@ -61,14 +69,13 @@ public sealed class OpenReviews
     /// </summary>
     private static NoticeKinds GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps)
     {
-        if (steps is [.., var asked, { Step: ItemStep.SentBack }]
-            && (isOwn || asked.By == work.User)
-            && work.Role.Allows(TeamRight.Curate))
+        if (steps is not [.., var reviewRequest, { Step: ItemStep.SentBack }])
         {
-            return NoticeKinds.ChangesWanted;
+            return NoticeKinds.None;
         }
 
-        return NoticeKinds.None;
+        var isRecipient = isOwn || reviewRequest.By == work.User;
+        return isRecipient && work.Role.Allows(TeamRight.Curate) ? NoticeKinds.ChangesWanted : NoticeKinds.None;
     }
 
     private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<ItemEventRow> steps)
@@ -78,9 +85,13 @@ public sealed class OpenReviews
                 && eventRow.ContentHash == row.ContentHash
                 && eventRow.By == work.User);
         var kind = row.State == ItemState.InReview ? GetApprovalNotice(isOwn) : GetChangesNotice(work, isOwn, steps);
-        return kind != NoticeKinds.None && _own.ToQuestion(row) is { } question
-            ? new OpenReview(kind, row.Id, question.Title, IsSet: false)
-            : null;
+        if (kind == NoticeKinds.None)
+        {
+            return null;
+        }
+
+        var question = _own.ToQuestion(row);
+        return question is null ? null : new OpenReview(kind, row.Id, question.Title, IsSet: false);
     }
 }
 

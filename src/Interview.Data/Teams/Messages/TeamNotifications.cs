@@ -28,13 +28,9 @@ internal static class TeamNotifications
         {
             var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
             Add(db, members, NoticeKinds.Finished, assessment.Id, now);
-            var markers = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
-            Add(
-                db,
-                members.FindAll(member => markers.Contains(member.UserId)),
-                NoticeKinds.MarksDue,
-                assessment.Id,
-                now);
+            var graderIds = await Graders.ListResponsible(db, assessment.Id, CancellationToken.None);
+            var graders = members.FindAll(member => graderIds.Contains(member.UserId));
+            Add(db, graders, NoticeKinds.MarksDue, assessment.Id, now);
             await db.SaveChangesAsync();
         }
     }
@@ -43,18 +39,16 @@ internal static class TeamNotifications
     public static async Task NotifyStatuses(
         InterviewDb db, Guid assessmentId, IEnumerable<CandidateRow> candidates, DateTimeOffset now)
     {
-        var kinds = candidates.Select(candidate => candidate.PublishedStatus switch
-        {
-            InvitationStatus.Undelivered => NoticeKinds.Undelivered,
-            InvitationStatus.Expired => NoticeKinds.Expired,
-            InvitationStatus.Withdrawn when candidate.Name is null => NoticeKinds.Withdrew,
-            _ => NoticeKinds.None,
-        }).Where(kind => kind != NoticeKinds.None).ToList();
+        var kinds = candidates.Select(GetStatusNotice).Where(kind => kind != NoticeKinds.None).ToList();
         if (kinds.Count > 0)
         {
             var assessment = await db.Assessments.SingleAsync(row => row.Id == assessmentId);
             var members = await QueryMembers(db, assessment.OrganizationId).ToListAsync();
-            kinds.ForEach(kind => Add(db, members, kind, assessmentId, now));
+            foreach (var kind in kinds)
+            {
+                Add(db, members, kind, assessmentId, now);
+            }
+
             await db.SaveChangesAsync();
         }
     }
@@ -73,8 +67,8 @@ internal static class TeamNotifications
     {
         if (step is ItemStep.SentToReview or ItemStep.SentBack)
         {
-            await NotifyOthers(
-                work, step == ItemStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue, item);
+            var kind = step == ItemStep.SentBack ? NoticeKinds.ChangesWanted : NoticeKinds.ApprovalDue;
+            await NotifyOthers(work, kind, item);
         }
     }
 
@@ -89,24 +83,39 @@ internal static class TeamNotifications
     }
 
     /// <summary>Returns when to notify a member, given the time of their last email.</summary>
-    public static DateTimeOffset ComputeDueTime(NoticeKinds kind, DateTimeOffset? lastSentAt, DateTimeOffset now) =>
-        lastSentAt + (RoutineKinds.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval) ?? now;
+    public static DateTimeOffset ComputeDueTime(NoticeKinds kind, DateTimeOffset? lastSentAt, DateTimeOffset now)
+    {
+        if (lastSentAt is null)
+        {
+            return now;
+        }
+
+        var interval = RoutineKinds.HasFlag(kind) ? CandidateDigestInterval : UrgentDigestInterval;
+        return lastSentAt.Value + interval;
+    }
+
+    private static NoticeKinds GetStatusNotice(CandidateRow candidate) => candidate.PublishedStatus switch
+    {
+        InvitationStatus.Undelivered => NoticeKinds.Undelivered,
+        InvitationStatus.Expired => NoticeKinds.Expired,
+        InvitationStatus.Withdrawn when candidate.Name is null => NoticeKinds.Withdrew,
+        _ => NoticeKinds.None,
+    };
 
     private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid organization) =>
         db.Members.Where(row => row.OrganizationId == organization);
 
     private static void Add(InterviewDb db, List<MemberRow> members, NoticeKinds kind, Guid subject, DateTimeOffset now)
     {
-        db.Notices.AddRange(members.Where(
-            member => NotificationPreferences.GetSubscriptions(member).HasFlag(kind)).Select(member =>
-            new NoticeRow
-            {
-                OrganizationId = member.OrganizationId,
-                UserId = member.UserId,
-                Id = Guid.CreateVersion7(now),
-                Kind = kind,
-                Subject = subject,
-                DueAt = ComputeDueTime(kind, member.ToldAt, now),
-            }));
+        var subscribers = members.Where(member => NotificationPreferences.GetSubscriptions(member).HasFlag(kind));
+        db.Notices.AddRange(subscribers.Select(member => new NoticeRow
+        {
+            OrganizationId = member.OrganizationId,
+            UserId = member.UserId,
+            Id = Guid.CreateVersion7(now),
+            Kind = kind,
+            Subject = subject,
+            DueAt = ComputeDueTime(kind, member.ToldAt, now),
+        }));
     }
 }
