@@ -10,13 +10,19 @@ namespace Interview.Web.Shared;
 /// </remarks>
 public abstract class DeferredComponent : ComponentBase
 {
-    private Task? _first;
+    private Task? _initialization;
 
     /// <inheritdoc/>
     public override Task SetParametersAsync(ParameterView parameters)
     {
         parameters.SetParameterProperties(this);
-        return _first is null ? _first = Initialize() : Update();
+        if (_initialization is not null)
+        {
+            return Update();
+        }
+
+        _initialization = Initialize();
+        return _initialization;
     }
 
     private async Task Initialize()
@@ -30,13 +36,13 @@ public abstract class DeferredComponent : ComponentBase
 
     private async Task Update()
     {
-        await _first!;
+        await _initialization!;
         OnParametersSet();
-        var reading = OnParametersSetAsync();
+        var loading = OnParametersSetAsync();
         StateHasChanged();
-        if (!reading.IsCompletedSuccessfully)
+        if (!loading.IsCompletedSuccessfully)
         {
-            await reading;
+            await loading;
             StateHasChanged();
         }
     }

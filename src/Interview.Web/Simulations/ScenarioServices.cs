@@ -14,6 +14,9 @@ internal static class ScenarioServices
         services.AddSingleton(provider => new ComputationScheduler(
                 ComputationScheduler.GetSlowSlots(Environment.ProcessorCount),
                 provider.GetRequiredService<TimeProvider>()))
-            .AddSingleton<SituationRunCache>().AddSingleton<SandboxCheckpoints>().AddPerBank<ScenarioThumbnails>()
-            .AddPerBank<ScenarioGallery>().AddPerBank<WidgetFrameCache>();
+            .AddSingleton<SituationRunCache>()
+            .AddSingleton<SandboxCheckpoints>()
+            .AddPerBank<ScenarioThumbnails>()
+            .AddPerBank<ScenarioGallery>()
+            .AddPerBank<WidgetFrameCache>();
 }

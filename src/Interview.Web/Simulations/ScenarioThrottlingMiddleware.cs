@@ -13,8 +13,14 @@ internal sealed class ScenarioThrottlingMiddleware(RequestDelegate next, Computa
     {
         try
         {
-            var needsSlot = NeedsComputation(context.Request) && !context.IsFramesRequest();
-            await (needsSlot ? RenderInSlot(context) : next(context));
+            if (NeedsComputation(context.Request) && !context.IsFramesRequest())
+            {
+                await RenderInSlot(context);
+            }
+            else
+            {
+                await next(context);
+            }
         }
         catch (QueueFullException) when (!context.Response.HasStarted)
         {
@@ -25,11 +31,13 @@ internal sealed class ScenarioThrottlingMiddleware(RequestDelegate next, Computa
     }
 
     private static bool NeedsComputation(HttpRequest request) =>
-        request.QueryString.HasValue
-        && ((request.Path.StartsWithSegments("/scenarios", StringComparison.OrdinalIgnoreCase, out var scenario)
-                && scenario.HasValue)
-            || (request.Path.StartsWithSegments("/embed", StringComparison.OrdinalIgnoreCase, out var embedded)
-                && embedded != "/sandbox"));
+        request.QueryString.HasValue && (IsScenarioPage(request.Path) || IsScenarioEmbed(request.Path));
+
+    private static bool IsScenarioPage(PathString path) =>
+        path.StartsWithSegments("/scenarios", StringComparison.OrdinalIgnoreCase, out var rest) && rest.HasValue;
+
+    private static bool IsScenarioEmbed(PathString path) =>
+        path.StartsWithSegments("/embed", StringComparison.OrdinalIgnoreCase, out var rest) && rest != "/sandbox";
 
     private async Task RenderInSlot(HttpContext context)
     {

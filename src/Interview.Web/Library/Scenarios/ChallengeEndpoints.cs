@@ -23,11 +23,12 @@ internal static class ChallengeEndpoints
         ScenarioGallery gallery,
         WidgetFrameCache frames,
         ComputationScheduler scheduler,
-        SavedItemStore kept,
+        SavedItemStore savedItems,
         VisitorAccounts visitors,
         HttpContext context)
     {
-        if (gallery.All.FirstOrDefault(entry => entry.Scenario.Id == id) is not { Story: { } story } entry)
+        var entry = gallery.All.FirstOrDefault(candidate => candidate.Scenario.Id == id);
+        if (entry?.Story is not { } story)
         {
             return TypedResults.NotFound();
         }
@@ -41,7 +42,7 @@ internal static class ChallengeEndpoints
         if (solved.Count > 0)
         {
             var user = await context.EnsureVisitor(visitors);
-            await kept.MarkRead(user, [.. solved, SearchEntry.ScenarioPrefix + id], isRead: true);
+            await savedItems.MarkRead(user, [.. solved, SearchEntry.ScenarioPrefix + id], isRead: true);
         }
 
         return TypedResults.LocalRedirect($"/scenarios/{id}?{frame.Query}");

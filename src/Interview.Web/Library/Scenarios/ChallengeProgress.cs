@@ -10,7 +10,14 @@ internal static class ChallengeProgress
         $"challenge/{story.Slug}/{challenge.Id}";
 
     public static IEnumerable<Challenge> ListSolved(
-        ScenarioStory? story, IReadOnlyDictionary<string, SavedItem> kept) =>
-        story?.Challenges.Where(challenge => kept.GetValueOrDefault(GetItemId(story, challenge)) is { IsRead: true })
-        ?? [];
+        ScenarioStory? story, IReadOnlyDictionary<string, SavedItem> savedItems)
+    {
+        if (story is null)
+        {
+            return [];
+        }
+
+        return story.Challenges
+            .Where(challenge => savedItems.GetValueOrDefault(GetItemId(story, challenge)) is { IsRead: true });
+    }
 }

@@ -34,7 +34,12 @@ internal sealed record GalleryGroup(string Id, string Title, ImmutableArray<Scen
             {
                 IsCompact = query.Module is null,
             });
-        return featured.IsEmpty ? modules : modules.Prepend(new GalleryGroup("asked-most", "Asked most", featured));
+        if (featured.IsEmpty)
+        {
+            return modules;
+        }
+
+        return modules.Prepend(new GalleryGroup("asked-most", "Asked most", featured));
     }
 
     /// <summary>A story's own rank only breaks ties, or stands in for a ranking that the bank doesn't have.</summary>

@@ -26,24 +26,30 @@ internal sealed record GalleryQuery
     /// <summary>Parses the query. An unknown module is ignored and reported.</summary>
     public static GalleryQuery Parse(QuestionBank bank, BankSearch search, string? text, string? module, string? kept)
     {
-        var isKnown = string.IsNullOrEmpty(module) || bank.Topics.Any(topic => topic.Module.Slug == module);
-        return new GalleryQuery
+        var query = new GalleryQuery
         {
             Text = text?.Trim() ?? "",
-            TermMatches = string.IsNullOrWhiteSpace(text)
-                ? []
-                : [.. search.Find(text, SearchCategory.Scenarios).Select(entry => entry.Id!)],
-            Module = isKnown && !string.IsNullOrEmpty(module) ? module : null,
+            TermMatches = FindTermMatches(search, text),
             Kept = BookmarkList.ParseFilter(SearchCategory.Scenarios, kept),
-            Notice = isKnown ? null : $"There is no module “{module}”; scenarios from every module are listed.",
         };
+        if (string.IsNullOrEmpty(module))
+        {
+            return query;
+        }
+
+        if (bank.Topics.Any(topic => topic.Module.Slug == module))
+        {
+            return query with { Module = module };
+        }
+
+        return query with { Notice = $"There is no module “{module}”; scenarios from every module are listed." };
     }
 
     /// <summary>The scenarios that are in the module and match the words, best match first.</summary>
     /// <param name="all">All scenarios.</param>
-    /// <param name="kept">The user's bookmarks and notes, keyed by item.</param>
+    /// <param name="savedItems">The user's bookmarks and notes, keyed by item.</param>
     public ImmutableArray<ScenarioEntry> Filter(
-        ImmutableArray<ScenarioEntry> all, IReadOnlyDictionary<string, SavedItem> kept)
+        ImmutableArray<ScenarioEntry> all, IReadOnlyDictionary<string, SavedItem> savedItems)
     {
         var found = Text.Length == 0
             ? all
@@ -53,7 +59,17 @@ internal sealed record GalleryQuery
             .. found
                 .Where(entry => Module is null || entry.Topic?.Module.Slug == Module)
                 .Where(entry => BookmarkList.Matches(
-                    Kept, kept.GetValueOrDefault(SearchEntry.ScenarioPrefix + entry.Scenario.Id))),
+                    Kept, savedItems.GetValueOrDefault(SearchEntry.ScenarioPrefix + entry.Scenario.Id))),
         ];
+    }
+
+    private static ImmutableArray<string> FindTermMatches(BankSearch search, string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return [];
+        }
+
+        return [.. search.Find(text, SearchCategory.Scenarios).Select(entry => entry.Id!)];
     }
 }

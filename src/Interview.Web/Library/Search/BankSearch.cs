@@ -34,7 +34,9 @@ internal sealed class BankSearch : IContentIndex
             .DistinctBy(entry => entry.Id, StringComparer.Ordinal)
             .ToFrozenDictionary(entry => entry.Id!, StringComparer.Ordinal));
         _synonyms = new(() => IndexSynonyms(bank.Synonyms));
-        _index = new(() => (new(Entries, topic => bank.FindTopic(topic)?.Title ?? topic), new(Entries)));
+        _index = new(() => (
+            new SearchIndex(Entries, topic => bank.FindTopic(topic)?.Title ?? topic),
+            new PassageIndex(Entries)));
     }
 
     /// <summary>Creates a search over questions that aren't in the bank.</summary>
@@ -116,7 +118,8 @@ internal sealed class BankSearch : IContentIndex
             }
 
             var names = entry.Category == SearchCategory.Designs ? entry.Names.Add(entry.Title) : [entry.Title];
-            var result = names.Any(terms.AreAllIn) ? entry : entry with { BestPassage = match.Passage };
+            var asksForWholePage = names.Any(terms.AreAllIn);
+            var result = asksForWholePage ? entry : entry with { BestPassage = match.Passage };
             return (result, float.Lerp(score, match.Score, PassageShare));
         }
     }

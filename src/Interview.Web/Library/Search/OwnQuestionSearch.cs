@@ -21,15 +21,15 @@ internal sealed class OwnQuestionSearch(OwnQuestions own, QuestionBank bank)
         var questions = await own.ListForUser(learner, cancel);
 
         // Cache the index, so that it isn't rebuilt on each keystroke.
-        if (_searches.TryGetValue(learner ?? Guid.Empty, out CachedSearch? known)
-            && known!.Questions.SequenceEqual(questions))
+        var key = learner ?? Guid.Empty;
+        if (_searches.TryGetValue(key, out CachedSearch? cached) && cached!.Questions.SequenceEqual(questions))
         {
-            return known.Search;
+            return cached.Search;
         }
 
         var search = BankSearch.CreateFor(questions, bank);
         _searches.Set(
-            learner ?? Guid.Empty,
+            key,
             new CachedSearch(questions, search),
             new MemoryCacheEntryOptions { Size = questions.Length + 1 });
         return search;

@@ -10,7 +10,13 @@ internal static class QuickSearchEndpoints
         routes.MapGet("/search/results", IResult (string? q, HttpContext context) =>
             new RazorComponentResult<QuickSearchResults>(new
             {
-                Text = q is null ? "" : q.Trim()[..Math.Min(q.Trim().Length, SearchQuery.MaxTextLength)],
+                Text = TrimAndTruncate(q),
                 Learner = context.User.GetVisitorId(),
             }));
+
+    private static string TrimAndTruncate(string? text)
+    {
+        var trimmed = text?.Trim() ?? "";
+        return trimmed[..Math.Min(trimmed.Length, SearchQuery.MaxTextLength)];
+    }
 }

@@ -38,20 +38,20 @@ internal sealed class SearchAnalyzer : Analyzer
     public static List<SearchToken> Tokenize(string text)
     {
         using var tokens = Instance.GetTokenStream("", text);
-        var form = tokens.AddAttribute<ICharTermAttribute>();
-        var place = tokens.AddAttribute<IOffsetAttribute>();
+        var term = tokens.AddAttribute<ICharTermAttribute>();
+        var offsets = tokens.AddAttribute<IOffsetAttribute>();
         var words = new List<SearchToken>();
         tokens.Reset();
         while (tokens.IncrementToken())
         {
             // If the stem differs from the word, it follows at the same position.
-            if (words is [.., var last] && last.Start == place.StartOffset)
+            if (words is [.., var last] && last.Start == offsets.StartOffset)
             {
-                words[^1] = last with { Stem = form.ToString() };
+                words[^1] = last with { Stem = term.ToString() };
             }
             else
             {
-                words.Add(new SearchToken(form.ToString(), form.ToString(), place.StartOffset, place.EndOffset));
+                words.Add(new SearchToken(term.ToString(), term.ToString(), offsets.StartOffset, offsets.EndOffset));
             }
         }
 

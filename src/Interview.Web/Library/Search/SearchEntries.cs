@@ -26,7 +26,12 @@ internal static partial class SearchEntries
         .. bank.Mocks.Select(FromDesign),
         .. bank.Glossary.Select(term =>
             new SearchEntry(
-                null, SearchCategory.Glossary, term.Name, GlossaryUrls.GetUrl(term), [term.Topic], () => [term.Says])
+                Id: null,
+                SearchCategory.Glossary,
+                term.Name,
+                GlossaryUrls.GetUrl(term),
+                [term.Topic],
+                () => [term.Says])
             {
                 Names = term.Also,
             }),
@@ -48,14 +53,22 @@ internal static partial class SearchEntries
         question.Title,
         QuestionUrls.Get(question),
         [question.Topic],
-        () => question is ChoiceQuestion choice
-            ? choice.Options.Select(option => option.Text.Plain).Prepend(question.Prompt.Plain)
-            : [question.Prompt.Plain])
+        () => ListPromptAndOptions(question))
     {
         Names = question.TeamTopic is { } topic ? question.Tags.Add(topic) : question.Tags,
         HiddenTexts = () => question is OpenQuestion open ? [open.ModelAnswer.Plain] : [],
         Question = question,
     };
+
+    private static IEnumerable<string> ListPromptAndOptions(Question question)
+    {
+        if (question is ChoiceQuestion choice)
+        {
+            return choice.Options.Select(option => option.Text.Plain).Prepend(question.Prompt.Plain);
+        }
+
+        return [question.Prompt.Plain];
+    }
 
     private static SearchEntry FromGuide(Guide guide, QuestionBank bank)
     {
@@ -121,12 +134,13 @@ internal static partial class SearchEntries
     private static SearchEntry FromLookup(Lookup lookup, QuestionBank bank)
     {
         var sections = lookup.Lists.Concat(lookup.FollowUps);
+        var topics = lookup.Questions.Select(bank.Find).OfType<Question>().Select(question => question.Topic);
         return new(
             Id: null,
             SearchCategory.Lookups,
             lookup.Title,
             $"/lookup/{lookup.Slug}",
-            [.. lookup.Questions.Select(bank.Find).OfType<Question>().Select(question => question.Topic).Take(1)],
+            [.. topics.Take(1)],
             () => [lookup.Lead.Plain, .. ListTexts(lookup.Picture), .. sections.Select(part => part.Text.Plain)])
         {
             Names = lookup.Also,

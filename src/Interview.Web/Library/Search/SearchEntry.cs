@@ -53,5 +53,6 @@ public sealed record SearchEntry(
     /// <summary>In a search result, the passage that answers the query. Null if the whole page does.</summary>
     internal SearchPassage? BestPassage { get; init; }
 
-    internal string ResultUrl => BestPassage is { Anchor: [_, ..] anchor } ? $"{Address}#{anchor}" : Address;
+    internal string ResultUrl =>
+        string.IsNullOrEmpty(BestPassage?.Anchor) ? Address : $"{Address}#{BestPassage.Anchor}";
 }

@@ -29,7 +29,8 @@ internal static class SearchExcerpt
     {
         var specific = forms.Where(form => !MayContain(title, form)).ToList();
         var all = passage.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        var lines = Array.FindAll(all, IsProse) is [_, ..] prose ? prose : all;
+        var prose = Array.FindAll(all, IsProse);
+        var lines = prose.Length > 0 ? prose : all;
         var best = lines.Prepend(passage.Heading).MaxBy(line => specific.Count(form => MayContain(line, form)));
         var answer = string.Join(' ', lines.Skip(Array.IndexOf(lines, best)));
         var hits = ListHits(answer[..Math.Min(answer.Length, MaxAnswerLength)], forms);
@@ -44,31 +45,59 @@ internal static class SearchExcerpt
     private static bool MayContain(string line, string stem)
     {
         // The stem of "retry" is "retri".
-        var prefix = stem is [_, _, _, .., 'i'] ? stem.AsSpan(..^1) : stem;
+        var prefix = stem.Length > 3 && stem.EndsWith('i') ? stem.AsSpan(..^1) : stem;
         var index = line.AsSpan().IndexOf(prefix, StringComparison.OrdinalIgnoreCase);
         return index == 0 || (index > 0 && !char.IsLetter(line[index - 1]));
     }
 
-    private static List<SearchToken> ListHits(string line, ImmutableHashSet<string> forms) =>
-        forms.IsEmpty
-            ? []
-            : SearchAnalyzer.Tokenize(line).FindAll(word => forms.Contains(word.Stem) || forms.Contains(word.Written));
+    private static List<SearchToken> ListHits(string line, ImmutableHashSet<string> forms)
+    {
+        if (forms.IsEmpty)
+        {
+            return [];
+        }
+
+        return SearchAnalyzer.Tokenize(line).FindAll(word => forms.Contains(word.Stem) || forms.Contains(word.Written));
+    }
+
+    /// <summary>Finds where an excerpt ends: between two words, if possible.</summary>
+    private static int FindEnd(string line, int from, int maxLength)
+    {
+        var limit = from + maxLength;
+        if (line.Length <= limit)
+        {
+            return line.Length;
+        }
+
+        var lastSpace = line.LastIndexOf(' ', limit);
+        return lastSpace > from ? lastSpace : limit;
+    }
 
     private static ImmutableArray<ExcerptSegment> Highlight(string line, List<SearchToken> hits, int from, int length)
     {
-        var to = line.Length - from > length ? line.LastIndexOf(' ', from + length) : line.Length;
-        to = to > from ? to : Math.Min(line.Length, from + length);
-        var stretches = ImmutableArray.CreateBuilder<ExcerptSegment>();
+        var to = FindEnd(line, from, length);
+        var segments = ImmutableArray.CreateBuilder<ExcerptSegment>();
+        if (from > 0)
+        {
+            segments.Add(new ExcerptSegment("… ", IsMarked: false));
+        }
+
         var next = from;
         foreach (var hit in hits.Where(hit => hit.Start >= from && hit.End <= to))
         {
-            stretches.Add(new ExcerptSegment(line[next..hit.Start], IsMarked: false));
-            stretches.Add(new ExcerptSegment(line[hit.Start..hit.End], IsMarked: true));
+            segments.Add(new ExcerptSegment(line[next..hit.Start], IsMarked: false));
+            segments.Add(new ExcerptSegment(line[hit.Start..hit.End], IsMarked: true));
             next = hit.End;
         }
 
-        stretches.Add(new ExcerptSegment(line[next..to] + (to < line.Length ? " …" : ""), IsMarked: false));
-        return from > 0 ? [new ExcerptSegment("… ", IsMarked: false), .. stretches] : stretches.ToImmutable();
+        var rest = line[next..to];
+        if (to < line.Length)
+        {
+            rest += " …";
+        }
+
+        segments.Add(new ExcerptSegment(rest, IsMarked: false));
+        return segments.ToImmutable();
     }
 }
 

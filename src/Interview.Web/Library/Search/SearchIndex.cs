@@ -24,6 +24,10 @@ internal sealed class SearchIndex
     /// <summary>The title and aliases of an entry that's named for its subject.</summary>
     private const string SubjectField = "subject";
 
+    private const int MinLengthToComplete = 3;
+    private const int MinLengthForOneEdit = 4;
+    private const int MinLengthForTwoEdits = 8;
+
     private static readonly FieldType Analyzed = Lucene.Net.Documents.TextField.TYPE_NOT_STORED;
     private static readonly FieldType AnalyzedWithoutLength = new(Analyzed) { OmitNorms = true };
 
@@ -81,15 +85,24 @@ internal sealed class SearchIndex
     public float GetIdf(string term) => MathF.Log(1 + (Count / (CountEntries(term) + 1f)));
 
     public string? Complete(string word) =>
-        word.Length >= 3 ? FindMostCommon(new PrefixQuery(new Term(TextField, word))) : null;
+        word.Length >= MinLengthToComplete ? FindMostCommon(new PrefixQuery(new Term(TextField, word))) : null;
 
     /// <summary>Completes or corrects an unknown word to the most common indexed match, or returns null.</summary>
     public string? Correct(string word)
     {
         var term = new Term(TextField, word);
-        return Complete(word)
-            ?? (word.Length >= 4 ? FindMostCommon(new FuzzyQuery(term, maxEdits: 1, prefixLength: 1)) : null)
-            ?? (word.Length >= 8 ? FindMostCommon(new FuzzyQuery(term, maxEdits: 2, prefixLength: 1)) : null);
+        var match = Complete(word);
+        if (match is null && word.Length >= MinLengthForOneEdit)
+        {
+            match = FindMostCommon(new FuzzyQuery(term, maxEdits: 1, prefixLength: 1));
+        }
+
+        if (match is null && word.Length >= MinLengthForTwoEdits)
+        {
+            match = FindMostCommon(new FuzzyQuery(term, maxEdits: 2, prefixLength: 1));
+        }
+
+        return match;
     }
 
     private static List<Field> ListFields(SearchEntry entry, Func<string, string> getTopicTitle)
@@ -98,11 +111,12 @@ internal sealed class SearchIndex
         var summary = string.Join('\n', entry.Summaries().Concat(entry.Topics.Select(getTopicTitle)));
         var text = string.Join('\n', [entry.Title, aliases, summary, .. entry.Texts(), .. entry.HiddenTexts()]);
         var names = entry.Question is null ? entry.Names.Add(entry.Title) : [entry.Title];
+        var subject = IsNamedForSubject(entry) ? $"{entry.Title}\n{aliases}" : "";
         return
         [
             new Field(TitleField, entry.Title, Analyzed),
             new Field(AliasField, aliases, AnalyzedWithoutLength),
-            new Field(SubjectField, IsNamedForSubject(entry) ? $"{entry.Title}\n{aliases}" : "", AnalyzedWithoutLength),
+            new Field(SubjectField, subject, AnalyzedWithoutLength),
             new Field(SummaryField, summary, AnalyzedWithoutLength),
             new Field(TextField, text, Analyzed),
             .. names.Where(name => name.Length <= SearchQuery.MaxTextLength)

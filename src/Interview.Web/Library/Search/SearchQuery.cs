@@ -76,24 +76,34 @@ public sealed record SearchQuery
             Notices = notices.ToImmutable(),
         };
 
-        string? GetValue(string key) =>
-            values.GetValueOrDefault(key).ToString().Trim() is { Length: > 0 } value ? value : null;
-
-        T? ParseOption<T>(string key, string called, IEnumerable<T> all, Func<T, string>? name = null)
+        string? GetValue(string key)
         {
-            if (GetValue(key) is not { } value)
-            {
-                return default;
-            }
-
-            var known = all.FirstOrDefault(item => (name?.Invoke(item) ?? $"{item}") == value);
-            if (EqualityComparer<T>.Default.Equals(known, default))
-            {
-                notices.Add($"There is no {called} “{value}”, so every {called} is shown.");
-            }
-
-            return known;
+            var value = values.GetValueOrDefault(key).ToString().Trim();
+            return value.Length > 0 ? value : null;
         }
+
+        T? ParseOption<T>(string key, string noun, IEnumerable<T> options, Func<T, string>? format = null)
+        {
+            var value = GetValue(key);
+            return value is null ? default : FindOption(value, noun, options, format, notices);
+        }
+    }
+
+    /// <summary>Finds the option with a URL value. If there's none, it adds a notice and returns the default.</summary>
+    private static T? FindOption<T>(
+        string value,
+        string noun,
+        IEnumerable<T> options,
+        Func<T, string>? format,
+        ImmutableArray<string>.Builder notices)
+    {
+        var match = options.FirstOrDefault(option => (format?.Invoke(option) ?? $"{option}") == value);
+        if (EqualityComparer<T>.Default.Equals(match, default))
+        {
+            notices.Add($"There is no {noun} “{value}”, so every {noun} is shown.");
+        }
+
+        return match;
     }
 
     private static IEnumerable<T?> ListValues<T>()
@@ -122,14 +132,37 @@ public sealed record SearchQuery
     /// <summary>Whether an entry passes the filters on what the reader has done.</summary>
     public bool MatchesProgress(
         IReadOnlyDictionary<string, SkillRecord> skills,
-        IReadOnlyDictionary<string, SavedItem> kept,
+        IReadOnlyDictionary<string, SavedItem> savedItems,
         IReadOnlySet<string> due,
         SearchEntry entry) =>
-        (Status is null || (entry.Question is { } question
-            && QuestionStatuses.Compute(skills.GetValueOrDefault(question.Id), due.Contains(question.Id))
-                .Contains(Status.Value)))
-        && (Kept == BookmarkFilter.All
-            || (entry.Id is { } id && BookmarkList.Matches(Kept, kept.GetValueOrDefault(id))));
+        MatchesStatus(entry, skills, due) && MatchesBookmarkFilter(entry, savedItems);
+
+    private bool MatchesStatus(
+        SearchEntry entry, IReadOnlyDictionary<string, SkillRecord> skills, IReadOnlySet<string> due)
+    {
+        if (Status is null)
+        {
+            return true;
+        }
+
+        if (entry.Question is null)
+        {
+            return false;
+        }
+
+        var id = entry.Question.Id;
+        return QuestionStatuses.Compute(skills.GetValueOrDefault(id), due.Contains(id)).Contains(Status.Value);
+    }
+
+    private bool MatchesBookmarkFilter(SearchEntry entry, IReadOnlyDictionary<string, SavedItem> savedItems)
+    {
+        if (Kept == BookmarkFilter.All)
+        {
+            return true;
+        }
+
+        return entry.Id is not null && BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(entry.Id));
+    }
 
     /// <summary>Gets the URL of another page of the same list.</summary>
     public string GetPageUrl(int page)
@@ -137,7 +170,7 @@ public sealed record SearchQuery
         var values = new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["q"] = Text.Length > 0 ? Text : null,
-            ["in"] = Category is { } shelf && Path == "/search" ? ToQueryValue(shelf) : null,
+            ["in"] = Category is { } category && Path == "/search" ? ToQueryValue(category) : null,
             ["topic"] = Topic,
             ["kind"] = Kind,
             ["level"] = Level?.ToString(CultureInfo.InvariantCulture),

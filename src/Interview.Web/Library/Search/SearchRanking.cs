@@ -29,16 +29,23 @@ internal sealed partial class SearchRanking(string text, SearchTerms terms)
 
     /// <summary>Rescores results that are sorted by score.</summary>
     public IEnumerable<(SearchEntry Entry, float Score)> Rescore(IEnumerable<(SearchEntry Entry, float Score)> hits) =>
-        hits.GroupBy(hit => hit.Entry.Category).SelectMany(category => category
-            .TakeWhile(hit => hit.Score >= MinShareOfBest * category.First().Score)
-            .Select((hit, index) => (hit.Entry, hit.Score * GetBoost(hit.Entry) * GetRepeatFactor(index))));
+        hits.GroupBy(hit => hit.Entry.Category).SelectMany(RescoreCategory);
+
+    private IEnumerable<(SearchEntry Entry, float Score)> RescoreCategory(
+        IGrouping<SearchCategory, (SearchEntry Entry, float Score)> hits)
+    {
+        var bestScore = hits.First().Score;
+        return hits
+            .TakeWhile(hit => hit.Score >= MinShareOfBest * bestScore)
+            .Select((hit, index) => (hit.Entry, hit.Score * GetBoost(hit.Entry) * GetRepeatFactor(index)));
+    }
 
     private static float GetRepeatFactor(int index) => MinRepeatFactor + ((1 - MinRepeatFactor) * 3 / (3 + index));
 
     private float GetBoost(SearchEntry entry) => entry.Category switch
     {
-        SearchCategory.Glossary when _wantsDefinition && entry.Names.Add(entry.Title).Any(terms.AreName) => 3,
-        SearchCategory.Tools or SearchCategory.Plans when entry.Names.Add(entry.Title).Any(terms.AreName) => 3,
+        SearchCategory.Glossary when _wantsDefinition && IsNamedExactly(entry) => 3,
+        SearchCategory.Tools or SearchCategory.Plans when IsNamedExactly(entry) => 3,
         SearchCategory.Quizzes when entry.Names.Any(terms.AreName) => 3,
         SearchCategory.Designs when _wantsDesign => 1.5f,
         SearchCategory.Manual when _wantsHelp => 1.2f,
@@ -47,4 +54,6 @@ internal sealed partial class SearchRanking(string text, SearchTerms terms)
         SearchCategory.Manual or SearchCategory.Scenarios => 0.7f,
         _ => 0.5f,
     };
+
+    private bool IsNamedExactly(SearchEntry entry) => entry.Names.Add(entry.Title).Any(terms.AreName);
 }

@@ -58,7 +58,8 @@ internal sealed class SearchTerms
         _index = index;
         _synonyms = synonyms;
         var all = SearchAnalyzer.Tokenize(text);
-        var words = all.FindAll(word => !FillerWords.Contains(word.Written)) is [_, ..] rest ? rest : all;
+        var meaningful = all.FindAll(word => !FillerWords.Contains(word.Written));
+        var words = meaningful.Count > 0 ? meaningful : all;
         _stems = [.. words.Take(MaxWords).Select(word => word.Stem)];
         for (var position = 0; position < _stems.Length; position++)
         {
@@ -103,7 +104,10 @@ internal sealed class SearchTerms
         var specific = positions.FindAll(position => !GenericStems.Contains(_stems[position]));
         var required = Math.Min(MaxRequiredWords, (specific.Count + 1) / 2);
         var words = new BooleanQuery { MinimumNumberShouldMatch = required };
-        positions.ForEach(position => words.Add(CreateWordQuery(position), Occur.SHOULD));
+        foreach (var position in positions)
+        {
+            words.Add(CreateWordQuery(position), Occur.SHOULD);
+        }
 
         var query = new BooleanQuery(disableCoord: true);
         if (!IsOffTopic(specific))
@@ -133,7 +137,11 @@ internal sealed class SearchTerms
         foreach (var (field, fieldBoost) in Fields)
         {
             var phrase = new PhraseQuery { Boost = fieldBoost, Slop = 2 };
-            Array.ForEach(stems, stem => phrase.Add(new Term(field, stem)));
+            foreach (var stem in stems)
+            {
+                phrase.Add(new Term(field, stem));
+            }
+
             query.Add(phrase);
         }
 
@@ -148,7 +156,17 @@ internal sealed class SearchTerms
         var isLikely = _stems.Length == 1
             || corrected.StartsWith(word, StringComparison.Ordinal)
             || _index.CountTitles(corrected) > 0;
-        return isLikely ? Array.Find([stem, corrected], term => _index.CountEntries(term) > 0) : null;
+        if (!isLikely)
+        {
+            return null;
+        }
+
+        if (_index.CountEntries(stem) > 0)
+        {
+            return stem;
+        }
+
+        return _index.CountEntries(corrected) > 0 ? corrected : null;
     }
 
     private DisjunctionMaxQuery CreateWordQuery(int position)
@@ -158,9 +176,16 @@ internal sealed class SearchTerms
     }
 
     /// <summary>A rare spelling of a common word, such as "DB", weighs as little as that word.</summary>
-    private float GetIdf(int position) => GenericStems.Contains(_stems[position]) || !IsKnown(position)
-        ? 1
-        : _synonyms[_stems[position]].Append(_stems[position]).Min(_index.GetIdf);
+    private float GetIdf(int position)
+    {
+        var stem = _stems[position];
+        if (GenericStems.Contains(stem) || !IsKnown(position))
+        {
+            return 1;
+        }
+
+        return _synonyms[stem].Append(stem).Min(_index.GetIdf);
+    }
 
     /// <summary>A word that no page is named for is probably incidental, however rare it is.</summary>
     private float GetSubjectFactor(int position) =>

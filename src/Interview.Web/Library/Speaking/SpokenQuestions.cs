@@ -11,7 +11,7 @@ namespace Interview.Web.Library.Speaking;
 /// <summary>The open questions, guides, and design stages that a learner can answer aloud.</summary>
 internal sealed class SpokenQuestions(QuestionBank bank)
 {
-    private FrozenDictionary<string, (MockInterview, MockStage)> Stages => field ??= bank.Mocks
+    private FrozenDictionary<string, (MockInterview Mock, MockStage Stage)> Stages => field ??= bank.Mocks
         .SelectMany(mock => mock.Stages, (mock, stage) => (mock, stage))
         .ToFrozenDictionary(entry => StageIds.GetQuestionId(entry.mock, entry.stage), StringComparer.Ordinal);
 
@@ -24,8 +24,11 @@ internal sealed class SpokenQuestions(QuestionBank bank)
     /// <summary>The URL prefix of a design's stages.</summary>
     public static string GetUrl(MockInterview mock) => $"/speak/design/{mock.Slug}";
 
-    public static string GetUrl(MockInterview mock, MockStage stage, bool isShort = false) =>
-        $"{GetUrl(mock)}/{StageIds.GetSlug(stage)}{(isShort ? "?clock=short" : "")}";
+    public static string GetUrl(MockInterview mock, MockStage stage, bool isShort = false)
+    {
+        var url = $"{GetUrl(mock)}/{StageIds.GetSlug(stage)}";
+        return isShort ? $"{url}?clock=short" : url;
+    }
 
     public static string GetUrl(Topic topic) => $"/speak/guide/{topic.Slug}";
 
@@ -43,7 +46,7 @@ internal sealed class SpokenQuestions(QuestionBank bank)
         var spokenAnswers = answers.Where(answer => IsSpoken(answer.Question)).ToList();
         var designs = spokenAnswers.Where(answer => Stages.ContainsKey(answer.Question))
             .DistinctBy(answer => answer.Question, StringComparer.Ordinal)
-            .GroupBy(answer => Stages[answer.Question].Item1)
+            .GroupBy(answer => Stages[answer.Question].Mock)
             .Where(design => design.Count() == design.Key.Stages.Length)
             .Select(design => new StudyAction(design.Last().Day, StudyActionKind.Guided, design.Key.Slug));
         return designs.Concat(spokenAnswers.Select(answer =>

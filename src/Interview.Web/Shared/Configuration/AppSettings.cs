@@ -31,9 +31,17 @@ internal static class AppSettings
     public static bool IsEnabled(this IConfiguration configuration, string key)
     {
         var text = configuration[key];
-        return !string.IsNullOrEmpty(text) && (bool.TryParse(text, out var isOn)
-            ? isOn
-            : throw new SettingException($"{key} is \"{text}\"; it can be true or false."));
+        if (string.IsNullOrEmpty(text))
+        {
+            return false;
+        }
+
+        if (!bool.TryParse(text, out var isOn))
+        {
+            throw new SettingException($"{key} is \"{text}\"; it can be true or false.");
+        }
+
+        return isOn;
     }
 
     /// <summary>Whether browsers use HTTPS for all subdomains, too: <c>Site:HstsIncludeSubDomains</c>.</summary>
@@ -80,10 +88,11 @@ internal static class AppSettings
             throw new SettingException("ConnectionStrings:Interview is empty; set it to the database to use.");
         }
 
+        var backupFolder = configuration["Database:BackupFolder"];
         return new DatabaseOptions(provider, connection)
         {
             Folder = configuration.GetBaseFolder(),
-            BackupFolder = configuration["Database:BackupFolder"] is { Length: > 0 } folder ? folder : null,
+            BackupFolder = string.IsNullOrEmpty(backupFolder) ? null : backupFolder,
         };
     }
 

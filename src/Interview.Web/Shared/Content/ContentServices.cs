@@ -26,10 +26,12 @@ internal static class ContentServices
     /// <summary>
     /// A request or interactive page keeps the content version it started with. Other callers get the latest.
     /// </summary>
-    private static ContentVersion GetContentVersion(IServiceProvider provider) =>
-        provider.GetRequiredService<LiveContent>() is var content && ReferenceEquals(provider, content.App)
-            ? content.Current
-            : provider.GetRequiredService<ContentVersion>();
+    private static ContentVersion GetContentVersion(IServiceProvider provider)
+    {
+        var content = provider.GetRequiredService<LiveContent>();
+        var isRootProvider = ReferenceEquals(provider, content.App);
+        return isRootProvider ? content.Current : provider.GetRequiredService<ContentVersion>();
+    }
 
     /// <summary>Declares that each content version has its own instance of a service.</summary>
     internal sealed record PerBankRegistration(Type Type);

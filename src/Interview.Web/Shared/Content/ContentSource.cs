@@ -15,9 +15,7 @@ internal class ContentSource(IConfiguration configuration)
     public static readonly string BundledPath = Path.Combine(AppContext.BaseDirectory, "content");
 
     /// <summary>The content folders. A file in a later folder overrides the same path in an earlier one.</summary>
-    public ImmutableArray<string> Folders { get; } = string.IsNullOrWhiteSpace(configuration[ExtraPathKey])
-        ? [configuration.GetContentFolder()]
-        : [configuration.GetContentFolder(), configuration.ResolvePath(configuration[ExtraPathKey]!)];
+    public ImmutableArray<string> Folders { get; } = ListFolders(configuration);
 
     /// <summary>Reads the question bank, with the app's manual. Its files are parsed on first use.</summary>
     /// <exception cref="SettingException">A folder isn't a content folder, so the site would be empty.</exception>
@@ -44,8 +42,28 @@ internal class ContentSource(IConfiguration configuration)
     public long ComputeFingerprint() => Folders.Where(Directory.Exists)
         .SelectMany(folder => new DirectoryInfo(folder).EnumerateFiles(
             "*", new EnumerationOptions { RecurseSubdirectories = true }))
-        .Select(file => file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true) as FileInfo)
-        .Sum(file => file is { Exists: true }
-            ? (long)HashCode.Combine(file.FullName, file.Length, file.LastWriteTimeUtc)
-            : 0);
+        .Sum(HashFile);
+
+    private static ImmutableArray<string> ListFolders(IConfiguration configuration)
+    {
+        var folder = configuration.GetContentFolder();
+        var extraPath = configuration[ExtraPathKey];
+        if (string.IsNullOrWhiteSpace(extraPath))
+        {
+            return [folder];
+        }
+
+        return [folder, configuration.ResolvePath(extraPath)];
+    }
+
+    private static long HashFile(FileInfo file)
+    {
+        var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true) as FileInfo;
+        if (target is not { Exists: true })
+        {
+            return 0;
+        }
+
+        return HashCode.Combine(target.FullName, target.Length, target.LastWriteTimeUtc);
+    }
 }

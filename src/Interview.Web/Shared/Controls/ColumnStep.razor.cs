@@ -50,10 +50,11 @@ public sealed partial class ColumnStep
 
     private static string Truncate(string text) => text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text;
 
-    private string GetTitle(int column) =>
-        Rows.ElementAtOrDefault(HeaderIndex).Cells?.ElementAtOrDefault(column) is { Length: > 0 } header
-            ? Truncate(header)
-            : $"Column {Format(column + 1)}";
+    private string GetTitle(int column)
+    {
+        var header = Rows.ElementAtOrDefault(HeaderIndex).Cells?.ElementAtOrDefault(column);
+        return string.IsNullOrEmpty(header) ? $"Column {Format(column + 1)}" : Truncate(header);
+    }
 
     private string FormatSamples(int column) => string.Join(" · ", Rows.Skip(HeaderIndex + 1)
         .Select(row => row.Cells.ElementAtOrDefault(column) ?? "")

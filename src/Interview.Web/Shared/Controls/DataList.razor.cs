@@ -59,10 +59,15 @@ public sealed partial class DataList<T>(NavigationManager navigation)
 
     private string SortName => Name is null ? ListUrl.Sort : $"{Name}-{ListUrl.Sort}";
 
-    private string? Sort =>
-        navigation.GetQueryValue(SortName) is { } asked && _columns.Exists(column => column.SortsBy(asked))
-            ? asked
-            : Order;
+    private string? Sort
+    {
+        get
+        {
+            var requested = navigation.GetQueryValue(SortName);
+            var isValid = requested is not null && _columns.Exists(column => column.SortsBy(requested));
+            return isValid ? requested : Order;
+        }
+    }
 
     /// <summary>Registers a column.</summary>
     internal void Add(ListColumn<T> column) => _columns.Add(column);
@@ -74,12 +79,23 @@ public sealed partial class DataList<T>(NavigationManager navigation)
             return Items;
         }
 
-        var sort = Sort;
-        var sorted = _columns.Find(column => column.SortsBy(sort)) is not { Value: { } value } ? Items.AsEnumerable()
-            : sort![0] == '-' ? Items.OrderBy(value)
-            : Items.OrderByDescending(value);
+        var sorted = SortItems();
         return Page is null ? sorted : sorted.Skip((CurrentPage - 1) * PageSize).Take(PageSize);
     }
+
+    private IEnumerable<T> SortItems()
+    {
+        var sort = Sort;
+        var getValue = _columns.Find(column => column.SortsBy(sort))?.Value;
+        if (getValue is null)
+        {
+            return Items;
+        }
+
+        return IsAscending(sort!) ? Items.OrderBy(getValue) : Items.OrderByDescending(getValue);
+    }
+
+    private static bool IsAscending(string sort) => sort[0] == '-';
 
     private string? GetSortDirection(ListColumn<T> column)
     {
@@ -88,14 +104,31 @@ public sealed partial class DataList<T>(NavigationManager navigation)
             return null;
         }
 
-        return Sort![0] == '-' ? "ascending" : "descending";
+        return IsAscending(Sort!) ? "ascending" : "descending";
+    }
+
+    private string GetSortUrl(string key)
+    {
+        var next = GetNextSort(key);
+        return navigation.WithQueryValue(SortName, next == Order ? null : next);
     }
 
     /// <summary>Cycles through ascending, descending, and the original order.</summary>
-    private string GetSortUrl(string key)
+    private string? GetNextSort(string key)
     {
-        var next = Sort == $"-{key}" ? key : Sort == key && key != Order ? null : $"-{key}";
-        return navigation.WithQueryValue(SortName, next == Order ? null : next);
+        var ascending = $"-{key}";
+        var descending = key;
+        if (Sort == ascending)
+        {
+            return descending;
+        }
+
+        if (Sort == descending && descending != Order)
+        {
+            return null;
+        }
+
+        return ascending;
     }
 
     private string GetPageUrl(int page) =>

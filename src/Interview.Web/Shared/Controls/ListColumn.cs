@@ -33,13 +33,15 @@ public sealed class ListColumn<T> : DeferredComponent
     public bool IsTitleHidden { get; set; }
 
     /// <summary>The sort key in the URL, or null if the column isn't sortable.</summary>
-    internal string? SortKey => Key ?? (Value is null ? null : Title.ToLowerInvariant().Replace(' ', '-'));
+    internal string? SortKey => Key ?? DefaultSortKey;
 
     /// <summary>The class of its cells.</summary>
     internal string? Class => IsWide ? "wide" : null;
 
     /// <summary>The CSS class of a header that isn't a link.</summary>
     internal string? TitleClass => IsTitleHidden ? "visually-hidden" : null;
+
+    private string? DefaultSortKey => Value is null ? null : Title.ToLowerInvariant().Replace(' ', '-');
 
     [CascadingParameter]
     private DataList<T> List { get; set; } = null!;

@@ -25,8 +25,11 @@ internal static class ListUrl
         QueryHelpers.ParseQuery(new Uri(navigation.Uri).Query);
 
     /// <summary>Gets a query parameter's value, or null if it has none.</summary>
-    public static string? GetQueryValue(this NavigationManager navigation, string name) =>
-        navigation.ParseQuery().GetValueOrDefault(name).ToString().Trim() is { Length: > 0 } value ? value : null;
+    public static string? GetQueryValue(this NavigationManager navigation, string name)
+    {
+        var value = navigation.ParseQuery().GetValueOrDefault(name).ToString().Trim();
+        return value.Length > 0 ? value : null;
+    }
 
     /// <summary>Returns the URL with one parameter changed, or removed if null. It resets to the first page.</summary>
     public static string WithQueryValue(this NavigationManager navigation, string name, string? value) =>

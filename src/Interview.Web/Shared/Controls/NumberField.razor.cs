@@ -37,7 +37,7 @@ public sealed partial class NumberField<T>
     private async Task Set(T value)
     {
         _entered = value;
-        _pending = _pending + 1;
+        _pending++;
         await ValueChanged.InvokeAsync(value);
         _pending--;
     }

@@ -36,14 +36,33 @@ public sealed partial class SelectField
     /// <inheritdoc/>
     protected override void OnParametersSet() => _options = [.. Options];
 
+    private IReadOnlyCollection<string> ListPostedValues()
+    {
+        if (Name is null)
+        {
+            return [];
+        }
+
+        return Values ?? [Value ?? ""];
+    }
+
+    private bool IsAmongValues(string value) => Values is not null && Values.Contains(value, StringComparer.Ordinal);
+
     private string GetOptionText(string? value) => _options.FirstOrDefault(option => option.Value == value)?.Text ?? "";
 
     private Task<IEnumerable<string>> SearchOptions(string? words, CancellationToken cancel) => Task.FromResult(_options
         .Where(option => $"{option.Text} {option.Value}".Contains(words ?? "", StringComparison.OrdinalIgnoreCase))
         .Select(option => option.Value));
 
-    private Task Choose(ChangeEventArgs change) =>
-        change.Value is string[] several ? ChooseSeveral(several) : ChooseOne(change.Value as string);
+    private Task Choose(ChangeEventArgs change)
+    {
+        if (change.Value is string[] values)
+        {
+            return ChooseSeveral(values);
+        }
+
+        return ChooseOne(change.Value as string);
+    }
 
     private Task ChooseOne(string? value) => ValueChanged.InvokeAsync(value ?? "");
 

@@ -40,9 +40,11 @@ internal static class TimeText
     public static string FormatTime(DateTimeOffset moment) => FormatTimeOfDay(moment, ClockFormat);
 
     /// <summary>An hour of the day, such as <c>6 PM</c> or <c>18:00</c>.</summary>
-    public static string FormatHour(int hour) =>
-        new TimeOnly(hour, 0)
-            .ToString(ClockFormat.StartsWith('h') ? "h tt" : ClockFormat, CultureInfo.InvariantCulture);
+    public static string FormatHour(int hour)
+    {
+        var format = IsTwelveHour(ClockFormat) ? "h tt" : ClockFormat;
+        return new TimeOnly(hour, 0).ToString(format, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Formats a time today, to the second.</summary>
     public static string FormatTimeWithSeconds(DateTimeOffset moment) => FormatTimeOfDay(moment, ClockFormat + ":ss");
@@ -77,9 +79,14 @@ internal static class TimeText
         _ => $"{(int)time.TotalDays} days ago",
     };
 
-    private static string FormatTimeOfDay(DateTimeOffset moment, string clock) =>
-        ToLocalTime(moment).ToString(clock.StartsWith('h') ? clock + " tt" : clock, CultureInfo.InvariantCulture)
-        + (VisitorLocale.TimeZone is null ? " UTC" : "");
+    private static string FormatTimeOfDay(DateTimeOffset moment, string clockFormat)
+    {
+        var format = IsTwelveHour(clockFormat) ? $"{clockFormat} tt" : clockFormat;
+        var text = ToLocalTime(moment).ToString(format, CultureInfo.InvariantCulture);
+        return VisitorLocale.TimeZone is null ? $"{text} UTC" : text;
+    }
+
+    private static bool IsTwelveHour(string clockFormat) => clockFormat.StartsWith('h');
 
     private static DateTimeOffset ToLocalTime(DateTimeOffset moment) =>
         TimeZoneInfo.ConvertTime(moment, VisitorLocale.TimeZone ?? TimeZoneInfo.Utc);

@@ -9,9 +9,11 @@ internal static partial class TypedNumber
     /// Users who write a decimal comma may group thousands with a period. That period becomes a comma, which can mean
     /// either; the question decides.
     /// </summary>
-    public static string Normalize(string typed) => VisitorLocale.Culture.NumberFormat.NumberDecimalSeparator == ","
-        ? ThousandsRegex().Replace(typed, ",")
-        : typed;
+    public static string Normalize(string typed)
+    {
+        var usesDecimalComma = VisitorLocale.Culture.NumberFormat.NumberDecimalSeparator == ",";
+        return usesDecimalComma ? ThousandsRegex().Replace(typed, ",") : typed;
+    }
 
     /// <summary>Matches a lone thousands period in a number at the start of the text or of a cloze gap.</summary>
     [GeneratedRegex(

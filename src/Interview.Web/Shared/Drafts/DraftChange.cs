@@ -23,8 +23,13 @@ internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int N
     /// <param name="sent">The text to save.</param>
     /// <param name="current">The currently stored draft.</param>
     /// <param name="fields">Converts a draft's text to form fields.</param>
-    public static IResult CreateResponse(string sent, Draft current, Func<string, object> fields) =>
-        current.Text == sent
-            ? TypedResults.Ok<object>(new { current.Number })
-            : TypedResults.Ok<object>(new { current.Number, Other = fields(current.Text) });
+    public static IResult CreateResponse(string sent, Draft current, Func<string, object> fields)
+    {
+        if (current.Text == sent)
+        {
+            return TypedResults.Ok<object>(new { current.Number });
+        }
+
+        return TypedResults.Ok<object>(new { current.Number, Other = fields(current.Text) });
+    }
 }

@@ -20,10 +20,7 @@ internal sealed class DraftCleanupMiddleware(RequestDelegate next)
     {
         if (HttpMethods.IsPost(context.Request.Method) && context.Request.HasFormContentType)
         {
-            context.Response.OnStarting(() =>
-                context.Response.StatusCode == StatusCodes.Status302Found && !context.Items.ContainsKey(KeepKey)
-                    ? Clear(context)
-                    : Task.CompletedTask);
+            context.Response.OnStarting(() => ClearIfAccepted(context));
         }
 
         return next(context);
@@ -35,23 +32,35 @@ internal sealed class DraftCleanupMiddleware(RequestDelegate next)
     /// <summary>Finds the draft of the form that this request submitted, or returns null.</summary>
     public static (string Name, int Number)? FindSubmitted(HttpContext context)
     {
-        if (context.Features.Get<IFormFeature>()?.Form?[Field].ToString().Split(' ', 2) is [var first, var name]
-            && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            && !name.Any(char.IsControl))
+        var value = context.Features.Get<IFormFeature>()?.Form?[Field].ToString();
+        if (value?.Split(' ', 2) is not [var digits, var name] || name.Any(char.IsControl))
         {
-            return (name, number);
+            return null;
         }
 
-        return null;
+        if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+        {
+            return null;
+        }
+
+        return (name, number);
     }
 
     /// <summary>Clears the draft of the form that this request sent, if it has one.</summary>
     public static async Task Clear(HttpContext context)
     {
-        if (context.User.GetVisitorId() is { } user && FindSubmitted(context) is var (name, number))
+        if (context.User.GetVisitorId() is { } user && FindSubmitted(context) is { } draft)
         {
             await context.RequestServices.GetRequiredService<FormDrafts>()
-                .Clear(user, name, number, CancellationToken.None);
+                .Clear(user, draft.Name, draft.Number, CancellationToken.None);
+        }
+    }
+
+    private static async Task ClearIfAccepted(HttpContext context)
+    {
+        if (context.Response.StatusCode == StatusCodes.Status302Found && !context.Items.ContainsKey(KeepKey))
+        {
+            await Clear(context);
         }
     }
 }

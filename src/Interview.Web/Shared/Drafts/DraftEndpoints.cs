@@ -68,8 +68,9 @@ internal static class DraftEndpoints
     private static async Task<IResult> WriteForm(
         string name, DraftChange change, FormDrafts drafts, VisitorAccounts visitors, HttpContext context)
     {
-        if (name.Any(char.IsControl) || name.StartsWith(FormDrafts.InterviewPrefix, StringComparison.OrdinalIgnoreCase)
-            || (change.Owner is { } owner && owner != context.User.GetVisitorId()))
+        var isInterviewDraft = name.StartsWith(FormDrafts.InterviewPrefix, StringComparison.OrdinalIgnoreCase);
+        var hasOtherOwner = change.Owner is { } owner && owner != context.User.GetVisitorId();
+        if (name.Any(char.IsControl) || isInterviewDraft || hasOtherOwner)
         {
             return TypedResults.NotFound();
         }
@@ -77,13 +78,13 @@ internal static class DraftEndpoints
         var fields = (change.Fields ?? []).Keys.ToDictionary(field => field, change.GetValues, StringComparer.Ordinal);
         var text = SerializeFields(fields);
         var user = await context.EnsureVisitor(visitors);
-        var standing = await drafts.Write(user, name, new Draft(text, change.Number));
-        if (standing is not null)
+        var stored = await drafts.Write(user, name, new Draft(text, change.Number));
+        if (stored is null)
         {
-            return DraftChange.CreateResponse(text, standing, other => JsonElement.Parse(other.Length == 0 ? "{}" : other));
+            return DraftChange.TooLarge;
         }
 
-        return DraftChange.TooLarge;
+        return DraftChange.CreateResponse(text, stored, other => JsonElement.Parse(other.Length == 0 ? "{}" : other));
     }
 
     [DefersCookieCheck]
@@ -91,9 +92,7 @@ internal static class DraftEndpoints
         Guid session, int place, DraftChange change, TypedAnswers answers, PendingAnswers pending, HttpContext context)
     {
         var gaps = change.GetValues("answer");
-        var text = gaps is [var item]
-            ? item
-            : string.Join(ClozeQuestion.Separator, gaps.Select(gap => gap.Replace(ClozeQuestion.Separator, ' ')));
+        var text = gaps.Length == 1 ? gaps[0] : JoinGaps(gaps);
         if (text.Length > TypedAnswers.MaxTextLength)
         {
             return DraftChange.TooLarge;
@@ -107,7 +106,7 @@ internal static class DraftEndpoints
         var draft = new Draft(text, change.Number);
         var reader = CreateReader(text);
         var isTooLong = false;
-        var standing = await pending.Save((user, session, place), text, async receivedAt =>
+        var stored = await pending.Save((user, session, place), text, async receivedAt =>
         {
             if (!await check.IsValid())
             {
@@ -123,9 +122,12 @@ internal static class DraftEndpoints
             return DraftChange.TooLarge;
         }
 
-        return standing is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, standing, ToFields);
+        return stored is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, stored, ToFields);
 
         object ToFields(string other) =>
             new { Answer = gaps.Length > 1 ? other.Split(ClozeQuestion.Separator) : [other] };
     }
+
+    private static string JoinGaps(string[] gaps) =>
+        string.Join(ClozeQuestion.Separator, gaps.Select(gap => gap.Replace(ClozeQuestion.Separator, ' ')));
 }

@@ -23,7 +23,8 @@ internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider tim
         (Guid User, Guid Session, int Place) item, string text, Func<DateTimeOffset, Task<Draft?>> write)
     {
         var earlier = _entries.GetValueOrDefault(item);
-        var entry = new Entry(text, earlier?.Text == text ? earlier.ReceivedAt : Time.GetUtcNow(), write);
+        var receivedAt = earlier?.Text == text ? earlier.ReceivedAt : Time.GetUtcNow();
+        var entry = new Entry(text, receivedAt, write);
         try
         {
             // The earlier text may have been in time, while this one is late.

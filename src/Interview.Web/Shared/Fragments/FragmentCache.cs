@@ -13,7 +13,7 @@ namespace Interview.Web.Shared.Fragments;
 internal sealed class FragmentCache(ILoggerFactory loggers)
 {
     /// <summary>The pages use a tenth of this, and feedback can fill the rest. Each language has its own.</summary>
-    private const int MaxCharacters = 32 << 20;
+    private const int MaxCharacters = 32 * 1024 * 1024;
 
     private readonly MemoryCache _rendered = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });
 
@@ -26,7 +26,12 @@ internal sealed class FragmentCache(ILoggerFactory loggers)
         object content, string part, RenderFragment render, FragmentRenderContext page)
     {
         var key = new CacheKey(content, part, VisitorLocale.Culture.Name);
-        return _rendered.TryGetValue(key, out string[]? html) ? new(html!) : new(Add(key, render, page));
+        if (_rendered.TryGetValue(key, out string[]? html))
+        {
+            return new ValueTask<string[]>(html!);
+        }
+
+        return new ValueTask<string[]>(Add(key, render, page));
     }
 
     private async Task<string[]> Add(CacheKey key, RenderFragment render, FragmentRenderContext page)

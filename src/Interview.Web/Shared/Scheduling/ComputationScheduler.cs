@@ -102,12 +102,19 @@ internal sealed class ComputationScheduler(int slowSlots, TimeProvider time) : I
         using var timeout = new CancellationTokenSource(computation.TimeLimit, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, preempted, cancel);
         var result = computation.Work(stop.Token);
-        var isComplete = !stop.IsCancellationRequested;
-        if (isComplete && computation.CacheKey is { } key && computation.EstimateBytes(result) is { } bytes)
+        if (!stop.IsCancellationRequested)
         {
-            _results.Set((typeof(T), key), result, new MemoryCacheEntryOptions { Size = BytesPerCacheEntry + bytes });
+            CacheResult(computation, result);
         }
 
         return result;
+    }
+
+    private void CacheResult<T>(Computation<T> computation, T result)
+    {
+        if (computation.CacheKey is { } key && computation.EstimateBytes(result) is { } bytes)
+        {
+            _results.Set((typeof(T), key), result, new MemoryCacheEntryOptions { Size = BytesPerCacheEntry + bytes });
+        }
     }
 }

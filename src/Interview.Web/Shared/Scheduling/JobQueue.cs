@@ -77,14 +77,14 @@ internal sealed class JobQueue(int slowSlots, TimeProvider time)
             .Select(other => other.Requester)
             .Where(other => other.IsAssessment == requester.IsAssessment && other != Requester.Scoring)
             .ToList();
-        var own = peers.Count(other => other.Visitor is not null && other.Visitor == requester.Visitor);
-        if (own >= MaxJobsPerVisitor * factor)
+        var visitorJobCount = peers.Count(other => other.Visitor is not null && other.Visitor == requester.Visitor);
+        if (visitorJobCount >= MaxJobsPerVisitor * factor)
         {
             throw new QueueFullException("We're still working on what you sent earlier. Try again in a few seconds.");
         }
 
-        var neighbors = peers.Count(other => other.Network is not null && other.Network == requester.Network);
-        if (peers.Count >= MaxJobs * factor || neighbors >= MaxJobsPerNetwork * factor)
+        var networkJobCount = peers.Count(other => other.Network is not null && other.Network == requester.Network);
+        if (peers.Count >= MaxJobs * factor || networkJobCount >= MaxJobsPerNetwork * factor)
         {
             throw new QueueFullException("Many people are waiting right now. Try again in a few seconds.");
         }
@@ -107,9 +107,16 @@ internal sealed class JobQueue(int slowSlots, TimeProvider time)
     }
 
     /// <summary>A visitor can hold one slot in each lane.</summary>
-    private bool HasSlot(List<Job> running, Requester requester, bool isSlowLane) =>
-        running.Count(job => job.IsInSlowLane == isSlowLane) < (isSlowLane ? slowSlots : _fastSlots)
-        && !running.Exists(job => job.IsInSlowLane == isSlowLane && job.Requester.Key == requester.Key);
+    private bool HasSlot(List<Job> running, Requester requester, bool isSlowLane)
+    {
+        var slots = isSlowLane ? slowSlots : _fastSlots;
+        if (running.Count(job => job.IsInSlowLane == isSlowLane) >= slots)
+        {
+            return false;
+        }
+
+        return !running.Exists(job => job.IsInSlowLane == isSlowLane && job.Requester.Key == requester.Key);
+    }
 
     private void EndSlice(Job job)
     {

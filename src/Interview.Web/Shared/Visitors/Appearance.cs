@@ -25,16 +25,17 @@ internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, 
     /// <summary>Reads the settings from the cookie, or returns the system defaults if there is none.</summary>
     public static Appearance Read(HttpContext context)
     {
-        if (context.Request.Cookies[Cookie.Name!]?.Split(' ') is [var theme, var motion, var zone, .. var more])
+        var cookie = context.Request.Cookies[Cookie.Name!];
+        if (cookie?.Split(' ') is not [var themeName, var motionName, var zone, .. var rest])
         {
-            return new Appearance(
-                Enum.TryParse<Theme>(theme, out var chosen) ? chosen : default,
-                Enum.TryParse<Motion>(motion, out var moving) ? moving : default,
-                zone.Length > 0 ? zone : null,
-                more is [KeysOff, ..]);
+            return new Appearance(default, default, TimeZone: null, IgnoresSingleKeys: false);
         }
 
-        return new Appearance(default, default, TimeZone: null, IgnoresSingleKeys: false);
+        return new Appearance(
+            Enum.TryParse<Theme>(themeName, out var theme) ? theme : default,
+            Enum.TryParse<Motion>(motionName, out var motion) ? motion : default,
+            TimeZone: zone.Length > 0 ? zone : null,
+            IgnoresSingleKeys: rest is [KeysOff, ..]);
     }
 
     /// <summary>Sends a learner's settings to the browser, when they're saved and on a new device.</summary>

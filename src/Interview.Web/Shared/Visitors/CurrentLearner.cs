@@ -9,9 +9,9 @@ internal sealed class CurrentLearner(LearnerStates states, IHttpContextAccessor 
     private Task<LearnerState>? _state;
 
     /// <summary>The learner's ID. It's null on an error page, because the database may be what failed.</summary>
-    private Guid? Id => context.HttpContext?.Features.Get<IExceptionHandlerFeature>() is null
-        ? context.HttpContext?.User.GetVisitorId()
-        : null;
+    private Guid? Id => IsErrorPage ? null : context.HttpContext?.User.GetVisitorId();
+
+    private bool IsErrorPage => context.HttpContext?.Features.Get<IExceptionHandlerFeature>() is not null;
 
     /// <summary>Gets the learner's state, or null for a visitor who has saved nothing.</summary>
     public async ValueTask<LearnerState?> GetState()

@@ -22,7 +22,7 @@ internal sealed class NewVisitorCachePolicy(
 
     public static void AddTo(IServiceCollection services) => services.AddOutputCache(cache =>
     {
-        cache.SizeLimit = 32 << 20;
+        cache.SizeLimit = 32 * 1024 * 1024;
         cache.UseCaseSensitivePaths = true;
         cache.AddPolicy(Policy, policy => policy.AddPolicy<NewVisitorCachePolicy>(), excludeDefaultPolicy: true);
     });
@@ -34,7 +34,9 @@ internal sealed class NewVisitorCachePolicy(
         var request = context.HttpContext.Request;
         if (HttpMethods.IsGet(request.Method) && !request.QueryString.HasValue && http.User.GetVisitorId() is null)
         {
-            context.EnableOutputCaching = context.AllowCacheLookup = context.AllowCacheStorage = true;
+            context.EnableOutputCaching = true;
+            context.AllowCacheLookup = true;
+            context.AllowCacheStorage = true;
             context.AllowLocking = true;
             context.ResponseExpirationTimeSpan = Lifetime;
             context.CacheVaryByRules.HeaderNames = HeaderNames.AcceptEncoding;
@@ -61,7 +63,11 @@ internal sealed class NewVisitorCachePolicy(
     /// <inheritdoc/>
     public ValueTask ServeResponseAsync(OutputCacheContext context, CancellationToken cancellation)
     {
-        context.AllowCacheStorage &= context.HttpContext.Response.StatusCode == StatusCodes.Status200OK;
+        if (context.HttpContext.Response.StatusCode != StatusCodes.Status200OK)
+        {
+            context.AllowCacheStorage = false;
+        }
+
         return ValueTask.CompletedTask;
     }
 

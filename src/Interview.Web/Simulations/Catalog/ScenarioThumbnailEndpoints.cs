@@ -8,7 +8,14 @@ internal static class ScenarioThumbnailEndpoints
     public static void MapScenarioThumbnails(this IEndpointRouteBuilder routes) =>
         routes.MapGet("/scenarios/{slug}/still.json", Get);
 
-    private static IResult Get(string slug, ScenarioThumbnails stills) => ScenarioCatalog.Find(slug) is { } scenario
-        ? TypedResults.Text(stills.GetJson(scenario), "application/json")
-        : TypedResults.NotFound();
+    private static IResult Get(string slug, ScenarioThumbnails thumbnails)
+    {
+        var scenario = ScenarioCatalog.Find(slug);
+        if (scenario is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return TypedResults.Text(thumbnails.GetJson(scenario), "application/json");
+    }
 }

@@ -56,7 +56,12 @@ public sealed class Embed
         var parts = address.Split('#')[0].Split('?', 2);
         var query = QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1));
         var path = parts[0].TrimEnd('/').ToLowerInvariant();
-        return (path.StartsWith(Prefix, StringComparison.Ordinal) ? path[Prefix.Length..] : path).Split('/') switch
+        if (path.StartsWith(Prefix, StringComparison.Ordinal))
+        {
+            path = path[Prefix.Length..];
+        }
+
+        return path.Split('/') switch
         {
             ["", "sandbox"] => new Embed(scenario: null, story: null, query),
             ["", "scenarios", var slug] when ScenarioCatalog.Find(slug) is { } scenario =>
@@ -79,11 +84,12 @@ public sealed class Embed
         """);
 
     /// <summary>The same run with the customization from another query, such as a form's.</summary>
-    internal Embed WithCustomization(IQueryCollection own) => new(
-        Scenario,
-        Story,
-        RunQuery.Concat(own.Where(pair => EmbedCustomization.IsKey(pair.Key) && !string.IsNullOrWhiteSpace(pair.Value)))
-            .ToDictionary(StringComparer.Ordinal));
+    internal Embed WithCustomization(IQueryCollection query)
+    {
+        var customization = query.Where(
+            pair => EmbedCustomization.IsKey(pair.Key) && !string.IsNullOrWhiteSpace(pair.Value));
+        return new Embed(Scenario, Story, RunQuery.Concat(customization).ToDictionary(StringComparer.Ordinal));
+    }
 
     internal EmbedCustomization GetCustomization(IEnumerable<string> nodes) => new(_query, [.. nodes]);
 }

@@ -20,24 +20,11 @@ internal sealed partial class EmbedCustomization
     /// <param name="nodes">The run's node names.</param>
     public EmbedCustomization(IReadOnlyDictionary<string, StringValues> query, ImmutableArray<string> nodes)
     {
-        string GetValue(string key) =>
-            WhitespaceRegex().Replace(query.GetValueOrDefault(key).FirstOrDefault() ?? "", " ").Trim();
-
-        int? GetNumber(string key) =>
-            int.TryParse(GetValue(key), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                ? number
-                : null;
-
-        (Nodes, Step, NoteStep) = (nodes, GetNumber("step"), GetNumber("note-step"));
-        Note = GetValue("note") is { Length: <= MaxNoteLength } note
-            ? note
-            : Reject($"A sentence can have at most {MaxNoteLength} characters.", "");
-        var names =
-            nodes.Select(node => KeyValuePair.Create(node, SanitizeName(GetValue(NameKey + node), node))).ToArray();
-        Names = (names.DistinctBy(name => name.Value, StringComparer.Ordinal).Count() == names.Length
-            ? names.Where(name => name.Key != name.Value)
-            : Reject("Two nodes can't have the same name.", Array.Empty<KeyValuePair<string, string>>()))
-            .ToImmutableSortedDictionary(StringComparer.Ordinal);
+        Nodes = nodes;
+        Step = GetNumber(query, "step");
+        NoteStep = GetNumber(query, "note-step");
+        Note = ReadNote(query);
+        Names = ReadNames(query, nodes);
         foreach (var node in nodes)
         {
             _words[node] = Names.GetValueOrDefault(node, node);
@@ -46,7 +33,8 @@ internal sealed partial class EmbedCustomization
         // Sentences call "Worker A" just "A".
         foreach (var node in nodes.Where(node => node is [.., ' ', >= 'A' and <= 'Z']))
         {
-            _words.TryAdd(node[^1..], Names.GetValueOrDefault(node, node[^1..]));
+            var letter = node[^1..];
+            _words.TryAdd(letter, Names.GetValueOrDefault(node, letter));
         }
     }
 
@@ -103,22 +91,67 @@ internal sealed partial class EmbedCustomization
             return text;
         }
 
-        return NameRegex.Replace(
-            text, name => name.Value == "A" && ArticleRegex().IsMatch(text, name.Index) ? "A" : _words[name.Value]);
+        return NameRegex.Replace(text, match => IsArticle(text, match) ? match.Value : _words[match.Value]);
     }
 
-    /// <summary>Scenes treat a pipe character as the separator between alternative labels.</summary>
-    private string SanitizeName(string name, string node) => name switch
-    {
-        "" => node,
-        { Length: > MaxNameLength } => Reject($"A name can have at most {MaxNameLength} characters.", node),
-        _ => name.Replace('|', '¦'),
-    };
+    private static bool IsArticle(string text, Match match) =>
+        match.Value == "A" && ArticleRegex().IsMatch(text, match.Index);
 
-    private T Reject<T>(string notice, T instead)
+    private static string GetValue(IReadOnlyDictionary<string, StringValues> query, string key) =>
+        WhitespaceRegex().Replace(query.GetValueOrDefault(key).FirstOrDefault() ?? "", " ").Trim();
+
+    private static int? GetNumber(IReadOnlyDictionary<string, StringValues> query, string key)
     {
-        _notices.Add(notice);
-        return instead;
+        var text = GetValue(query, key);
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    }
+
+    private string ReadNote(IReadOnlyDictionary<string, StringValues> query)
+    {
+        var note = GetValue(query, "note");
+        if (note.Length > MaxNoteLength)
+        {
+            _notices.Add($"A sentence can have at most {MaxNoteLength} characters.");
+            return "";
+        }
+
+        return note;
+    }
+
+    private ImmutableSortedDictionary<string, string> ReadNames(
+        IReadOnlyDictionary<string, StringValues> query, ImmutableArray<string> nodes)
+    {
+        var names = new List<KeyValuePair<string, string>>();
+        foreach (var node in nodes)
+        {
+            names.Add(KeyValuePair.Create(node, ReadName(query, node)));
+        }
+
+        if (names.DistinctBy(name => name.Value, StringComparer.Ordinal).Count() < names.Count)
+        {
+            _notices.Add("Two nodes can't have the same name.");
+            names.Clear();
+        }
+
+        return names.Where(name => name.Key != name.Value).ToImmutableSortedDictionary(StringComparer.Ordinal);
+    }
+
+    private string ReadName(IReadOnlyDictionary<string, StringValues> query, string node)
+    {
+        var name = GetValue(query, NameKey + node);
+        if (name.Length == 0)
+        {
+            return node;
+        }
+
+        if (name.Length > MaxNameLength)
+        {
+            _notices.Add($"A name can have at most {MaxNameLength} characters.");
+            return node;
+        }
+
+        // Scenes treat a pipe character as the separator between alternative labels.
+        return name.Replace('|', '¦');
     }
 
     [GeneratedRegex(@"[\s\p{Cc}]+", RegexOptions.None, matchTimeoutMilliseconds: -1)]

@@ -55,23 +55,20 @@ internal static class EmbedEndpoints
         }
 
         var home = new Uri(site.ToAbsolute("/", request));
-        if (!Uri.TryCreate(request.Query["url"], UriKind.Absolute, out var url)
-            || url.Scheme is not ("http" or "https")
-            || url.Authority != home.Authority
-            || Embed.Parse(url.PathAndQuery, bank) is not { } embed)
+        var embed = FindEmbed(request.Query["url"], home, bank);
+        if (embed is null)
         {
             return CreateNotFound("The url must point to a scenario or the sandbox on this site.");
         }
 
-        var width = GetCappedSize("maxwidth", DefaultWidth);
-        var height = GetCappedSize("maxheight", embed.Height);
+        var width = GetCappedSize(request.Query["maxwidth"], DefaultWidth);
+        var height = GetCappedSize(request.Query["maxheight"], embed.Height);
         if (width < MinWidth || height < MinHeight)
         {
             return CreateNotFound($"A run needs at least {MinWidth} by {MinHeight} pixels.");
         }
 
-        return TypedResults.Json(
-        new
+        var response = new
         {
             Version = "1.0",
             Type = "rich",
@@ -81,13 +78,29 @@ internal static class EmbedEndpoints
             Html = embed.BuildHtml(site.ToAbsolute(embed.Address, request), width, height),
             Width = width,
             Height = height,
-        },
-        SnakeCaseOptions);
+        };
+        return TypedResults.Json(response, SnakeCaseOptions);
+    }
 
-        int GetCappedSize(string key, int usual) =>
-            int.TryParse(request.Query[key], NumberStyles.None, CultureInfo.InvariantCulture, out var max) && max > 0
-                ? Math.Min(max, usual)
-                : usual;
+    private static Embed? FindEmbed(string? address, Uri home, QuestionBank bank)
+    {
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var url))
+        {
+            return null;
+        }
+
+        var isOnThisSite = url.Scheme is "http" or "https" && url.Authority == home.Authority;
+        return isOnThisSite ? Embed.Parse(url.PathAndQuery, bank) : null;
+    }
+
+    private static int GetCappedSize(string? maxText, int defaultSize)
+    {
+        if (int.TryParse(maxText, NumberStyles.None, CultureInfo.InvariantCulture, out var max) && max > 0)
+        {
+            return Math.Min(max, defaultSize);
+        }
+
+        return defaultSize;
     }
 
     private static ContentHttpResult CreateNotFound(string reason) =>

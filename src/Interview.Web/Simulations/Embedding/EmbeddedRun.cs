@@ -19,7 +19,9 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
     public ScenarioView? View { get; private init; }
 
     /// <summary>An embed opens on the result, unless it names a step or a steered run.</summary>
-    public bool IsPlayback => View?.IsPlayback == true || (HasStep && View?.IsRace != true);
+    public bool IsPlayback => View?.IsPlayback == true || (HasStep && !IsRace);
+
+    private bool IsRace => View is { IsRace: true };
 
     private bool HasStep => Customization.Step is not null || Customization.NoteStep is not null;
 
@@ -28,18 +30,18 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
         if (embed.Scenario is not { } scenario)
         {
             var servers = Enumerable.Range(1, (embed.Plan.Plan ?? SandboxPlan.Default).Servers);
-            var named = embed.GetCustomization(servers.Select(number => $"S{number}"));
-            return new EmbeddedRun(Staged: null, named, [.. named.Notices]);
+            var sandboxCustomization = embed.GetCustomization(servers.Select(number => $"S{number}"));
+            return new EmbeddedRun(Staged: null, sandboxCustomization, [.. sandboxCustomization.Notices]);
         }
 
         var view = ScenarioView.Parse(scenario, embed.Story, QueryString.Create(embed.RunQuery).Value, runs);
         var staged = view.Staged;
-        var words =
+        var customization =
             embed.GetCustomization(staged.Situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name));
         return new EmbeddedRun(
-            words.Names.IsEmpty ? staged : staged.WithRewrittenText(words.ApplyNames),
-            words,
-            [.. view.State.Notices, .. words.Notices])
+            customization.Names.IsEmpty ? staged : staged.WithRewrittenText(customization.ApplyNames),
+            customization,
+            [.. view.State.Notices, .. customization.Notices])
         {
             View = view,
         };
@@ -49,19 +51,24 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
     public FrameKey GetFrameKey(ScenarioView view)
     {
         var key = FrameKey.FromState(view.WidgetState);
-        return view.IsRace && HasStep
-            ? key with { Selection = $"{RaceSelection.Parse(key.Selection) with { Step = Customization.Step ?? 1 }}" }
-            : key;
+        if (!view.IsRace || !HasStep)
+        {
+            return key;
+        }
+
+        var selection = RaceSelection.Parse(key.Selection) with { Step = Customization.Step ?? 1 };
+        return key with { Selection = $"{selection}" };
     }
 
     /// <summary>Clamps a step to the run's last one. Returns null for the sandbox, which has no steps.</summary>
     public int? ClampStep(int? step)
     {
-        if (step is { } wanted && Staged is not null)
+        if (step is null || Staged is null)
         {
-            return Math.Clamp(wanted, IsPlayback || View?.IsRace != true ? 0 : 1, Staged.Situation.Moments.Length - 1);
+            return null;
         }
 
-        return null;
+        var firstStep = IsRace && !IsPlayback ? 1 : 0;
+        return Math.Clamp(step.Value, firstStep, Staged.Situation.Moments.Length - 1);
     }
 }

@@ -97,7 +97,8 @@ public abstract class TryPage<TResult> : DeferredComponent
             return ShowShared(Shared);
         }
 
-        return Show((Examples.FirstOrDefault(example => example.Name == Example) ?? Examples[0]).Text);
+        var chosen = Examples.FirstOrDefault(example => example.Name == Example) ?? Examples[0];
+        return Show(chosen.Text);
     }
 
     /// <summary>
@@ -105,30 +106,43 @@ public abstract class TryPage<TResult> : DeferredComponent
     /// </summary>
     protected async Task Submit()
     {
-        if (Upload is not { } file)
+        if (Upload is not null)
         {
-            await (SentShared is { Length: > 0 } letters ? ShowShared(letters) : Show(SentText ?? ""));
+            await ShowUpload(Upload);
         }
-        else if (file.Length is 0 or > TryLimits.MaxFileBytes)
+        else if (!string.IsNullOrEmpty(SentShared))
         {
-            Text = SentText ?? "";
-            Problem = file.Length == 0 ? "That file is empty." : TryLimits.TooLargeMessage;
-        }
-        else if (await UploadedTextReader.Read(file, Context.RequestAborted) is { } text)
-        {
-            Text = SentText ?? ""; // it stays if the file is refused
-            await Show(text);
+            await ShowShared(SentShared);
         }
         else
         {
-            Text = SentText ?? "";
-            Problem = "We can't read that file as text. Save it as UTF-8.";
+            await Show(SentText ?? "");
         }
     }
 
-    private async Task ShowShared(string letters)
+    private async Task ShowUpload(IFormFile file)
     {
-        if (UrlTextCodec.Decode(letters, UrlTextCodec.MaxFragmentLength, TryLimits.MaxBytes) is { } text)
+        // The typed text stays if the file is refused.
+        Text = SentText ?? "";
+        if (file.Length is 0 or > TryLimits.MaxFileBytes)
+        {
+            Problem = file.Length == 0 ? "That file is empty." : TryLimits.TooLargeMessage;
+            return;
+        }
+
+        var text = await UploadedTextReader.Read(file, Context.RequestAborted);
+        if (text is null)
+        {
+            Problem = "We can't read that file as text. Save it as UTF-8.";
+            return;
+        }
+
+        await Show(text);
+    }
+
+    private async Task ShowShared(string encodedText)
+    {
+        if (UrlTextCodec.Decode(encodedText, UrlTextCodec.MaxFragmentLength, TryLimits.MaxBytes) is { } text)
         {
             await Show(text);
         }
@@ -174,14 +188,21 @@ public abstract class TryPage<TResult> : DeferredComponent
 
     private string? BuildLink(string text)
     {
-        var query = QueryString.Create(Options.Add(("go", From?.ToString(CultureInfo.InvariantCulture) ?? ""))
+        var options = Options.Add(("go", From?.ToString(CultureInfo.InvariantCulture) ?? ""))
             .Where(option => option.Value.Length > 0)
-            .Select(option => KeyValuePair.Create(option.Name, (string?)option.Value)));
-        return UrlTextCodec.Encode(text, UrlTextCodec.MaxFragmentLength) switch
+            .Select(option => KeyValuePair.Create(option.Name, (string?)option.Value));
+        var query = QueryString.Create(options);
+        var encodedText = UrlTextCodec.Encode(text, UrlTextCodec.MaxFragmentLength);
+        if (encodedText is null)
         {
-            null => null,
-            { Length: <= UrlTextCodec.MaxLength } letters => Context.Request.Path + query.Add("shared", letters),
-            var letters => $"{Context.Request.Path}{query}#shared={letters}",
-        };
+            return null;
+        }
+
+        if (encodedText.Length <= UrlTextCodec.MaxLength)
+        {
+            return Context.Request.Path + query.Add("shared", encodedText);
+        }
+
+        return $"{Context.Request.Path}{query}#shared={encodedText}";
     }
 }

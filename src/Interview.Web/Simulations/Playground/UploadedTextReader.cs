@@ -15,7 +15,8 @@ internal static partial class UploadedTextReader
         await stream.ReadExactlyAsync(bytes, cancel);
         try
         {
-            return SavedText.Read(bytes, guess: (_, _) => { }) is var text && !text.Contains('\0') ? text : null;
+            var text = SavedText.Read(bytes, guess: (_, _) => { });
+            return text.Contains('\0') ? null : text;
         }
         catch (UnreadableException)
         {

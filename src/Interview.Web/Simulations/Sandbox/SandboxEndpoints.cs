@@ -25,9 +25,7 @@ internal static class SandboxEndpoints
             return Reject(refusal);
         }
 
-        if (SandboxPlan.ParseNumber(request.Query["from"], 0) is not { } from
-            || SandboxPlan.ParseNumber(request.Query["until"], from) is not { } until
-            || until < from)
+        if (ReadTimeRange(request) is not (int from, int until))
         {
             return Reject(
                 "A time range needs two whole numbers of milliseconds: from, and an until that isn't earlier.");
@@ -45,6 +43,21 @@ internal static class SandboxEndpoints
 
         var segment = new Computation<RunSegment>(cancel => checkpoints.Resume(plan, from, cancel).Play(from, until));
         return await Compute(request.HttpContext, scheduler, segment);
+    }
+
+    private static (int From, int Until)? ReadTimeRange(HttpRequest request)
+    {
+        if (SandboxPlan.ParseNumber(request.Query["from"], 0) is not { } from)
+        {
+            return null;
+        }
+
+        if (SandboxPlan.ParseNumber(request.Query["until"], from) is not { } until || until < from)
+        {
+            return null;
+        }
+
+        return (from, until);
     }
 
     private static async Task<IResult> Search(HttpContext context, ComputationScheduler scheduler)

@@ -38,8 +38,12 @@ internal static class WidgetEndpoints
         return await ListFrames(context, async query =>
         {
             var key = FrameKey.Parse(scenario, query) with { Slots = slots };
-            return (rename is null ? cache.Find(key) : null)
-                ?? await Compute(context, () => cache.GetOrCreate(key, rename));
+            if (rename is null && cache.Find(key) is { } cached)
+            {
+                return cached;
+            }
+
+            return await Compute(context, () => cache.GetOrCreate(key, rename));
         });
     }
 
@@ -52,14 +56,18 @@ internal static class WidgetEndpoints
 
         try
         {
-            return await ListFrames(context, query => Compute(context, () =>
-                ProgramWidget.CreateFrame(program, UrlQuery.Parse(query)[ScenarioState.SelectionKey].FirstOrDefault(""))
-                ?? throw new FormatException(RaceCache.TooLargeMessage)));
+            return await ListFrames(context, query => Compute(context, () => CreateProgramFrame(program, query)));
         }
         catch (FormatException invalid)
         {
             return TypedResults.BadRequest(invalid.Message);
         }
+    }
+
+    private static WidgetFrame CreateProgramFrame(string program, string query)
+    {
+        var selection = UrlQuery.Parse(query)[ScenarioState.SelectionKey].FirstOrDefault("");
+        return ProgramWidget.CreateFrame(program, selection) ?? throw new FormatException(RaceCache.TooLargeMessage);
     }
 
     public static async Task<IResult> ListFrames(HttpContext context, Func<string, Task<WidgetFrame>> getFrame)

@@ -26,14 +26,14 @@ public sealed record CoverageQuery
     public int Page { get; init; } = 1;
 
     /// <summary>Parses the query string, ignoring invalid values.</summary>
-    /// <param name="chosen">Returns a query parameter's value, or null if it's missing.</param>
-    public static CoverageQuery Parse(Func<string, string?> chosen) => new()
+    /// <param name="getValue">Returns a query parameter's value, or null if it's missing.</param>
+    public static CoverageQuery Parse(Func<string, string?> getValue) => new()
     {
-        Kind = chosen("kind"),
-        Level = Levels.Cast<int?>().FirstOrDefault(level => $"{level}" == chosen("level")),
-        File = chosen("file"),
-        View = Enum.GetValues<CoverageView>().FirstOrDefault(view => ToQueryValue(view) == chosen("show")),
-        Page = Pager.ParsePage(chosen("page")),
+        Kind = getValue("kind"),
+        Level = Levels.Cast<int?>().FirstOrDefault(level => $"{level}" == getValue("level")),
+        File = getValue("file"),
+        View = Enum.GetValues<CoverageView>().FirstOrDefault(view => ToQueryValue(view) == getValue("show")),
+        Page = Pager.ParsePage(getValue("page")),
     };
 
     /// <summary>Creates the filter option for a view.</summary>

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Site.Curating;
 
 /// <summary>The curator's page that lists and filters a module's questions.</summary>
-public sealed partial class ModulePage(QuestionBank bank, SeenQuestions met, NavigationManager navigation)
+public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQuestions, NavigationManager navigation)
 {
     private CoverageQuery _query = null!;
     private ModuleCoverage? _module;
@@ -34,10 +34,13 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions met, Nav
         _module = Coverage.Of(bank).FirstOrDefault(module => module.Module.Slug == Slug);
         if (_module is not null)
         {
-            _unasked = [.. (await met.ListUnseen(_module.Questions)).Select(question => question.Id)];
+            var unseen = await seenQuestions.ListUnseen(_module.Questions);
+            _unasked = [.. unseen.Select(question => question.Id)];
             _shown = [.. _module.Questions.Where(IsShown)];
         }
     }
+
+    private static string FormatCount(int count, string zeroText) => count > 0 ? $"{count}" : zeroText;
 
     private bool IsInView(CoverageView view, Question question) => _query.Matches(question) && view switch
     {
@@ -49,6 +52,8 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions met, Nav
     private bool IsShown(Question question) => IsInView(_query.View, question);
 
     private int Count(CoverageView view) => _module!.Questions.Count(question => IsInView(view, question));
+
+    private int CountShown(TopicCoverage topic) => topic.Questions.Count(IsShown);
 
     private int CountAtLevel(TopicCoverage topic, int level) =>
         topic.Questions.Count(question => question.Level == level && IsShown(question));

@@ -22,20 +22,16 @@ internal static class AppLauncher
         IConfiguration? configuration = null;
         try
         {
-            var (command, word, settings) = ParseArguments(arguments);
+            var (command, argument, settings) = ParseArguments(arguments);
             var builder = CreateBuilder(settings, configure);
             configuration = builder.Configuration;
             await DevelopmentDatabase.Use(builder.Configuration, DataFolder.Location, Console.Out);
-            return command switch
+            if (command is null)
             {
-                null => await Serve(Build(builder)),
-                { } name when UserCommand.All.FirstOrDefault(userCommand => userCommand.Name == name) is { } onUsers =>
-                    await onUsers.Run(builder, word),
-                { } name when DatabaseCommand.All.TryGetValue(name, out var work) =>
-                    await work.Run(builder.Configuration, word),
-                _ => throw new SettingException(
-                    $"There is no command \"{command}\". See --help, and write settings as --KEY VALUE."),
-            };
+                return await Serve(Build(builder));
+            }
+
+            return await RunCommand(command, argument, builder);
         }
         catch (Exception failure) when (StartupFailure.Explain(failure) is { } line)
         {
@@ -62,12 +58,28 @@ internal static class AppLauncher
         return builder;
     }
 
+    private static async Task<int> RunCommand(string name, string? argument, WebApplicationBuilder builder)
+    {
+        var userCommand = UserCommand.All.FirstOrDefault(command => command.Name == name);
+        if (userCommand is not null)
+        {
+            return await userCommand.Run(builder, argument);
+        }
+
+        if (DatabaseCommand.All.TryGetValue(name, out var databaseCommand))
+        {
+            return await databaseCommand.Run(builder.Configuration, argument);
+        }
+
+        throw new SettingException($"There is no command \"{name}\". See --help, and write settings as --KEY VALUE.");
+    }
+
     /// <summary>Splits the arguments into a command, its argument, and the settings that follow.</summary>
-    private static (string? Command, string? Word, string[] Settings) ParseArguments(string[] arguments) =>
+    private static (string? Command, string? Argument, string[] Settings) ParseArguments(string[] arguments) =>
         arguments switch
         {
-            [var command, var word, .. var rest] when IsCommand(command) && !word.StartsWith('-') =>
-                (command, word, rest),
+            [var command, var argument, .. var rest] when IsCommand(command) && !argument.StartsWith('-') =>
+                (command, argument, rest),
             [var command, .. var rest] when IsCommand(command) => (command, null, rest),
             _ => (null, null, arguments),
         };

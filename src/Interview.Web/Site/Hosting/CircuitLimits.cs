@@ -22,11 +22,17 @@ internal static class CircuitLimits
 
     /// <summary>A circuit holds one request open: its WebSocket, or one long poll after another.</summary>
     private static PartitionedRateLimiter<HttpContext> CreateConcurrencyLimiter(
-        Func<HttpContext, string?> holder, int limit) =>
+        Func<HttpContext, string?> getKey, int limit) =>
         PartitionedRateLimiter.Create<HttpContext, string>(context =>
-            IsCircuit(context.Request) && holder(context) is { } key
-                ? RateLimitPartition.GetConcurrencyLimiter(key, _ => new() { PermitLimit = limit, QueueLimit = 0 })
-                : RateLimitPartition.GetNoLimiter(string.Empty));
+        {
+            if (IsCircuit(context.Request) && getKey(context) is { } key)
+            {
+                return RateLimitPartition.GetConcurrencyLimiter(
+                    key, _ => new() { PermitLimit = limit, QueueLimit = 0 });
+            }
+
+            return RateLimitPartition.GetNoLimiter(string.Empty);
+        });
 
     private static bool IsCircuit(HttpRequest request) =>
         request.Path.Equals("/_blazor", StringComparison.OrdinalIgnoreCase) && !HttpMethods.IsPost(request.Method);

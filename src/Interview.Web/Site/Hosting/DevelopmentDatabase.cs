@@ -29,22 +29,23 @@ internal static class DevelopmentDatabase
 
         var inBin = settings.GetDatabaseOptions();
         settings[ConnectionKey] = DataFolder.BuildConnectionString(dataFolder, "clone.db");
-        var own = settings.GetDatabaseOptions();
+        var clone = settings.GetDatabaseOptions();
         if (!File.Exists(inBin.DescribeLocation()))
         {
             return;
         }
 
-        if (File.Exists(own.DescribeLocation()))
+        if (File.Exists(clone.DescribeLocation()))
         {
             await output.WriteLineAsync(
-                $"{inBin.DescribeLocation()} isn't used, because {own.DescribeLocation()} exists. "
-                + $"To use it, rename {own.DescribeLocation()}.");
+                $"{inBin.DescribeLocation()} isn't used, because {clone.DescribeLocation()} exists. "
+                + $"To use it, rename {clone.DescribeLocation()}.");
             return;
         }
 
-        await DatabaseBackup.MoveFile(own, inBin);
-        await output.WriteLineAsync($"Your answers moved from {inBin.DescribeLocation()} to {own.DescribeLocation()}.");
+        await DatabaseBackup.MoveFile(clone, inBin);
+        await output.WriteLineAsync(
+            $"Your answers moved from {inBin.DescribeLocation()} to {clone.DescribeLocation()}.");
     }
 
     private static bool HasDefaultDatabase(IConfigurationRoot settings) =>

@@ -156,7 +156,11 @@ internal static class InterviewApp
     private static Action<HstsOptions> ConfigureHsts(IConfiguration configuration)
     {
         var includesSubDomains = configuration.HstsIncludesSubDomains();
-        return hsts => (hsts.MaxAge, hsts.IncludeSubDomains) = (TimeSpan.FromDays(365), includesSubDomains);
+        return hsts =>
+        {
+            hsts.MaxAge = TimeSpan.FromDays(365);
+            hsts.IncludeSubDomains = includesSubDomains;
+        };
     }
 
     private static void AddOperations(WebApplicationBuilder builder)

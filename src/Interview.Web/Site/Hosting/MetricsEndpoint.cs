@@ -13,15 +13,24 @@ internal static class MetricsEndpoint
     private const int MinTokenLength = 16;
 
     /// <summary>The token, or null if the endpoint is disabled.</summary>
-    public static string? GetMetricsToken(this IConfiguration configuration) =>
-        configuration["Metrics:Token"]?.Trim() switch
+    public static string? GetMetricsToken(this IConfiguration configuration)
+    {
+        var token = configuration["Metrics:Token"]?.Trim();
+        if (string.IsNullOrEmpty(token))
         {
-            null or "" => null,
-            { Length: >= MinTokenLength } token when token.All(letter => letter is > ' ' and <= '~') => token,
-            _ => throw new SettingException(
+            return null;
+        }
+
+        var isVisibleAscii = token.All(letter => letter is > ' ' and <= '~');
+        if (token.Length < MinTokenLength || !isVisibleAscii)
+        {
+            throw new SettingException(
                 $"Metrics:Token needs at least {MinTokenLength} ASCII characters, and no spaces. "
-                + "\"openssl rand -hex 32\" makes one."),
-        };
+                + "\"openssl rand -hex 32\" makes one.");
+        }
+
+        return token;
+    }
 
     /// <summary>Serves the metrics before cookie authentication runs, so that they don't need the database.</summary>
     public static void UseMetrics(this WebApplication app)

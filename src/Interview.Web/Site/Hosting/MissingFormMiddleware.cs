@@ -15,7 +15,12 @@ internal sealed class MissingFormMiddleware(RequestDelegate next, IServiceScopeF
     public Task InvokeAsync(HttpContext context)
     {
         var isPage = context.GetEndpoint()?.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
-        return isPage && HttpMethods.IsPost(context.Request.Method) ? PostForm(context) : next(context);
+        if (isPage && HttpMethods.IsPost(context.Request.Method))
+        {
+            return PostForm(context);
+        }
+
+        return next(context);
     }
 
     private static bool IsRejectedByBlazor(HttpContext context) =>

@@ -70,7 +70,11 @@ internal sealed partial class OutageMiddleware(
         context.Items.Clear();
 
         // A new antiforgery cookie would invalidate the forms in the browser's other tabs.
-        context.Response.OnStarting(() => Task.FromResult(context.Response.Headers.Remove("Set-Cookie")));
+        context.Response.OnStarting(() =>
+        {
+            context.Response.Headers.Remove("Set-Cookie");
+            return Task.CompletedTask;
+        });
     }
 
     /// <summary>A known outage is logged once, not for every request.</summary>

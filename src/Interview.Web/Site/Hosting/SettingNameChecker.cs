@@ -69,35 +69,41 @@ internal static class SettingNameChecker
 
     private static string FormatWarning(IConfigurationSection unknown, string? meant)
     {
+        if (meant is null)
+        {
+            return $"There is no setting {unknown.Path}. It has no effect.";
+        }
+
         var parent = unknown.Path[..^unknown.Key.Length];
-        return $"There is no setting {unknown.Path}. "
-            + (meant is null ? "It has no effect." : $"Did you mean {parent}{meant}?");
+        return $"There is no setting {unknown.Path}. Did you mean {parent}{meant}?";
     }
 
     private static string? FindClosest(string name, IEnumerable<string> names) => names
-        .Select(known => (Name: known, Slips: ComputeEditDistance(name.ToUpperInvariant(), known.ToUpperInvariant())))
-        .Where(known => known.Slips <= MaxEditDistance)
-        .OrderBy(known => known.Slips)
+        .Select(known => (Name: known, Edits: ComputeEditDistance(name.ToUpperInvariant(), known.ToUpperInvariant())))
+        .Where(known => known.Edits <= MaxEditDistance)
+        .OrderBy(known => known.Edits)
         .Select(known => known.Name)
         .FirstOrDefault();
 
     /// <summary>The number of insertions, deletions, or substitutions that turn one word into the other.</summary>
     private static int ComputeEditDistance(string word, string other)
     {
-        var before = Enumerable.Range(0, other.Length + 1).ToArray();
+        var previousRow = Enumerable.Range(0, other.Length + 1).ToArray();
         for (var i = 1; i <= word.Length; i++)
         {
             var row = new int[other.Length + 1];
             row[0] = i;
             for (var j = 1; j <= other.Length; j++)
             {
-                var changed = before[j - 1] + (word[i - 1] == other[j - 1] ? 0 : 1);
-                row[j] = Math.Min(changed, Math.Min(before[j], row[j - 1]) + 1);
+                var substitution = previousRow[j - 1] + (word[i - 1] == other[j - 1] ? 0 : 1);
+                var deletion = previousRow[j] + 1;
+                var insertion = row[j - 1] + 1;
+                row[j] = Math.Min(substitution, Math.Min(deletion, insertion));
             }
 
-            before = row;
+            previousRow = row;
         }
 
-        return before[^1];
+        return previousRow[^1];
     }
 }

@@ -15,8 +15,8 @@ internal static class StartupOutput
 
     private static string Format(IConfiguration? configuration, LogLevel level, string line)
     {
-        if (JsonLinesFormatter.FormatterName.Equals(
-            configuration?["Logging:Console:FormatterName"], StringComparison.OrdinalIgnoreCase))
+        var formatterName = configuration?["Logging:Console:FormatterName"];
+        if (JsonLinesFormatter.FormatterName.Equals(formatterName, StringComparison.OrdinalIgnoreCase))
         {
             return JsonLinesFormatter.Format(level, "Interview", line);
         }

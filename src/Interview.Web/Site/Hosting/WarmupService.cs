@@ -39,8 +39,13 @@ internal sealed class WarmupService(
             .. services.GetRequiredService<SituationRunCache>().ListWarmupSteps(bank),
             ReleaseMemory,
         ];
-        foreach (var step in steps.TakeWhile(_ => !cancel.IsCancellationRequested))
+        foreach (var step in steps)
         {
+            if (cancel.IsCancellationRequested)
+            {
+                return;
+            }
+
             step();
         }
     }
@@ -54,9 +59,12 @@ internal sealed class WarmupService(
         }
     }
 
-    private void CheckContent(QuestionBank bank) =>
-        configuration.PrintLine($"Questions: {bank.Questions.Length}. Quizzes: {bank.Quizzes.Length}. "
-            + (bank.Faults.IsEmpty ? "No errors." : $"Errors, listed at /coverage: {bank.Faults.Length}."));
+    private void CheckContent(QuestionBank bank)
+    {
+        var counts = $"Questions: {bank.Questions.Length}. Quizzes: {bank.Quizzes.Length}.";
+        var errors = bank.Faults.IsEmpty ? "No errors." : $"Errors, listed at /coverage: {bank.Faults.Length}.";
+        configuration.PrintLine($"{counts} {errors}");
+    }
 
     /// <summary>An idle app never triggers a full collection, so it would keep the garbage from parsing.</summary>
     private static void ReleaseMemory() =>

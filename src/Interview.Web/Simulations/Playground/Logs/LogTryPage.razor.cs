@@ -36,11 +36,15 @@ public sealed partial class LogTryPage
 
     private int? RequestedRun => ParseNumber(GetField(AskedRun, SentRun));
 
-    private string Run => $"{(Result is null ? RequestedRun ?? 1 : Result.Run + 1)}";
+    private bool HasCustomFormat => Expression.Length > 0 || Delimiter.Length > 0;
+
+    private int RunNumber => Result is null ? RequestedRun ?? 1 : Result.Run + 1;
+
+    private string Run => $"{RunNumber}";
 
     private ImmutableArray<SelectOption> Runs =>
-        [.. _runs.Select((run, at) =>
-            new SelectOption($"{at + 1}", $"{at + 1}. {TryPageText.Truncate(run.Name, 60)}"))];
+        [.. _runs.Select((run, index) =>
+            new SelectOption($"{index + 1}", $"{index + 1}. {TryPageText.Truncate(run.Name, 60)}"))];
 
     /// <inheritdoc/>
     protected override LogReport Check(string text, CancellationToken cancel)

@@ -8,6 +8,11 @@ internal static class DrainingServices
         services.AddSingleton<ShutdownDrain>();
 
         // Windows ends a process soon after its own signals, and only the framework's lifetime makes it wait.
-        return OperatingSystem.IsWindows() ? services : services.AddSingleton<IHostLifetime, DrainingHostLifetime>();
+        if (!OperatingSystem.IsWindows())
+        {
+            services.AddSingleton<IHostLifetime, DrainingHostLifetime>();
+        }
+
+        return services;
     }
 }
